@@ -8,6 +8,7 @@ use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use shipping::tracking::types::StatusEvent;
+use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
 use systems::marketplace::records::{Delivery, ReceivedLine};
 use systems::parties::records::Identifier;
@@ -122,6 +123,9 @@ pub struct Product {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Order {
     pub ids: Ids,
+    /// The hash of the subject that it first had at the sender.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub thread: Option<Hash>,
     pub sender_sells: bool,
     pub cancelled: bool,
     /// Without prices, its currency is empty.
@@ -144,6 +148,9 @@ pub struct Shipment {
     pub repeated: Vec<String>,
     pub reference: Option<String>,
     pub orders: Vec<Ids>,
+    /// The threads of its orders, to and from a forwarder.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub order_threads: BTreeSet<Hash>,
     pub events: Vec<StatusEvent>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<Receipt>,

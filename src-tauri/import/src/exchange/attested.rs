@@ -237,6 +237,7 @@ impl Reader<'_> {
             .as_deref();
         Some(Order {
             ids: ids(about),
+            thread: Some(Hash::of(about.as_str().as_bytes())),
             sender_sells,
             cancelled: stage != Some("agreed"),
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
@@ -275,6 +276,7 @@ impl Reader<'_> {
             plan: plan.as_ref().map(advice::plan_fields).unwrap_or_default(),
             repeated: Vec::new(),
             receipt: None,
+            order_threads: BTreeSet::new(),
             recalled: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan

@@ -2,9 +2,9 @@
 
 use super::advice::{self, Advice, Counted, CountedPackages, Firm, Ids, Lot, Order, Product, Receipt, Shipment, Side};
 use super::links::{Link, Links};
-use super::orders;
 use super::plans::{self, Adopted};
 use super::senders::Pin;
+use super::{order_threads, orders};
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
@@ -231,8 +231,12 @@ impl<'a> Outgoing<'a> {
             .delivery
             .clone()
             .filter(|_| matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled));
+        let thread = super::aliases::thread(self.workspace, subject)?;
+        self.changes
+            .extend(order_threads::register(self.workspace, subject, &thread)?);
         let order = Order {
             ids: self.ids(subject)?,
+            thread: Some(thread),
             sender_sells,
             cancelled: view.stage == OrderStage::Cancelled,
             pricing: pricing_of(&sheet)?,
@@ -290,6 +294,16 @@ impl<'a> Outgoing<'a> {
         Ok((packages.is_some() || !orders.is_empty()).then_some(Receipt { packages, orders }))
     }
 
+    fn name_orders(&self, shipment: &mut Shipment, orders: &[Subject], sides: &[Side; 2]) -> Result<()> {
+        if sides.contains(&Side::Recipient) {
+            shipment.orders = orders.iter().map(|order| self.ids(order)).collect::<Result<_>>()?;
+        }
+        if sides.iter().any(|side| matches!(side, Side::Other(_))) {
+            shipment.order_threads = order_threads::of_shipment(self.workspace, &shipment.ids.id, orders)?;
+        }
+        Ok(())
+    }
+
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
         let state = self.workspace.pending_state(subject)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
@@ -308,6 +322,7 @@ impl<'a> Outgoing<'a> {
             recalled: None,
             reference: None,
             orders: Vec::new(),
+            order_threads: BTreeSet::new(),
             events: Vec::new(),
         };
         if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
@@ -321,14 +336,7 @@ impl<'a> Outgoing<'a> {
                 gross_grams: if_here(packing_list(self.workspace, subject))?.and_then(|list| list.totals.gross_grams),
             };
             add_cargo(&mut plan, packed);
-            for order in plan
-                .orders
-                .iter()
-                .flatten()
-                .filter(|_| sides.contains(&Side::Recipient))
-            {
-                shipment.orders.push(self.ids(order)?);
-            }
+            self.name_orders(&mut shipment, plan.orders.as_deref().unwrap_or_default(), &sides)?;
             if sides[1] == Side::Recipient {
                 (self.advice.lots, self.advice.products) = (lots, products);
             }

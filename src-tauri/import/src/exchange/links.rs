@@ -6,7 +6,7 @@ use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use shipping::tracking::types::StatusEvent;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
@@ -35,6 +35,8 @@ pub(super) struct Link {
     pub receipt: Option<Hash>,
     /// The notes of the exceptions that we raised for that receipt.
     pub findings: Vec<String>,
+    /// Its thread of an order, or those that it states for a shipment.
+    pub order_threads: BTreeSet<Hash>,
     /// Its recall of cargo that we forward.
     pub recalled: Option<Hazard>,
     /// Its invoices for our purchase.

@@ -15,6 +15,7 @@ mod lots;
 pub mod members;
 mod notices;
 mod numbers;
+mod order_threads;
 mod orders;
 mod plans;
 mod products;

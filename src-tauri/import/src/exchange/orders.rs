@@ -4,8 +4,8 @@ use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links};
-use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::{invoices, numbers, order_threads};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::suppliers::own_subject;
 use ledger::Subject;
@@ -273,6 +273,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         total: sheet.total,
         ..entry(if order.sender_sells { "purchase" } else { "sale" }, &ours, outcome)
     });
-    super::invoices::take(intake, &ours, order, &mut link)?;
+    invoices::take(intake, &ours, order, &mut link)?;
+    order_threads::take(intake, &ours, order.thread, &mut link)?;
     intake.save_link(&ours, &order.ids.id, link, None)
 }

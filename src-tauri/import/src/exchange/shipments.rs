@@ -7,7 +7,7 @@ use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{lots, numbers, receipts};
+use super::{lots, numbers, order_threads, receipts};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -64,31 +64,41 @@ fn adopt(intake: &mut Intake<'_>, shipment: &Shipment, values: &Map<String, Valu
     intake.store(&key, &adopted)
 }
 
-fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<Subject> {
-    let (workspace, file, mut sides) = (intake.workspace, intake.file, Vec::new());
-    for ((side, known), role) in file
-        .advice
-        .head
-        .sides
-        .iter()
-        .flatten()
-        .zip(others)
-        .zip([Role::Exporter, Role::Buyer])
-    {
-        sides.push(match (side, known) {
-            (Side::Sender, _) => intake.sender.clone(),
-            (Side::Recipient, _) => PartyRef::Party(workspace.party()),
-            (_, Some(known)) => PartyRef::Partner(known),
-            (Side::Other(firm), None) => {
-                PartyRef::Partner(numbers::add_partner(workspace, &mut intake.plan, file, firm, role)?)
-            }
-        });
+/// The consignor and the consignee, added where they are new, and the orders that a forwarder's file leads to.
+fn sides_and_orders(
+    intake: &mut Intake<'_>,
+    shipment: &Shipment,
+    others: [Option<Subject>; 2],
+) -> Result<([Option<PartyRef>; 2], BTreeSet<Subject>)> {
+    let (workspace, file) = (intake.workspace, intake.file);
+    let (stated, mut sides) = (
+        file.advice.head.sides.iter().flatten(),
+        others.map(|known| known.map(PartyRef::Partner)),
+    );
+    for (side, ours) in stated.clone().zip(&mut sides) {
+        match side {
+            Side::Sender => *ours = Some(intake.sender.clone()),
+            Side::Recipient => *ours = Some(PartyRef::Party(workspace.party())),
+            Side::Other(_) => {}
+        }
     }
-    let mut orders = BTreeSet::new();
+    let orders = order_threads::find(workspace, &shipment.order_threads, &mut sides)?;
+    for ((side, ours), role) in stated.zip(&mut sides).zip([Role::Exporter, Role::Buyer]) {
+        if let (Side::Other(firm), None) = (side, &*ours) {
+            let added = numbers::add_partner(workspace, &mut intake.plan, file, firm, role)?;
+            *ours = Some(PartyRef::Partner(added));
+        }
+    }
+    Ok((sides, orders))
+}
+
+fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<Subject> {
+    let workspace = intake.workspace;
+    let (sides, mut orders) = sides_and_orders(intake, shipment, others)?;
     for order in &shipment.orders {
         match intake.find(order)? {
             Some(ours) => orders.extend([ours]),
-            None if sides.contains(&PartyRef::Party(workspace.party())) => {
+            None if sides.contains(&Some(PartyRef::Party(workspace.party()))) => {
                 intake
                     .report
                     .warnings
@@ -274,6 +284,7 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
     }
     let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
     if !intake.file.is_plain {
+        link.order_threads.clone_from(&shipment.order_threads);
         has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;
     }
     let outcome = if outcome == Outcome::Same && (has_news || intake.report.events > 0 || !intake.events[0].is_empty())

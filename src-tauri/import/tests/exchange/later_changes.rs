@@ -340,3 +340,24 @@ fn an_invoice_and_its_void_reach_the_purchase() {
     assert_eq!(outcomes(&taken), "purchase same, invoice cancelled");
     assert_eq!(listed(), Value::Null);
 }
+
+#[test]
+fn a_forwarders_file_that_comes_first_is_linked_to_the_order() {
+    let (sale, forwarder) = (Sale::ordered(), firm("Silk Freight", "CN"));
+    let (seller, buyer) = (&sale.seller, &sale.buyer);
+    let second = json!(plan(
+        seller,
+        "S-2",
+        &sale.to_buyer,
+        Some(&json!(seller.subject("order", "O-1")))
+    ));
+    let instruction = send(seller, &second, &partner(seller, "F", "Silk Freight", "CN"));
+    let job = take(&forwarder, &instruction)["entries"][0]["id"].take();
+    let notice = send(
+        &forwarder,
+        &job,
+        &open(&forwarder, &job)["view"]["consignee"]["partner"],
+    );
+    let orders = |shipment: &Value| open(buyer, shipment)["view"]["plan"]["orders"].take();
+    assert_eq!(orders(&take(buyer, &notice)["entries"][0]["id"]), orders(&sale.inbound));
+}
