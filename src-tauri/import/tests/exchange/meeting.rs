@@ -209,7 +209,26 @@ fn a_seller_joins_its_buyers_alliance() {
 
 #[test]
 fn both_join_a_third_firms_alliance() {
-    business_goes_on_once(&TestNetwork::new(1), &firm("Rhein Import", "DE"));
+    let (network, buyer) = (TestNetwork::new(1), firm("Rhein Import", "DE"));
+    business_goes_on_once(&network, &buyer);
+
+    // A link by hand, without any file, also takes purchases to the member.
+    let (supplier, member) = (partner(&buyer, "V", "Third firm", "CN"), &network.validators[0].party);
+    buyer.sign(
+        "parties.partner-linked.1",
+        json!({ "partner": supplier, "party": member }),
+        json!({}),
+    );
+    buyer.wait_until_sent();
+    let draft = buyer.call(json!({ "call": "order-draft", "purpose": "purchase", "party": { "partner": supplier } }));
+    assert_eq!(draft["survivor"]["party"], *member);
+    let mut input = order_input(&buyer, "purchase", "LAMP", 10);
+    input["party"] = draft["survivor"].clone();
+    buyer.wait_until(
+        &json!({ "call": "order-review", "input": input }),
+        "the warning",
+        |review| review.to_string().contains("consequence.order-own-products"),
+    );
 }
 
 #[test]

@@ -45,7 +45,9 @@ pub(crate) fn order_draft(
     if let ([only], None, None) = (lists.as_slice(), &usual.currency, &price_list) {
         usual.currency = Some(only.currency.clone());
     }
-    let survivor = party.map(|party| met::successor(workspace, party)).transpose()?;
+    let survivor = party
+        .map(|party| met::successor(workspace, party, is_sale(purpose)))
+        .transpose()?;
     Ok(OrderDraft {
         survivor: survivor.filter(|survivor| Some(survivor) != party),
         number: numbering::next_number(workspace, "order", number_prefix(purpose))?,

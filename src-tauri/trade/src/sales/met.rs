@@ -1,4 +1,4 @@
-//! New business with a partner that we traded with by file and that is a member now.
+//! New business with a partner that is a member now.
 
 use super::types::{LineProduct, OrderInput, OrderPurpose};
 use base::error::Result;
@@ -6,12 +6,15 @@ use goods::supply_chain::suppliers::Articles;
 use ledger::Subject;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
-use workspace::query::{names, twins};
+use workspace::query::{names, parties, twins};
 
-/// Who gets a partner's new business: the member that it has become, or else its survivor.
-pub(super) fn successor(workspace: &Workspace, who: &PartyRef) -> Result<PartyRef> {
+/// Who gets a partner's new business: the member that it has become, or else its survivor. A sale to a member needs
+/// a quotation, so after a link by hand it stays with the partner.
+pub(super) fn successor(workspace: &Workspace, who: &PartyRef, is_sale: bool) -> Result<PartyRef> {
     match names::resolve(workspace, who)? {
-        PartyRef::Party(member) if twins::partner_of(workspace, &member)?.is_some() => Ok(PartyRef::Party(member)),
+        PartyRef::Party(member) if !is_sale || twins::partner_of(workspace, &member)?.is_some() => {
+            Ok(PartyRef::Party(member))
+        }
         _ => names::survivor(workspace, who),
     }
 }
@@ -27,9 +30,12 @@ pub(super) fn address_purchase(workspace: &Workspace, input: &mut OrderInput) ->
     let PartyRef::Party(member) = names::resolve(workspace, seller)? else {
         return Ok(unmatched);
     };
-    let Some(partner) = twins::partner_of(workspace, &member)? else {
-        return Ok(unmatched);
+    let partner = match twins::partner_of(workspace, &member)? {
+        None if *seller == PartyRef::Party(member) => parties::our_partners_linked_to(workspace, &member)?.pop(),
+        // A caller that names a partner linked by hand still gets an entry of its own.
+        met => met,
     };
+    let Some(partner) = partner else { return Ok(unmatched) };
     input.party = Some(PartyRef::Party(member));
     let (articles, us) = (Articles::read(workspace, &partner)?.0, workspace.party());
     for line in &mut input.lines {
