@@ -3,6 +3,7 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
+use goods::supply_chain::stock::{ReceivedStock, first_received};
 use import::exchange::contents;
 use import::exchange::types::{BoughtInLot, PartnerCopy};
 use ledger::{Hash, Subject};
@@ -47,6 +48,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<BoughtInLot>>", optional)]
     pub bought_in: Vec<BoughtInLot>,
+    /// Of a lot that we hold only from deliveries, the first that is not used up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub received: Option<ReceivedStock>,
     /// The lots in this shipment that still have their supplier's number.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
@@ -138,6 +143,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     Ok(Detail {
         row,
         reported_place: position.map(|position| position.place),
+        received: first_received(workspace, &subject)?,
         bought_in: contents::bought_in(workspace, &subject)?,
         supplier_numbers: contents::supplier_numbers(workspace, &view)?,
         copies: import::exchange::links::copies(workspace, &subject)?,
@@ -186,6 +192,7 @@ fn page_timeline(
 
 /// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
 fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
+    let received = first_received(workspace, &goods.subject)?;
     let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));
@@ -206,6 +213,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         reported_place: None,
         copies: Vec::new(),
         bought_in: Vec::new(),
+        received,
         supplier_numbers: Vec::new(),
         grants: None,
         withheld: None,

@@ -239,6 +239,13 @@ fn goods_list_what_was_received_and_no_stock_of_others() {
     let made = json!({ "number": "M-1", "product": member.subject("product", "SHADE"), "quantity": pieces(4), "origin": "DE" });
     sign_event(&member, "supply-chain.lot-made.1", made);
     wait_for_stock(&member, Some(&member.party), &json!([["L-1", 10], ["M-1", 4]]));
+    let list = json!({ "call": "list", "table": "lots", "text": "", "chip": "all", "sort": "quantity",
+        "descending": true, "offset": 1, "limit": 1, "by": member.party, "our_stock": true });
+    assert_eq!(member.call(list)["rows"][0]["number"], "M-1");
+    assert_eq!(
+        network.validators[0].call(open(&lot))["received"],
+        json!({ "shipment": seller.subject("shipment", "S-2"), "left": pieces(150) })
+    );
 }
 
 fn packing_list(seller: &Machine, shipment: &str) -> Value {

@@ -12,14 +12,17 @@ use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
 use node::model::{LotStock, StockMove};
 use node::{RowPage, RowQuery};
-use std::collections::BTreeMap;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::Packed;
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
+use systems::view::Row;
 use systems::{Payload, State};
+use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, day_of_event, signed_at};
 use workspace::query::names;
@@ -28,7 +31,7 @@ use workspace::read_model::{self, Derivation, Role};
 
 /// Our own lots and products, under the name of their type.
 pub(super) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
-/// The shipments that delivered another firm's lot or product to us.
+/// The shipments that delivered a lot or product to us, returns included.
 const RECEIVED: Role = Role::new("received-goods", &["shipment"]);
 
 /// What we have left of these products, made or received, with unconfirmed records applied.
@@ -48,7 +51,11 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     let Some(kind) = query.type_filter.first() else {
         return Ok(());
     };
-    let received = RECEIVED.targets(workspace, kind)?;
+    let (mut received, ours) = (
+        RECEIVED.targets(workspace, kind)?,
+        format!("{kind}:{}:", workspace.party()),
+    );
+    received.retain(|(goods, _)| !goods.starts_with(&ours));
     if !received.is_empty() {
         let own = OWN.subjects(workspace, kind)?;
         let received = received.into_iter().map(|(goods, _)| goods);
@@ -58,39 +65,98 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     Ok(())
 }
 
-/// A page of goods, with what shipments brought to us, which a lot's own state does not count.
-pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
+/// Adds what shipments brought to us, which a lot's own state does not count.
+fn add_received(workspace: &Workspace, lot: &Subject, row: &mut Row) -> Result<()> {
+    for stock in workspace
+        .node
+        .read_model()
+        .stock_balances(lot, row.quantity.is_none())?
+    {
+        if stock.lot == *lot && stock.received_in.is_some() {
+            let before = row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit));
+            row.quantity = Some(Quantity::from_millionths(
+                before.saturating_add(stock.millionths),
+                stock.unit,
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Brings the stocks up to date, unless that is a rebuild, for which no page waits.
+fn catch_up(workspace: &Workspace) -> Result<bool> {
     let types = ["lot", "shipment", "reservation"];
-    // A list does not wait for a rebuild.
-    let is_behind = read_model::is_far_behind(workspace, &types)?;
-    let model = match is_behind {
-        true => workspace.node.read_model(),
-        false => read_model::current(workspace, &types)?,
-    };
-    if our_stock && !is_behind && query.by == workspace.party().to_string() {
+    match read_model::is_far_behind(workspace, &types)? {
+        true => Ok(false),
+        false => read_model::current(workspace, &types).map(|_| true),
+    }
+}
+
+/// A page of goods, with the quantities that we hold.
+pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
+    let (is_current, us) = (catch_up(workspace)?, workspace.party());
+    let is_only_ours = query.by == us.to_string();
+    if our_stock && is_current && is_only_ours {
         include_received(workspace, &mut query)?;
+    }
+    // The table sorts by the owners' balances. Where ours may differ, all rows are read and sorted here.
+    let (mut received, mut window) = (BTreeSet::new(), None);
+    if is_current && query.sort == "quantity" && query.type_filter == ["lot"] {
+        received.extend(RECEIVED.targets(workspace, "lot")?.into_iter().map(|(lot, _)| lot));
+        if !received.is_empty() || (our_stock && !is_only_ours && workspace.is_alliance()) {
+            window = Some((query.offset as usize, query.limit as usize));
+            (query.offset, query.limit) = (0, u32::MAX);
+        }
     }
     let mut page = read_model::rows(workspace, &query)?;
     for row in page.rows.iter_mut().filter(|row| row.r#type == "lot") {
         let lot = parse_subject(&row.subject)?;
-        if lot.owner() != Some(workspace.party()) {
+        if lot.owner() != Some(us) {
             if !our_stock {
                 continue;
             }
             // The owner's balance is not our stock, and lacks the sales that it finished before it joined.
             row.quantity = None;
         }
-        for stock in model.stock_balances(&lot, row.quantity.is_none())? {
-            if stock.lot == lot && stock.received_in.is_some() {
-                let before = row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit));
-                row.quantity = Some(Quantity::from_millionths(
-                    before.saturating_add(stock.millionths),
-                    stock.unit,
-                ));
-            }
+        if window.is_none() || received.contains(&row.subject) {
+            add_received(workspace, &lot, row)?;
         }
     }
+    if let Some((offset, limit)) = window {
+        let sign = if query.descending { -1 } else { 1 };
+        page.rows
+            .sort_by_key(|row| sign * row.quantity.as_ref().and_then(Quantity::millionths).unwrap_or(-1));
+        page.rows = page.rows.into_iter().skip(offset).take(limit).collect();
+    }
     Ok(page)
+}
+
+/// What we have left of one delivery of a lot.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ReceivedStock {
+    /// The shipment that brought it.
+    pub shipment: String,
+    /// How much.
+    pub left: Quantity,
+}
+
+/// The first delivery of a lot of which something is left, unless the lot is ours and has stock of its own.
+pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<ReceivedStock>> {
+    if lot.type_name() != "lot" {
+        return Ok(None);
+    }
+    let has_own = lot.owner() == Some(workspace.party())
+        && matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if state.left > 0);
+    if has_own || !catch_up(workspace)? {
+        return Ok(None);
+    }
+    let stocks = workspace.node.read_model().stock_balances(lot, false)?;
+    Ok(stocks.into_iter().filter(|stock| stock.lot == *lot).find_map(|stock| {
+        Some(ReceivedStock {
+            shipment: stock.received_in?.to_string(),
+            left: Quantity::from_millionths(stock.millionths, stock.unit),
+        })
+    }))
 }
 
 pub(super) fn product_of(lot: &LotState) -> Option<&Subject> {
@@ -324,9 +390,7 @@ fn add_receipts(derivation: &Derivation<'_>, packings: &[&Packed], delivery: &Re
             _ => None,
         };
         for goods in product.iter().chain([&lot]) {
-            if goods.owner() != Some(derivation.workspace.party()) {
-                derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
-            }
+            derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
         }
         derivation.add_stock(StockMove {
             record: Some(delivery.id()),

@@ -118,6 +118,17 @@ const serialForm: Form = {
   }),
 };
 
+/** What we hold of the lot that is open. The balance of another firm's lot is not ours to use. */
+function firstInput(from: FormContext) {
+  const [view, disclosed] = [lotOf(from), viewOf(from.detail, "disclosed")];
+  const [lot, received] = [(view ?? disclosed)?.subject, from.detail?.received];
+  if (!lot) return {};
+  if (received) return { lot, quantity: toQuantityInput(received.left), received_in: received.shipment };
+  if (view && lot.startsWith(`lot:${from.me}:`)) return { lot, quantity: toQuantityInput(view.left) };
+  const quantity = { text: "", unit: view?.left.unit ?? disclosed?.facts?.unit };
+  return { lot, quantity, received_in: (disclosed && from.detail?.row.shipment) || undefined };
+}
+
 const processingForm: Form = {
   kind: "supply-chain.processed",
   home: ["goods", "lots"],
@@ -143,21 +154,7 @@ const processingForm: Form = {
     DIFFERENCE_FIELD,
   ],
   Extra: MassBalance,
-  start: (from) => {
-    const view = lotOf(from);
-    const received = viewOf(from.detail, "disclosed");
-    const input = received && {
-      lot: received.subject,
-      quantity: { text: "", unit: received.facts?.unit },
-      received_in: from.detail?.row.shipment ?? undefined,
-    };
-    return {
-      inputs: [view ? { lot: view.subject, quantity: toQuantityInput(view.left) } : (input ?? {})],
-      outputs: [{}],
-      place: subjectPlace(from),
-      at: nowInput(),
-    };
-  },
+  start: (from) => ({ inputs: [firstInput(from)], outputs: [{}], place: subjectPlace(from), at: nowInput() }),
 };
 
 const inspectionForm: Form = {
