@@ -252,6 +252,8 @@ fn goods_row(row: &mut Row, links: &[Subject], goods_status: &GoodsStatus, is_vo
     set_goods_status(row, goods_status, product_recalled);
     if is_void && !row.recalled {
         "cancelled".clone_into(&mut row.status);
+    } else {
+        row.mark_inspection(goods_status.inspections.last.last().map(|newest| newest.outcome));
     }
 }
 

@@ -234,6 +234,12 @@ fn new_numbers_on_either_side_keep_the_link() {
     renumber_lot(&sale.seller, "KQ-771", "KQ-717");
     assert_eq!(sale.update(), "shipment same, lot same");
     assert_eq!(sale.stock(), json!([0, 70]));
+    for (outcome, status) in [("failed", "failed"), ("passed", "ok")] {
+        let inspection = json!({ "about": sale.seller.subject("lot", "KQ-717"), "outcome": outcome });
+        event(&sale.seller, "supply-chain.inspected.1", inspection);
+        let page = meeting::listed(&sale.seller, "lots", |_| true);
+        assert_eq!(page["rows"][0]["status"], status);
+    }
     assert_eq!(
         sale.recall("KQ-717").1["holdings"]["customers"][0]["amounts"][0]["affected"],
         pieces(30)

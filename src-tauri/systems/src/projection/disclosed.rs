@@ -219,6 +219,7 @@ impl DisclosedGoods {
             row.at = facts.at.as_ref().map(|at| at.time.to_string()).unwrap_or_default();
             let town = facts.locode.as_ref().map(|locode| stored_place(Some(locode)));
             row.place = town.as_ref().map(places::localised_name);
+            row.mark_inspection(facts.inspections.first().map(|newest| newest.outcome));
         }
         if self.recalls().next().is_some() {
             row.inherit_recall();

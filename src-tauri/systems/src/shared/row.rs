@@ -1,7 +1,7 @@
 //! The `Row` that represents a subject in tables and search results. Each system's view fills in its own fields.
 
 use super::context::{Lookup, owned_by, type_of};
-use super::goods::{LocalText, Mode, Place, Quantity};
+use super::goods::{LocalText, Mode, Outcome, Place, Quantity};
 use super::money::Money;
 use super::state_parts::subject_number;
 use ledger::{Hash, Party, Subject};
@@ -231,10 +231,17 @@ impl Row {
         }
     }
 
+    /// Marks goods whose newest inspection has failed. A recall is graver.
+    pub(crate) fn mark_inspection(&mut self, newest: Option<Outcome>) {
+        if newest == Some(Outcome::Failed) && !self.recalled {
+            "failed".clone_into(&mut self.status);
+        }
+    }
+
     /// Marks goods or a shipment of which a recall cannot be ruled out.
     pub fn mark_recall_unknown(&mut self) {
         self.recall_unknown = Some(true);
-        if self.status == "ok" {
+        if matches!(self.status.as_str(), "ok" | "failed") {
             "recall-unknown".clone_into(&mut self.status);
         }
     }

@@ -196,7 +196,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
     <DetailPage subject={row.subject}>
       <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${view.type}`)} ${row.number}`} />
       <StateRow>
-        <RowStates row={hasFailed && row.status === "ok" ? { ...row, status: "failed" } : row} />
+        <RowStates row={row} />
       </StateRow>
       <Actions
         detail={{

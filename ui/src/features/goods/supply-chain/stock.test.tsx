@@ -73,7 +73,7 @@ it("does not call a lot OK whose last inspection failed", async () => {
   const at = { time: ENTRY.claimed, zone: "+08:00" };
   const inspections = [{ record: ENTRY.id, outcome: "failed", at }];
   renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
-    open: () => ({ ...detail, row: { ...detail.row, status: "ok" }, view: { ...detail.view, inspections } }),
+    open: () => ({ ...detail, row: { ...detail.row, status: "failed" }, view: { ...detail.view, inspections } }),
   });
   expect(await screen.findByText(/last inspection of this lot failed/)).toBeVisible();
   expect(screen.queryByTestId("state-ok")).toBeNull();
