@@ -7,9 +7,9 @@ import { useCall, useCallMutation } from "../api/hooks";
 import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
+import { usePartyChoice } from "./form/PartyField";
 import { idOf, useLocale } from "./format";
 import { HelpTopic } from "./help";
-import { usePartySearch } from "./partySearch";
 import { revealUnpicked, SearchSelect } from "./SearchSelect";
 import { saveFile } from "./saving";
 import { useSession } from "./session";
@@ -28,14 +28,21 @@ interface PartnerSelectProps {
   label: string;
   placeholder?: string;
   disabled?: boolean;
+  addsForwarder?: boolean;
   value: string | null;
   onChange(value: string | null): void;
 }
 
-export function PartnerSelect(props: PartnerSelectProps) {
-  const { select } = usePartySearch(props.value, {});
+export function PartnerSelect({ addsForwarder, ...props }: PartnerSelectProps) {
+  const { select, dialog } = usePartyChoice(props.value, props.onChange, { roles: ["forwarder"] });
   const data = select.data.filter(({ value }) => isPartner(value));
-  return <SearchSelect {...select} {...props} data={data} data-testid="file-partner" />;
+  const add = addsForwarder ? select.add : undefined;
+  return (
+    <>
+      <SearchSelect {...select} {...props} {...{ data, add }} data-testid="file-partner" />
+      {dialog}
+    </>
+  );
 }
 
 function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): void }) {
@@ -56,6 +63,7 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
         value={partner}
         onChange={setPartner}
         disabled={kind !== "shipment"}
+        addsForwarder
       />
       <Paragraph>{t(`partner-file.holds.${kind}`)}</Paragraph>
       {props.supplierNumbers && (

@@ -23,34 +23,41 @@ const USUAL_ROLES = {
   inspector: "inspector",
 };
 
-export function PartyField(c: FieldControl & { withKey?: boolean }) {
+/** `select` holds the props of a `SearchSelect` that can add a partner with these roles, through `dialog`. */
+export function usePartyChoice(
+  value: string | null,
+  choose: (subject: string) => void,
+  { roles, withKey }: { roles: string[]; withKey?: boolean },
+) {
   const { t, f } = useLocale();
-  const { select, nextNumber } = usePartySearch((c.value as string) || null, { withKey: c.withKey });
+  const { select, nextNumber } = usePartySearch(value, { withKey });
   const [adding, setAdding] = useState<FormValues | null>(null);
   // A new partner is shown before the tables have it.
   const [added, setAdded] = useState<Choice | null>(null);
   const data = added?.value === select.value ? [...select.data, added] : select.data;
   const start = (name: string) => {
-    const roles = Object.entries(USUAL_ROLES).flatMap(([field, role]) => (c.path.endsWith(field) ? [role] : []));
     // A name in Latin letters is also the one that documents for abroad print.
     const names = { [f.language]: name, ...(f.language === "zh" && !/\p{Script=Han}/u.test(name) && { en: name }) };
     setAdding({ number: nextNumber, profile: { name: names, roles, identifiers: [] } });
   };
   const onAdded = ({ subject }: Row, body: Body) => {
     setAdded({ value: subject, label: f.local((body.profile as Body).name as LocalText) });
-    c.set(subject);
+    choose(subject);
   };
+  const add = withKey ? undefined : { label: (name: string) => t("forms.new-partner", { name }), start };
+  const dialog = adding && (
+    <AddDialog type="partner" values={adding} onAdded={onAdded} onClose={() => setAdding(null)} />
+  );
+  return { select: { ...select, data, add }, dialog };
+}
+
+export function PartyField(c: FieldControl & { withKey?: boolean }) {
+  const roles = Object.entries(USUAL_ROLES).flatMap(([field, role]) => (c.path.endsWith(field) ? [role] : []));
+  const { select, dialog } = usePartyChoice((c.value as string) || null, c.set, { roles, withKey: c.withKey });
   return (
     <>
-      <SearchSelect
-        {...baseInputProps(c)}
-        {...select}
-        clearable
-        data={data}
-        add={c.withKey ? undefined : { label: (name) => t("forms.new-partner", { name }), start }}
-        onChange={(value) => c.set(value ?? undefined)}
-      />
-      {adding && <AddDialog type="partner" values={adding} onAdded={onAdded} onClose={() => setAdding(null)} />}
+      <SearchSelect {...baseInputProps(c)} {...select} clearable onChange={(value) => c.set(value ?? undefined)} />
+      {dialog}
     </>
   );
 }

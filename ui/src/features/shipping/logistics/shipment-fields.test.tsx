@@ -7,7 +7,7 @@ import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
 import type { FormContext } from "../../../shared/form/spec";
 import { latenessOf } from "../../../shared/State";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderApp, requestsOf } from "../../../test/render";
 import { forms } from "./forms";
 
 const SUBJECT = `shipment:${ME}:S-1`;
@@ -88,4 +88,30 @@ describe("an imported shipment", () => {
     expect(latenessOf({ ...ROW, expected: "2020-01-01T00:00:00.000Z" })).toBe("late");
     expect(latenessOf({ ...ROW, expected: "2090-01-01T00:00:00.000Z" })).toBeNull();
   });
+});
+
+it("adds a forwarder while the shipment is sent to it", async () => {
+  const partner = `partner:${ME}:F`;
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    "sender-code": () => "AB12",
+    review: () =>
+      ({ review: "r", problems: [], records: [{ subjects: [{ subject: partner, type: "partner" }] }] }) as never,
+    "partner-file": () => new Promise(() => undefined),
+  });
+  await userEvent.click(await screen.findByTestId("send-to-partner"));
+  await userEvent.clear(await screen.findByTestId("file-partner"));
+  await userEvent.paste("Silk");
+  await userEvent.click(await screen.findByText("Add “Silk” as a partner"));
+  const dialog = within(await screen.findByTestId("new-partner"));
+  await userEvent.type(dialog.getByTestId("field-number"), "F");
+  await userEvent.type(dialog.getByTestId("field-profile.country"), "(DE)");
+  await userEvent.click(await screen.findByText("Germany (DE)"));
+  await userEvent.click(dialog.getByTestId("save-partner"));
+  await expect.poll(() => screen.queryByTestId("new-partner")).toBeNull();
+  await userEvent.click(screen.getByTestId("partner-file-save"));
+  expect(requestsOf(transport, "review")).toMatchObject([
+    { payloads: [{ body: { profile: { roles: ["forwarder"] } } }] },
+  ]);
+  await expect.poll(() => requestsOf(transport, "partner-file")).toMatchObject([{ partner }]);
 });
