@@ -1,13 +1,14 @@
 // The form that starts a recall. It shows who has how much while the goods are chosen.
 
-import { Radio } from "@mantine/core";
+import { Group, Radio } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
+import { flushSync } from "react-dom";
 import { errorMessage } from "../../api/errors";
 import type { RecallReview, RecallScope, RecallTemplate, RecallTerms, UserError } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Hint, PageHead, Section, UnfoldButton, Warning } from "../../components/Blocks";
+import { Hint, PageHead, SecondaryButton, Section, UnfoldButton, Warning } from "../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../components/focus";
 import { useShortcuts } from "../../components/shortcuts";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
@@ -109,14 +110,16 @@ interface InputsProps {
   values: FormValues;
   problems: UserError[];
   set(values: FormValues): void;
+  /** Reviews these values at once. */
+  review?(values: FormValues): void;
 }
 
-function Risks({ templates, values, problems, set }: Omit<InputsProps, "about">) {
+function Risks({ templates, values, problems, set, review }: Omit<InputsProps, "about">) {
   const { t } = useLocale();
   const problem = problems.find(({ field }) => field === "risk");
-  const choose = (risk: string) => {
+  const withRisk = (risk: string) => {
     const { hazard, reason, instruction } = templates.find((one) => one.risk === risk)?.terms ?? {};
-    set({ ...values, risk, hazard, reason, instruction });
+    return { ...values, risk, hazard, reason, instruction };
   };
   return (
     <Radio.Group
@@ -124,23 +127,32 @@ function Risks({ templates, values, problems, set }: Omit<InputsProps, "about">)
       withAsterisk={!values.reason}
       error={problem && errorMessage(t, problem)}
       value={(values.risk as string | undefined) ?? null}
-      onChange={choose}
+      onChange={(risk) => set(withRisk(risk))}
     >
       {templates.map(({ risk }) => (
-        <Radio
-          key={risk}
-          mt={6}
-          value={risk}
-          label={t(`recall.risk.${risk}`)}
-          aria-invalid={Boolean(problem)}
-          data-testid={`recall-risk-${risk}`}
-        />
+        <Group key={risk} mt={6} justify="space-between" wrap="nowrap">
+          <Radio
+            value={risk}
+            label={t(`recall.risk.${risk}`)}
+            aria-invalid={Boolean(problem)}
+            data-testid={`recall-risk-${risk}`}
+          />
+          {review && (
+            <SecondaryButton
+              size="compact-xs"
+              aria-label={`${t("forms.review")}: ${t(`recall.risk.${risk}`)}`}
+              onClick={() => review(withRisk(risk))}
+            >
+              {t("forms.review")}
+            </SecondaryButton>
+          )}
+        </Group>
       ))}
     </Radio.Group>
   );
 }
 
-function Inputs({ about, templates, values, problems, set }: InputsProps) {
+function Inputs({ about, templates, values, problems, set, review }: InputsProps) {
   const { t, f } = useLocale();
   const shared = { kind: RECALL_KIND, values, problems, detail: useSubject(about).data ?? null };
   const me = useSession().party ?? "";
@@ -157,7 +169,7 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
         {t("recall.conditions")}
       </UnfoldButton>
       {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
-      <Risks {...{ templates, values, problems, set }} />
+      <Risks {...{ templates, values, problems, set, review }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">
         {t("recall.wording")}
@@ -177,14 +189,23 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
   const { values, draft } = form;
   const [prepared, setPrepared] = useState<RecallReview | null>(null);
   const formRef = useStepFocus(prepared ? null : RECALL_KIND);
-  const { scope, terms, problems } = useMemo(() => assemble(values), [values]);
-  const submit = () =>
+  const { scope, problems } = useMemo(() => assemble(values), [values]);
+  const submitWith = (entered: FormValues) =>
     form.submit(async () => {
+      const { scope, terms, problems } = assemble(entered);
       const notice = values.notice as string | undefined;
       if (scope && problems.length === 0) setPrepared(await call({ call: "recall-review", scope, terms, notice }));
       else focusFirstInvalid(formRef.current);
       return [];
     });
+  const submit = () => submitWith(values);
+  const reviewAtOnce = (entered: FormValues) => {
+    // The draft is saved first, and must have them.
+    flushSync(() => form.change(entered));
+    submitWith(entered);
+  };
+  // With goods and contact given, only the risk is left to choose.
+  const review = scope && values.contact && !values.reason ? reviewAtOnce : undefined;
   useShortcuts({ "ctrl+enter": submit }, !prepared);
   if (prepared)
     return <RecallReviewScreen prepared={prepared} draft={draft.id.current} onBack={() => setPrepared(null)} />;
@@ -194,7 +215,7 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
       <PageHead title={t(`actions.${RECALL_KIND}`)} subtitle={t("recall.lead")} />
       <ErrorBanner error={shown.find((one) => !PATHS.includes(one.field?.split(".")[0] ?? "")) ?? draft.failed} />
       <div className="sr-recall-form">
-        <Inputs {...{ about, templates, values }} problems={shown} set={form.change} />
+        <Inputs {...{ about, templates, values, review }} problems={shown} set={form.change} />
         <Impact scope={scope} />
       </div>
       <FormFooter

@@ -89,8 +89,8 @@ it("reviews in the user's language first, and saves the consumers' mailing once 
     "parcels-recall": () => ({ orders: 1, languages: [], untranslated: [], in_english: [] }) as never,
     "parcels-recall-mailing": () => new Promise(() => undefined),
   });
-  await userEvent.click(await screen.findByTestId("recall-risk-fire"));
-  await userEvent.click(screen.getByTestId("review"));
+  await userEvent.click(await screen.findByRole("button", { name: "Review: Fire or overheating" }));
+  await expect.poll(() => requestsOf(transport, "recall-review")).toMatchObject([{ terms }]);
   expect(await screen.findByTestId("recall-terms")).toHaveTextContent("It burnsEs brennt");
   await userEvent.click(screen.getByTestId("sign"));
   await screen.findByTestId("recall-mailing");
