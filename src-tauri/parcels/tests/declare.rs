@@ -105,6 +105,22 @@ fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
     reply
 }
 
+#[test]
+fn the_parts_of_an_order_share_its_freight() {
+    let shop = ShopFixture::new();
+    let mut orders = vec![shop.order("#1", &[("LAMP", 3)])];
+    let part = json!([{ "order": orders[0], "lines": [[0, 1]] }]);
+    orders.extend(super::batch::further(&shop, &part, false));
+    shop.call(json!({ "call": "parcels-ship", "orders": orders }));
+    track(&shop, &orders, "YT");
+    fill_gaps(&shop);
+    let waybills = files(&write(&shop, &orders, "new"), "CEB505").concat();
+    assert!(
+        waybills.contains("freight>2.67<") && waybills.contains("freight>1.33<"),
+        "{waybills}"
+    );
+}
+
 fn choose_h1(shop: &ShopFixture) {
     set(shop, &Subject::party(&shop.workspace().party()), "above-limit", "h1");
     fill_gaps(shop);

@@ -107,7 +107,7 @@ pub(super) fn checksum(workspace: &Workspace, order: &ConsumerOrder, border: Par
     let all = json!([
         sale.country,
         sale.currency,
-        sale.amounts.shipping,
+        order.freight(),
         lines,
         order.numbers.tracking,
         address

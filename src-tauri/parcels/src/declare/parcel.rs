@@ -110,7 +110,7 @@ impl ParcelReader {
             currency: Some(sale.currency.clone()),
             goods: lines.iter().map(|line| line.total).sum(),
             freight: Some(Decimal::from_minor(
-                sale.amounts.shipping,
+                order.freight(),
                 minor_digits(&sale.currency).into(),
             )),
             gross: Some(gross),

@@ -148,7 +148,7 @@ impl Layout<'_> {
         sheet.add_boxes(&[1.0; 2], totals);
         if self.paper != Paper::Label {
             let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
-            let postage = self.f.money(sale.amounts.shipping, &sale.currency);
+            let postage = self.f.money(order.freight(), &sale.currency);
             for row in [
                 [("Postal charges/fees", &*postage), ("Addressee's telephone", contact)],
                 [

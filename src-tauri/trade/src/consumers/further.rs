@@ -68,6 +68,26 @@ impl ConsumerOrder {
         lines
     }
 
+    /// The parcel's share of the freight that the consumer paid, by the value of its goods. The parts add up to the
+    /// whole. A replacement has the share of what it replaces, since its transport belongs to its customs value too.
+    pub fn freight(&self) -> i64 {
+        let whole = self.paid_sale();
+        let is_free = whole.lines.iter().all(|line| line.product.is_none() || line.net <= 0);
+        let weight = |line: &ShopLine| match line.product {
+            None => 0,
+            Some(_) if is_free => i128::from(line.quantity),
+            Some(_) => i128::from(line.net.max(0)),
+        };
+        let (paid, total) = (
+            i128::from(whole.amounts.shipping),
+            whole.lines.iter().map(weight).sum::<i128>(),
+        );
+        let share = |line: &ShopLine| paid * weight(line) / total.max(1);
+        let own = (self.sale.follows.as_ref()).map_or(paid, |follows| follows.lines.iter().map(share).sum());
+        let left = own - self.taken(false).map(share).sum::<i128>();
+        i64::try_from(left.max(0).min(paid)).unwrap_or(whole.amounts.shipping)
+    }
+
     /// Whether the sale still has all that was split off.
     pub fn covers_parts(&self) -> bool {
         deduct(&mut self.sale.lines.clone(), self.taken(false))
