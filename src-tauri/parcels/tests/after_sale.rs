@@ -300,7 +300,7 @@ fn erasure_leaves_no_byte_of_the_person_and_spares_namesakes() {
         tracking: Some("YT7700123456".to_owned()),
         ..ParcelNumbers::default()
     };
-    firm.sign(vec![consumers::set_numbers(&orders[0], &numbers)]);
+    firm.sign(vec![consumers::set_numbers(&firm.read(&orders[0]), &numbers)]);
     export_again(&firm, &orders[0], 0, &person("Purpurweg 8", &meant.email));
     ship(&firm, &orders.each_ref());
     report_status(&firm, &orders[0], "at-pickup-point");

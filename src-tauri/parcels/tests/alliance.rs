@@ -5,6 +5,7 @@ use super::declare::fill_gaps_of;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::tests::import::files::preview::import_with;
 use serde_json::{Value, json};
+use workspace::query::pending::PendingView;
 
 const GOODS: [(&str, &str); 2] = [
     (
@@ -78,8 +79,10 @@ fn sign_late_number(computer: &Machine, order: &Value) {
         tracking: Some("YT7700123456B".to_owned()),
         ..Default::default()
     };
-    let change = trade::consumers::set_numbers(&order.as_str().unwrap().parse().unwrap(), &late);
-    workspace::signing::review::sign_changes(&computer.app().workspace().unwrap(), vec![change]).unwrap();
+    let workspace = computer.app().workspace().unwrap();
+    let known = trade::consumers::require(&PendingView::new(&workspace), &order.as_str().unwrap().parse().unwrap());
+    let change = trade::consumers::set_numbers(&known.unwrap(), &late);
+    workspace::signing::review::sign_changes(&workspace, vec![change]).unwrap();
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn track(shop: &ShopFixture, orders: &[Subject], prefix: &str) {
             tracking: Some(format!("{prefix}{at:08}")),
             ..ParcelNumbers::default()
         };
-        consumers::set_numbers(order, &numbers)
+        consumers::set_numbers(&shop.read(order), &numbers)
     };
     shop.sign(orders.iter().enumerate().map(change).collect());
 }
@@ -165,7 +165,10 @@ fn a_parcel_is_declared_once_at_its_intrinsic_value() {
     let shop = ShopFixture::new();
     // 150.00 net, and 183.26 with freight and VAT.
     let orders = ship(&shop, &[shop.sale("1", &[("LAMP", 7), ("CABLE", 2)])]);
-    shop.sign(vec![consumers::set_numbers(&orders[0], &ParcelNumbers::default())]);
+    shop.sign(vec![consumers::set_numbers(
+        &shop.read(&orders[0]),
+        &ParcelNumbers::default(),
+    )]);
     // CN22 needs this detail before there is a number.
     assert_has(&preview(&shop).to_string(), &["no-tracking", "packaging-grams"]);
     track(&shop, &orders, "YT0");

@@ -6,7 +6,7 @@ use crate::testing::{call_error_code, list_table};
 use base::convert::decode_base64;
 use serde_json::{Value, json};
 use trade::consumers;
-use trade::consumers::types::{Consumer, ParcelStage, ShopSale};
+use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage, ShopSale};
 use workspace::query::pending::PendingView;
 
 fn file_text(file: &Value) -> String {
@@ -178,4 +178,21 @@ fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
     assert_eq!((is_on_home(), ship()), (true, 0));
     firm.call(json!({ "call": "parcel-edit", "order": order, "changes": {} }));
     assert_eq!((is_on_home(), ship()), (false, 1));
+
+    for number in ["YT260001", "YT260001", "YT260002"] {
+        let numbers = ParcelNumbers {
+            tracking: Some(number.to_owned()),
+            ..ParcelNumbers::default()
+        };
+        firm.sign(vec![consumers::set_numbers(&seen, &numbers)]);
+    }
+    assert_eq!(
+        json!(firm.read(&order).conflicts),
+        json!([{ "part": "tracking", "dropped": "YT260002" }])
+    );
+    firm.call(json!({ "call": "parcel-edit", "order": order, "changes": {} }));
+    assert_eq!(
+        (is_on_home(), firm.read(&order).numbers.tracking.as_deref()),
+        (false, Some("YT260001"))
+    );
 }

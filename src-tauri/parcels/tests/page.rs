@@ -29,7 +29,7 @@ fn set_numbers(firm: &ShopFixture, order: &Subject) {
         tracking: Some(TRACKING.to_owned()),
         ..ParcelNumbers::default()
     };
-    firm.sign(vec![consumers::set_numbers(order, &numbers)]);
+    firm.sign(vec![consumers::set_numbers(&firm.read(order), &numbers)]);
 }
 
 fn recall(firm: &ShopFixture) {

@@ -61,7 +61,7 @@ fn shipped(count: u32) -> (ShopFixture, Vec<Subject>) {
             last_mile_tracking: Some(format!("LM{n}")),
             ..ParcelNumbers::default()
         };
-        shop.sign(vec![trade::consumers::set_numbers(&order, &numbers)]);
+        shop.sign(vec![trade::consumers::set_numbers(&shop.read(&order), &numbers)]);
         order
     }));
     shop.call(json!({ "call": "parcels-ship", "orders": orders }));

@@ -64,7 +64,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
         }
         match reason {
             Some(reason) => run.problems.push(problem(order, reason)),
-            None => free.push((order, [consumers::set_numbers(&order.order, numbers)])),
+            None => free.push((order, [consumers::set_numbers(order, numbers)])),
         }
     }
     if !signs {

@@ -269,7 +269,7 @@ impl Numbering<'_> {
         for chunk in ready.chunks(CHUNK) {
             let (mut composer, mut signed) = (Composer::new(self.run.workspace), Vec::new());
             for &(order, numbers) in chunk {
-                let change = consumers::set_numbers(&order.order, numbers);
+                let change = consumers::set_numbers(order, numbers);
                 signed.push((order, sign(self.run.workspace, &mut composer, &[change])));
             }
             done.extend(self.run.submit(signed)?);

@@ -1,6 +1,6 @@
 //! Builds the records that enter and change a consumer's order.
 
-use super::concurrent::version;
+use super::concurrent::{TRACKING, version};
 use super::query::order_number;
 use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, Shop, ShopSale};
 use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
@@ -184,11 +184,15 @@ pub fn settle(known: &ConsumerOrder) -> Option<Change> {
             .iter()
             .map(|person| (CONSUMER_FIELD.to_owned(), version(person, person, true))),
     );
+    if known.conflicts.iter().any(|conflict| conflict.part == TRACKING) {
+        private.insert(NUMBERS_FIELD.to_owned(), version(&known.numbers, &known.numbers, true));
+    }
     (!known.conflicts.is_empty()).then(|| annotate(&known.order, private))
 }
 
-pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {
-    annotate(order, [(NUMBERS_FIELD.to_owned(), json!(numbers))].into())
+pub fn set_numbers(known: &ConsumerOrder, numbers: &ParcelNumbers) -> Change {
+    let numbers = version(&known.numbers, numbers, false);
+    annotate(&known.order, [(NUMBERS_FIELD.to_owned(), numbers)].into())
 }
 
 /// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.

@@ -1,4 +1,4 @@
-//! Merges the versions of an order's sale or person that were made from the same state.
+//! Merges the versions of an order's sale, person or tracking numbers that were made from the same state.
 //!
 //! A version is a whole copy that also holds the former values of what it changes. They are merged on reading, because
 //! the notices of decision 0083 would keep an address where erasing the consumer does not reach it.
@@ -15,12 +15,18 @@ use workspace::records::merge::rows;
 const BEFORE: &str = "before";
 /// The member of a version whose author has seen the conflicts so far.
 const SETTLES: &str = "settles";
+/// The part with a parcel's numbers and carriers.
+pub(super) const TRACKING: &str = "tracking";
 
 /// The name and the members of the value that a member belongs to. A mixture of two addresses would be nobody's.
 fn part_of(member: &str) -> (&str, Vec<&str>) {
     let parts = [
         ("address", vec!["street", "postcode", "town", "region"]),
         ("goods", vec!["lines", "amounts", "currency"]),
+        (
+            TRACKING,
+            vec!["tracking", "carrier", "last_mile_tracking", "last_mile_carrier"],
+        ),
     ];
     parts
         .into_iter()

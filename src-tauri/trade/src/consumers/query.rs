@@ -148,10 +148,6 @@ impl<'a> Versions<'a> {
                 }
             })
     }
-
-    fn newest<T: DeserializeOwned>(&self, name: &'static str) -> Result<Option<T>> {
-        self.of(name).next().unwrap_or(Ok(None))
-    }
 }
 
 /// What an order takes from a return.
@@ -234,8 +230,8 @@ pub(super) fn read_alone(
         shop: names::subject_of(&state.buyer),
         sale,
         consumer: merged(versions.of(CONSUMER_FIELD), &mut conflicts)?,
+        numbers: merged(versions.of(NUMBERS_FIELD), &mut conflicts)?.unwrap_or_default(),
         conflicts,
-        numbers: versions.newest(NUMBERS_FIELD)?.unwrap_or_default(),
         shipment,
         shipped_at,
         first_sale: None,

@@ -98,7 +98,7 @@ impl<'a> Merge<'a> {
         }
         self.sale.ioss = self.sale.ioss.take().or(file.sale.ioss.clone());
         let mut changes = consumers::update(self.pending, self.known, &self.sale, consumer.as_ref())?;
-        changes.extend(numbers.map(|numbers| consumers::set_numbers(&self.known.order, &numbers)));
+        changes.extend(numbers.map(|numbers| consumers::set_numbers(self.known, &numbers)));
         Ok(changes)
     }
 
