@@ -25,6 +25,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &trade::papers::issued::IssuedPapers,
     &parcels::tracking::ParcelTracking,
     &parcels::after_sale::AfterSale,
+    &recall::cases::erasure::OpenRecalls,
     &Customs,
     &parcels::declare::ParcelCustoms,
     &customs::sanctions::derive::Sanctions,

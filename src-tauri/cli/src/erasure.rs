@@ -149,6 +149,12 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
         true => context.print("erasure.no-holders", &[]),
         false => context.print("erasure.holders", &[("names", &join_names(context, &preview.holders))]),
     }
+    for (kind, numbers) in &preview.unfinished {
+        context.print(
+            &format!("erasure.unfinished.{kind}"),
+            &[("numbers", &numbers.join(", "))],
+        );
+    }
     if preview.in_clear {
         context.print("erasure.in-clear", &[]);
     }

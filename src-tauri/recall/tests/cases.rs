@@ -214,6 +214,8 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
     make(firm, "K-78", "CABLE", 9, Some(&factory.supplier));
     let opened = firm.call(page(&id));
     assert_eq!(customers(&opened), json!([["Hansa", 320, 0], ["Lumen", 170, 0]]));
+    let erasure = firm.call(json!({ "call": "erase-preview", "subject": opened["holdings"]["customers"][0]["id"] }));
+    assert_eq!(erasure["unfinished"]["recall"], json!([opened["summary"]["number"]]));
     assert_eq!(opened["holdings"]["lots"].as_array().unwrap().len(), 3);
     assert_eq!(
         ["K-77", "批次7", "SOUND", "K-78"].map(|lot| factory.is_recalled(lot)),

@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use formats::spelling::spelling_key;
 use ledger::{Opening, Party, Record, Subject};
 use node::PrivateValue;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
@@ -17,7 +17,7 @@ use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::LocalText;
 use workspace::backup::{BACKUP_FOLDER, list_folder};
 use workspace::open_ledger::Workspace;
-use workspace::query::names;
+use workspace::query::{names, parties};
 use workspace::records::private::find_record;
 use workspace::records::profiles::{self, PendingVersions, Version};
 use workspace::records::subjects::main_subject;
@@ -186,6 +186,20 @@ pub fn backups_here(workspace: &Workspace) -> Result<u32> {
     }
 }
 
+fn unfinished_business(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, Vec<String>>> {
+    let mut found = BTreeSet::new();
+    for alias in parties::with_duplicates(workspace, vec![partner.clone()])? {
+        for system in workspace.systems {
+            found.extend(system.unfinished_with(workspace, &alias)?);
+        }
+    }
+    let mut by_kind = BTreeMap::<String, Vec<String>>::new();
+    for (kind, number) in found {
+        by_kind.entry(kind.to_owned()).or_default().push(number);
+    }
+    Ok(by_kind)
+}
+
 /// What erasing a partner, or a contact person of it or of our own firm, would destroy.
 pub(crate) fn preview_erasure(
     workspace: &Workspace,
@@ -209,6 +223,10 @@ pub(crate) fn preview_erasure(
         holders: party_names(workspace, destroy::holders(workspace, &person.fields)?)?,
         in_clear: contact.is_none() && profiles.any(|profile| !profile.is_unlisted()),
         backups: backups_here(workspace)?,
+        unfinished: match contact {
+            Some(_) => BTreeMap::new(),
+            None => unfinished_business(workspace, &person.subject)?,
+        },
     })
 }
 

@@ -1,6 +1,7 @@
 //! Reply types for erasing a person.
 
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 use ts_rs::TS;
@@ -35,6 +36,9 @@ pub struct ErasurePreview {
     pub in_clear: bool,
     /// The number of backups in the data folder. They are not changed.
     pub backups: u32,
+    /// The numbers of the business that still needs the partner's address, under `recall` and `unbilled`.
+    #[serde(default)]
+    pub unfinished: BTreeMap<String, Vec<String>>,
 }
 
 /// A private field or document that mentions a person.

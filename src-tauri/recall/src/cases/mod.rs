@@ -3,6 +3,7 @@
 pub mod by_file;
 pub mod calls;
 mod customers;
+pub mod erasure;
 pub mod file_answers;
 pub mod files;
 mod holdings;

@@ -1,7 +1,7 @@
 //! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
 //! supports, and deliveries that earlier invoices do not cover.
 
-use super::unbilled::has_unbilled_goods;
+use super::unbilled::{has_unbilled_goods, lacks_first_invoice};
 use crate::consumers::roles::{BUSINESS, ORDER_KIND};
 use crate::{buyers, consumers, sales};
 use base::error::Result;
@@ -12,13 +12,15 @@ use systems::shared::goods::PartyRef;
 use systems::{KindId, State};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn;
-use workspace::query::names::display_name;
+use workspace::query::names::{display_name, id_of};
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::Lookups;
 
 /// Our purchases, by each product of which we have received some.
 pub(super) const RECEIVED_PRODUCT: Role = Role::new("received-product", &["order"]);
+/// Our sales with delivered goods that no invoice bills, by their buyer.
+pub(super) const UNBILLED_TO: Role = Role::new("unbilled-to", &["order"]);
 
 /// A certificate is flagged for 90 days before and after it expires.
 const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
@@ -60,7 +62,10 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
-    if view.seller == us && has_unbilled_goods(derivation, view)? {
+    if view.seller == us && lacks_first_invoice(view) {
+        derivation.relate(UNBILLED_TO, &id_of(&view.buyer));
+    } else if view.seller == us && has_unbilled_goods(derivation, view)? {
+        derivation.relate(UNBILLED_TO, &id_of(&view.buyer));
         let buyer = display_name(derivation.workspace, &view.buyer)?;
         let mut entry = entry_with_party("answer-owed", derivation.row, None, buyer);
         entry

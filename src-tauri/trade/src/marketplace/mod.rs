@@ -26,6 +26,7 @@ use unread_amount::{incomplete_balance_warning, unread_amount_error};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -131,6 +132,11 @@ impl BusinessSystem for Marketplace {
         private: &mut PrivateValues,
     ) -> Result<()> {
         attach_account(workspace, payload, private)
+    }
+
+    fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
+        let orders = derive::UNBILLED_TO.subjects(workspace, partner.as_str())?;
+        Ok(orders.iter().map(|order| ("unbilled", number_of(order))).collect())
     }
 
     fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {

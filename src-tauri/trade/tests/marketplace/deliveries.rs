@@ -67,6 +67,14 @@ fn assert_progress(factory: &Factory, delivered: &[&str], reminders: usize) {
             .map(|row| row["number"].as_str().unwrap()),
     );
     assert_eq!((numbers.as_slice(), found), (delivered, reminders));
+    let customer = factory.firm.subject("partner", "C-1");
+    let erasure = factory
+        .firm
+        .call(json!({ "call": "erase-preview", "subject": customer }));
+    assert_eq!(
+        erasure["unfinished"]["unbilled"].as_array().map_or(0, Vec::len),
+        reminders
+    );
 }
 
 #[test]

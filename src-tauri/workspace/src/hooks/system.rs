@@ -152,6 +152,11 @@ pub trait BusinessSystem: Sync {
         Vec::new()
     }
 
+    /// Business for which a partner's name and address are still needed: each kind with a number.
+    fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
+        Ok(Vec::new())
+    }
+
     /// The private fields beside a partner's profile that are erased with it, by record and name.
     fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {
         Ok(Vec::new())

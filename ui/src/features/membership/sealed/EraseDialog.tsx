@@ -68,6 +68,9 @@ function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; p
         <Paragraph>{t("erasure.local", { entries: f.number(preview.local_entries) })}</Paragraph>
       )}
       <Paragraph>{holders ? t("erasure.holders", { names: holders }) : t("erasure.no-holders")}</Paragraph>
+      {Object.entries(preview.unfinished).map(([kind, numbers = []]) => (
+        <Warning key={kind}>{t(`erasure.unfinished.${kind}`, { numbers: f.list(numbers) })}</Warning>
+      ))}
       {preview.in_clear && <Warning>{t("erasure.in-clear")}</Warning>}
       {preview.backups > 0 && <Warning>{t("erasure.backups", { backups: f.number(preview.backups) })}</Warning>}
       <Hint>{t("erasure.unknowable")}</Hint>

@@ -35,6 +35,7 @@ const mention = (name: string, retained: boolean) => ({
   readers: [],
 });
 const PREVIEW: ErasurePreview = {
+  unfinished: { recall: ["R-7"] },
   name: { en: "Anna" },
   values: ["Anna"],
   versions: 1,
@@ -71,6 +72,7 @@ it("erases a former contact with the notes that mention it, and shows whose rece
   await userEvent.click(screen.getByTestId("erase-contact-1"));
   const preview = await screen.findByTestId("erase-preview");
   expect(preview.textContent).toMatch(/Copies were sent to Rail.*backups: 2.*cannot know/);
+  expect(preview).toHaveTextContent("open recall: R-7");
   expect(requestsOf(transport, "erase")).toEqual([]);
   await userEvent.click(within(preview).getByText("Erase Anna for good"));
   expect((await screen.findByTestId("holder-awaited")).textContent).toBe("Railno receipt yet");

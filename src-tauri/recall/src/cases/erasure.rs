@@ -1,0 +1,25 @@
+//! Tells an erasure which open recalls still have to reach a partner.
+
+use super::{mail, page};
+use base::error::Result;
+use goods::supply_chain::recall_cases;
+use goods::supply_chain::recall_types::RecallStatus;
+use ledger::Subject;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+
+pub struct OpenRecalls;
+
+impl BusinessSystem for OpenRecalls {
+    fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
+        let (notices, mut open) = (mail::notices(workspace)?, Vec::new());
+        for case in recall_cases::all(workspace)? {
+            if case.status() == RecallStatus::Open
+                && page::customers_of(workspace, &case, &notices)?.contains(&partner.to_string())
+            {
+                open.push(("recall", case.details.number));
+            }
+        }
+        Ok(open)
+    }
+}
