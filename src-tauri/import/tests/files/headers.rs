@@ -292,3 +292,11 @@ fn prices_and_cartons_are_exported_as_they_are_imported() {
     assert!(text.contains(r#"1.50,"USD",24,,7.5,"610 × 406 × 305 mm""#), "{text}");
     assert_repeat_changes_nothing(&app, "products", &text, &json!({}));
 }
+
+#[test]
+fn the_origin_of_a_product_is_its_country() {
+    for header in ["Origin", "Ursprung", "Herkunft", "产地"] {
+        let mapping = formats::fields::SheetKind::Products.guess_mapping(&["SKU", "Name", header].map(str::to_owned));
+        assert!(mapping.columns.values().any(|field| field == "origin"), "{header}");
+    }
+}
