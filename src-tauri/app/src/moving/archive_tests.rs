@@ -104,6 +104,18 @@ fn credit(firm: &Machine, number: &str) {
     assert!(review.to_string().contains("consequence.brings-deals"));
 }
 
+fn assert_fsck_finds_damaged_amount(firm: &Machine, invoice: &str) {
+    let page = firm.call(json!({ "call": "open", "subject": firm.subject("invoice", invoice) }));
+    let (workspace, id) = (
+        firm.app().workspace().unwrap(),
+        page["timeline"][0]["id"].as_str().unwrap(),
+    );
+    let intact = workspace.local_store.get("openings", id).unwrap().unwrap();
+    workspace.local_store.put("openings", id, &json!("damaged")).unwrap();
+    assert_eq!(workspace.node.fsck().unwrap().faults.len(), 1);
+    workspace.local_store.put("openings", id, &intact).unwrap();
+}
+
 fn wait_for_lists(computer: &Machine, expected: &[Value]) {
     test_support::poll(|| {
         let found = lists(computer);
@@ -129,6 +141,7 @@ fn finished_business_is_brought_only_when_it_is_needed() {
     assert_eq!(page["archived"], true);
     firm.call(json!({ "call": "record", "id": page["timeline"][0]["id"] }));
     assert_eq!(known(&network, &firm), "A", "a lot in stock needs its deliveries");
+    assert_fsck_finds_damaged_amount(&firm, "E");
 
     network.validators[0].stop();
     credit(&firm, "B");

@@ -169,10 +169,10 @@ fn run_checks(mut check: Checker, folder: &Path, views: Option<Result<rusqlite::
     if !light {
         check.check_votes(folder)?;
     }
+    check.check_archive(folder)?;
     check.check_local_store(folder)?;
     check.check_documents(folder);
     check.check_mailbox(folder)?;
-    check.check_archive(folder)?;
     check.report_losses();
     let root = head.as_ref().map_or(ledger::index::EMPTY, |header| header.index_root);
     let height = head.map_or(0, |header| header.height);

@@ -119,20 +119,29 @@ impl Checker {
         Ok(())
     }
 
-    /// Checks the archive's pages, and each record against its id.
-    pub(super) fn check_archive(&mut self, folder: &Path) -> Result<()> {
+    /// Checks the archive's pages, and each record against its id and its private values.
+    fn verify_archive(&mut self, folder: &Path) -> Result<()> {
         const PAGE: u32 = 1_000;
-        let checked = self.store.with_archive(|| -> Result<()> {
-            let Some(archive) = self.store.shown_archive() else {
-                return Ok(());
-            };
-            let mut from = 0;
-            while !archive.records(from, PAGE)?.is_empty() {
-                from += u64::from(PAGE);
+        let Some(archive) = self.store.with_archive(|| self.store.shown_archive()) else {
+            return Ok(());
+        };
+        for from in (0..).step_by(PAGE as usize) {
+            let page = archive.records(from, PAGE)?;
+            if page.is_empty() {
+                break;
             }
-            open_intact(&folder.join(ARCHIVE_FILE), ARCHIVE_FILE).map(drop)
-        });
-        if let Err(error) = checked {
+            for archived in page {
+                // The others were checked with the ledger.
+                if !self.store.has_record(&archived.record.id())? {
+                    self.fields.check(&archived.record, true);
+                }
+            }
+        }
+        open_intact(&folder.join(ARCHIVE_FILE), ARCHIVE_FILE).map(drop)
+    }
+
+    pub(super) fn check_archive(&mut self, folder: &Path) -> Result<()> {
+        if let Err(error) = self.verify_archive(folder) {
             let description = describe_fault(folder, error)?;
             self.report_fault(
                 ARCHIVE_FILE,
