@@ -18,6 +18,8 @@ use workspace::open_ledger::Workspace;
 /// Local store namespace of the move.
 pub(crate) const NAMESPACE: &str = "moving";
 const REQUEST_KEY: &str = "request";
+/// The last request, from when it is cancelled until the next.
+pub(super) const CANCELLED_KEY: &str = "cancelled";
 /// The firm's name on its former ledger, from the switch until the move is concluded.
 pub(crate) const FORMER_KEY: &str = "former";
 /// The topic of the mail to our own computers: a request, or null once it is cancelled.
@@ -94,12 +96,16 @@ pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<S
         party,
     };
     announce(workspace, Some(&request))?;
+    workspace.local_store.delete(NAMESPACE, CANCELLED_KEY)?;
     Ok(workspace.local_store.put(NAMESPACE, REQUEST_KEY, &json!(request))?)
 }
 
 pub(crate) fn cancel(workspace: &Workspace) -> Result<()> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
+    }
+    if let Some(request) = workspace.local_store.get(NAMESPACE, REQUEST_KEY)? {
+        workspace.local_store.put(NAMESPACE, CANCELLED_KEY, &request)?;
     }
     workspace.local_store.delete(NAMESPACE, REQUEST_KEY)?;
     if plan::follows(workspace)? {

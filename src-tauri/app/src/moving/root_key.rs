@@ -1,15 +1,18 @@
 //! What a replaced root key means for a move: the firm registers as the party of its current one.
 
-use super::{plan, request};
+use super::plan;
+use super::request::{self, CANCELLED_KEY, NAMESPACE, Request};
 use base::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey, Record};
 use node::StoredRecord;
 use systems::Payload;
 use systems::parties::state::{Mandate, PartyState};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::keys::SUSPECT_FORMER_ROOT;
 use workspace::open_ledger::Workspace;
 use workspace::records::subjects::parse_payload;
+use workspace::signing::types::SigningEffect;
 
 /// The firm's party in the alliance. Only a party's first key can register it, and that may be lost or stolen.
 pub(crate) fn new_party(old: &Workspace) -> Result<Party> {
@@ -54,5 +57,21 @@ impl BusinessSystem for KeptWhileMoving {
             return Err(ErrorCode::MoveUnderWay.into());
         }
         Ok(())
+    }
+
+    /// A move that was stopped can go on only under the same key.
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        if let Payload::RootReplaced(_) = signing.payload
+            && let Some(stopped) = signing
+                .workspace
+                .local_store
+                .get_as::<Request>(NAMESPACE, CANCELLED_KEY)?
+            && stopped.party == new_party(signing.workspace)?
+        {
+            let genesis = request::parse_invitation(&stopped.invitation)?.genesis;
+            let warning = effect_message("consequence.move-left-behind", []).with_value("network", genesis.name());
+            return Ok(vec![warning.with_value("id", stopped.party)]);
+        }
+        Ok(Vec::new())
     }
 }

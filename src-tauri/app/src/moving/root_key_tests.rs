@@ -125,7 +125,10 @@ fn only_a_theft_interrupts_a_move_and_its_records_stay_marked() {
     wait_for(&firm, "applying");
     let routine =
         json!({ "call": "review", "payloads": [{ "kind": "parties.root-replaced.1", "body": replacement(&firm) }] });
-    assert_eq!(call_error_code(firm.app(), routine), "move.under-way");
+    assert_eq!(call_error_code(firm.app(), routine.clone()), "move.under-way");
+    firm.call(json!({ "call": "move-cancel" }));
+    assert!(firm.call(routine).to_string().contains("consequence.move-left-behind"));
+    start(&firm, &network);
     replace_root(&firm, true);
     super::tests::define(&firm, "Q");
     firm.wait_until(&json!({ "call": "move-status" }), "the obstacle", |status| {
