@@ -82,6 +82,7 @@ error_codes! {
     BadFounding = "bad-founding",
     BadLimit = "bad-limit",
     BadProxy = "bad-proxy",
+    ProxyDamaged = "proxy-damaged",
     BadRecord = "bad-record",
     BadReply = "bad-reply",
     BadSample = "bad-sample",

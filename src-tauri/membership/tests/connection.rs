@@ -16,6 +16,17 @@ fn desktop_joins_through_a_proxy_with_a_login() {
     let mut desktop = network.invite("Behind a proxy", "DE", "buyer");
     let set_proxy =
         |password: Value| json!({ "call": "set-proxy", "address": address, "user": proxy::USER, "password": password });
+    desktop
+        .app()
+        .local_store
+        .put("settings", "proxy", &json!("damaged"))
+        .unwrap();
+    desktop.stop();
+    desktop.start();
+    assert_eq!(
+        desktop.app().call(json!({ "call": "proxy" })).unwrap_err()["code"],
+        "proxy-damaged"
+    );
     desktop.call(set_proxy(json!("wrong")));
     // From here on only the proxy can reach the validator.
     let move_validator = |desktop: &mut Machine, to: &str| {

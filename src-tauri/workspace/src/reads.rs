@@ -1,6 +1,7 @@
 //! Keeps a failed read apart from data that is absent.
 
 use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
 use node::LocalStore;
 use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
@@ -49,6 +50,18 @@ impl Lookups {
             self.0.get_or_init(|| error);
             None
         })
+    }
+}
+
+/// A choice whose default the user sees and can change. A damaged one is logged, since an error would block
+/// the page on which it is made.
+pub fn preference<T: DeserializeOwned>(store: &LocalStore, space: &str, key: &str) -> Result<Option<T>> {
+    match store.get_as(space, key).map_err(UserError::from) {
+        Err(error) if error.code.as_str() == "node.damaged" => {
+            warn_on_error("read a preference", Err::<(), _>(error));
+            Ok(None)
+        }
+        read => read,
     }
 }
 

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use workspace::local::import_history::{ANSWERS_NAMESPACE, ImportRun, RUNS_NAMESPACE};
+use workspace::reads::preference;
 
 /// Rows and cells that a question names.
 const EXAMPLES: usize = 3;
@@ -146,8 +147,8 @@ pub(super) fn remember(
             continue;
         };
         // A repeat that signs nothing leaves the answer with the import that can be undone.
-        let before = local_store.get(ANSWERS_NAMESPACE, &question.id).ok().flatten();
-        if import.is_some() || before.is_none_or(|before| before["answer"] != answer) {
+        let before = preference::<StoredAnswer>(local_store, ANSWERS_NAMESPACE, &question.id)?;
+        if import.is_some() || before.is_none_or(|before| before.answer != answer) {
             let (topic, value, column) = (question.topic.clone(), question.value.clone(), question.column.clone());
             let stored = StoredAnswer {
                 topic,

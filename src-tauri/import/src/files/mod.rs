@@ -110,6 +110,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::SourceFile;
 use workspace::query::views;
+use workspace::reads::preference;
 
 /// Rows shown as a sample.
 const SAMPLE_ROWS: usize = 20;
@@ -373,9 +374,8 @@ fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
 }
 
 fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>> {
-    let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
     // An error would block these headers for good. The preview shows the guessed mapping, which then replaces this one.
-    let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let stored: Option<Mapping> = preference(local_store, MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
     let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
         return Ok(None);
     };

@@ -8,7 +8,7 @@ use super::validators::current_validators;
 use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
 use ledger::{Party, PublicKey};
-use node::transport::Limits;
+use node::transport::{Limits, Proxy};
 use node::{
     Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Network, NetworkConfig, Node, Options,
     ValidatorDescriptor,
@@ -92,7 +92,7 @@ pub fn open(
         device: device::issue_certificate(&node, keys, party, node_key, clock.now())?,
         workers: if is_validator { VALIDATOR_IO_THREADS } else { 1 },
         limits: Limits::default(),
-        proxy: proxy::load(local_store, keys)?,
+        proxy: proxy_unless_damaged(local_store, keys)?,
     };
     let network = Network::start(&node, membership)?;
     if let Some(reading) = keys.recipient_secret(DECRYPTION_KEY) {
@@ -104,6 +104,14 @@ pub fn open(
         ensure_listening(&network, &invitation.seats, node_options),
     );
     Ok((node, network))
+}
+
+/// Settings reports a damaged proxy, and can be reached only once the ledger is open.
+fn proxy_unless_damaged(local_store: &LocalStore, keys: &Keystore) -> Result<Option<Proxy>> {
+    match proxy::load(local_store, keys) {
+        Err(error) if error.code == ErrorCode::ProxyDamaged => Ok(None),
+        proxy => proxy,
+    }
 }
 
 /// Adds the local validator to the invitation once its vote key is in the validator set. Until then this node is an

@@ -9,6 +9,7 @@ use serde_json::json;
 use workspace::firm_data::namespaces::DOCUMENT_LANGUAGE;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::reads::preference;
 
 const DEFAULT: &str = "en";
 
@@ -38,8 +39,7 @@ pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str
 
 /// The language last chosen for this customer, or that of the order, or English.
 pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Result<String> {
-    let stored = workspace.local_store.get(DOCUMENT_LANGUAGE, &store_key(consignment))?;
-    let stored: Option<Choice> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let stored: Option<Choice> = preference(&workspace.local_store, DOCUMENT_LANGUAGE, &store_key(consignment))?;
     let agreed = &consignment.language;
     let stored = stored.filter(|choice| agreed.is_none() || choice.instead_of == *agreed);
     let language = stored.map(|choice| choice.language).or_else(|| agreed.clone());

@@ -1,9 +1,10 @@
 //! Stores the proxy through which validators are reached.
 
 use super::secrets;
+use crate::reads::preference;
 use base::error::{ErrorCode, Result};
 use node::transport::{Address, Proxy};
-use node::{Keystore, LocalStore};
+use node::{Keystore, LocalStore, NodeError};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use ts_rs::TS;
@@ -28,10 +29,12 @@ struct StoredProxy {
 }
 
 fn stored(local_store: &LocalStore) -> Result<StoredProxy> {
-    let stored = local_store.get(STORE_NAMESPACE, PROXY_KEY)?;
-    Ok(stored
-        .and_then(|value| serde_json::from_value(value).ok())
-        .unwrap_or_default())
+    match local_store.get_as::<StoredProxy>(STORE_NAMESPACE, PROXY_KEY) {
+        Ok(None) => Ok(StoredProxy::default()),
+        Ok(Some(stored)) if stored.setting.address.parse::<Address>().is_ok() => Ok(stored),
+        Ok(Some(_)) | Err(NodeError::Damaged { .. }) => Err(ErrorCode::ProxyDamaged.into()),
+        Err(error) => Err(error.into()),
+    }
 }
 
 /// The setting, without the password.
@@ -53,7 +56,8 @@ pub fn save(local_store: &LocalStore, keys: &Keystore, setting: &ProxySetting, p
         local_store.delete(STORE_NAMESPACE, PROXY_KEY)?;
         return Ok(());
     }
-    let (address, before) = (parse_address(&setting.address)?.to_string(), stored(local_store)?);
+    let address = parse_address(&setting.address)?.to_string();
+    let before: StoredProxy = preference(local_store, STORE_NAMESPACE, PROXY_KEY)?.unwrap_or_default();
     let password = match password {
         Some(password) => secrets::seal(keys, password)?,
         None if before.setting.address == address => before.password,

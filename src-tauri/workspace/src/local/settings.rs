@@ -1,6 +1,7 @@
 //! Stores the user's settings: language, colour scheme and sounds.
 
 use crate::listeners::Listeners;
+use crate::reads::preference;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use node::LocalStore;
@@ -34,9 +35,7 @@ pub fn set_window_language(language: Language) {
 
 /// The stored settings, or the defaults.
 pub fn read(local_store: &LocalStore) -> Result<Settings> {
-    let stored = local_store
-        .get(STORE_NAMESPACE, SETTINGS_KEY)?
-        .and_then(|value| serde_json::from_value(value).ok());
+    let stored = preference(local_store, STORE_NAMESPACE, SETTINGS_KEY)?;
     Ok(stored.unwrap_or_else(|| Settings {
         language: "system".to_owned(),
         scheme: "system".to_owned(),

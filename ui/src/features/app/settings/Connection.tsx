@@ -85,7 +85,7 @@ export function ConnectionSection() {
   return (
     <Section title={t("connection.title")}>
       <ErrorBanner error={proxy.error} />
-      {proxy.data && <ProxyForm saved={proxy.data} />}
+      {!proxy.isPending && <ProxyForm saved={proxy.data ?? { address: "", user: "" }} />}
     </Section>
   );
 }
