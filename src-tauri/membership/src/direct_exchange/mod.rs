@@ -324,43 +324,38 @@ impl<'a> PageContext<'a> {
     }
 
     /// Both sides have both records.
-    fn is_agreed(&self, answer: &Record, payload: &Payload) -> bool {
+    fn is_agreed(&self, answer: &Record, payload: &Payload) -> Result<bool> {
         if !is_acceptance(payload) {
-            return false;
+            return Ok(false);
         }
         if *answer.party() != self.own_party {
-            return true;
+            return Ok(true);
         }
         // A third firm holding the record does not make it agreed.
-        let mut others = answer.refers().iter().filter_map(|id| self.author(id));
         let holders = self.record_holders(&answer.id());
-        others.any(|author| holders.contains(&author))
+        for id in answer.refers() {
+            let answered = self.workspace.node.known_record(id)?;
+            if answered.is_some_and(|record| holders.contains(record.party())) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
-    /// The author of a pending or confirmed record.
-    fn author(&self, id: &Hash) -> Option<Party> {
-        let pending = self.outbox.iter().find(|record| record.id() == *id);
-        pending.map(|record| *record.party()).or_else(|| {
-            let confirmed = self.workspace.node.record(id).ok().flatten()?;
-            Some(*confirmed.record.party())
-        })
-    }
-
-    fn exchange_status(&self, record: &Record, payload: &Payload) -> ExchangeStatus {
-        let answers = self
-            .outbox
-            .iter()
-            .filter(|answer| answer.refers().contains(&record.id()));
-        let mut answers = answers.filter_map(|answer| Some((answer, parse_payload(answer)?)));
-        if self.is_agreed(record, payload)
-            || answers.any(|(answer, answer_payload)| self.is_agreed(answer, &answer_payload))
-        {
+    fn exchange_status(&self, record: &Record, payload: &Payload) -> Result<ExchangeStatus> {
+        let mut is_agreed = self.is_agreed(record, payload)?;
+        for answer in self.outbox.iter().filter(|one| one.refers().contains(&record.id())) {
+            if let Some(payload) = parse_payload(answer) {
+                is_agreed |= self.is_agreed(answer, &payload)?;
+            }
+        }
+        Ok(if is_agreed {
             ExchangeStatus::Agreed
         } else if *record.party() != self.own_party || !self.record_holders(&record.id()).is_empty() {
             ExchangeStatus::Shared
         } else {
             ExchangeStatus::Signed
-        }
+        })
     }
 
     fn pending_line(&self, record: &Record) -> Result<PendingRecordLine> {
@@ -379,7 +374,7 @@ impl<'a> PageContext<'a> {
             name: self.party_name(record.party())?,
             mine,
             claimed: record.claimed().to_string(),
-            progress: self.exchange_status(record, &payload),
+            progress: self.exchange_status(record, &payload)?,
             held_by: holders
                 .iter()
                 .map(|party| self.party_name(party))

@@ -348,14 +348,19 @@ impl PrivateFields {
             let page = self.local_store.page(OPENINGS_SPACE, &last, PAGE_SIZE)?;
             let Some((end, _)) = page.last() else { break };
             last.clone_from(end);
-            let stored = page
-                .into_iter()
-                .map(|(_, stored)| serde_json::from_value::<StoredOpenings>(stored));
-            let shared = stored
-                .flatten()
-                .filter(|stored| [self.own_party, party].contains(&stored.author));
-            let opened = shared.filter_map(|stored| at_rest::decrypt(&self.local_store, stored.openings).ok());
-            let openings: Vec<Opening> = opened.flatten().collect();
+            let mut openings = Vec::new();
+            for (record, stored) in page {
+                let opened = match serde_json::from_value::<StoredOpenings>(stored) {
+                    Ok(stored) if ![self.own_party, party].contains(&stored.author) => continue,
+                    Ok(stored) => at_rest::decrypt(&self.local_store, stored.openings),
+                    Err(_) => Err(NodeError::damaged(LOCAL_STORE_FILE, "malformed private fields")),
+                };
+                match opened {
+                    // It must not keep all others from the peer; `fsck` names it.
+                    Err(NodeError::Damaged { .. }) => tracing::warn!(%record, "damaged private fields are not sent"),
+                    opened => openings.extend(opened?),
+                }
+            }
             self.enqueue(&node, openings.iter().filter(|opening| is_readable_by(opening, &party)))?;
         }
         self.local_store.put(PEERS_SPACE, &node, &desktop)
