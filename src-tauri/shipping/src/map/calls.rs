@@ -14,7 +14,10 @@ calls!(
         /// The first of a page of 5,000, from 0.
         #[ts(optional)]
         offset: Option<u32>,
+        /// Only those that are late, expected late or held.
+        #[ts(optional)]
+        late: Option<bool>,
     ) -> Result<ShipmentMap> {
-        super::read(workspace, &text, offset.unwrap_or(0))
+        super::read(workspace, &text, offset.unwrap_or(0), late == Some(true))
     }
 );

@@ -10,13 +10,14 @@ use base::error::Result;
 use formats::gazetteer;
 use formats::gazetteer::types::PlaceList;
 use node::RowQuery;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::view::ShipmentView;
 use systems::shared::goods::Place;
 use systems::view::Row;
 use types::{MappedShipment, MappedStop, ShipmentMap};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::query::shipments::board;
 use workspace::query::view_types::View;
 
 /// Shipments on the map at once; each one's records are read.
@@ -90,8 +91,23 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
     }
 }
 
+/// The subjects of all pages of a query.
+fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<String>> {
+    let mut subjects = BTreeSet::new();
+    for chip in ["late", "held"] {
+        let all = RowQuery {
+            chip: chip.to_owned(),
+            offset: 0,
+            limit: u32::MAX,
+            ..query.clone()
+        };
+        subjects.extend(board(workspace, all)?.rows.into_iter().map(|row| row.subject));
+    }
+    Ok(Vec::from_iter(subjects))
+}
+
 /// A page of our shipments that are neither delivered nor cancelled and contain the words of `text`.
-pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32) -> Result<ShipmentMap> {
+pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only: bool) -> Result<ShipmentMap> {
     let query = RowQuery {
         type_filter: vec!["shipment".to_owned()],
         text: text.to_owned(),
@@ -106,7 +122,18 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32) -> Result<Shi
         now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };
-    let page = workspace::query::shipments::board(workspace, query)?;
+    let late = RowQuery {
+        among: Some(late_or_held(workspace, &query)?),
+        ..query.clone()
+    };
+    let (shown, counted) = if is_late_only { (late, query) } else { (query, late) };
+    let page = board(workspace, shown)?;
+    let others = board(workspace, RowQuery { limit: 1, ..counted })?.total;
+    let (open, late) = if is_late_only {
+        (others, page.total)
+    } else {
+        (page.total, others)
+    };
     let (pending, mut index, mut shipments) = (PendingView::new(workspace), PlaceIndex::default(), Vec::new());
     for mut row in page.rows {
         if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
@@ -118,5 +145,7 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32) -> Result<Shi
         places: index.places,
         shipments,
         total: page.total,
+        open,
+        late,
     })
 }

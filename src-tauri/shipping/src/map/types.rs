@@ -14,6 +14,10 @@ pub struct ShipmentMap {
     pub shipments: Vec<MappedShipment>,
     /// How many match, on all pages.
     pub total: u32,
+    /// How many open shipments contain the text.
+    pub open: u32,
+    /// How many of those are late, expected late or held.
+    pub late: u32,
 }
 
 /// An open shipment on the map.

@@ -300,6 +300,8 @@ fn a_train_waits_and_departs_where_it_was_transloaded() {
     let (train, place) = (&draft["shipments"], &draft["departs_from"]);
     let outlook = call_ok(&app, json!({ "call": "shipment-outlook", "shipment": train[0] }));
     let map = call_ok(&app, json!({ "call": "shipment-map", "text": "" }));
+    let late = call_ok(&app, json!({ "call": "shipment-map", "text": "", "late": true }));
+    assert_eq!([&map["late"], &late["total"], &late["open"]], [1, 1, 2]);
     let mapped = &map["places"][map["shipments"][0]["at"].as_u64().unwrap() as usize];
     for shown in [place, &outlook["dwell"]["place"], mapped] {
         assert_eq!(shown["locode"], "KZDOS");

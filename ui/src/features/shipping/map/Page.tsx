@@ -163,13 +163,13 @@ function ChosenList({ shipments, close }: { shipments: MappedShipment[]; close()
   );
 }
 
-function OpenShipments({ map, lateOnly }: { map: ShipmentMap; lateOnly: boolean }) {
+function OpenShipments({ map }: { map: ShipmentMap }) {
   const locale = useLocale();
   const { t } = locale;
   const [chosen, setChosen] = useState(new Set<string>());
   const choice: Choice = { chosen, choose: (all) => setChosen(new Set(all.map(({ row }) => row.subject))) };
   const findWay = useWayFinder(map.shipments.some(({ ahead }) => ahead.some((stop) => stop.mode === "vessel")));
-  const shown = useMemo(() => (lateOnly ? map.shipments.filter(isLate) : map.shipments), [map, lateOnly]);
+  const shown = map.shipments;
   const positions = useMemo(
     () => shown.flatMap((one) => positionOf(map, one, findWay, currentTime().getTime()) ?? []),
     [map, shown, findWay],
@@ -209,12 +209,11 @@ export function ShipmentMapPage() {
   const [[text, setText], [lateOnly, setLateOnly]] = [useState(""), useState(false)];
   const [offset, setOffset] = useState(0);
   const query = useCall(
-    { call: "shipment-map", text: useDebouncedValue(text, 250)[0], offset },
+    { call: "shipment-map", text: useDebouncedValue(text, 250)[0], offset, late: lateOnly },
     { keepPrevious: true },
   );
   const total = query.data?.total ?? 0;
   if (query.data && offset > 0 && offset >= total) setOffset(0);
-  const all = query.data?.shipments ?? [];
   return (
     <PageFrame layout="list">
       <PageHead title={t("map.title")}>
@@ -230,8 +229,11 @@ export function ShipmentMapPage() {
               id={late ? "chip-late" : "chip-all"}
               pressed={late === lateOnly}
               label={t(late ? "map.late" : "lists.all")}
-              count={f.number(late ? all.filter(isLate).length : all.length)}
-              onClick={() => setLateOnly(late)}
+              count={f.number(query.data?.[late ? "late" : "open"] ?? 0)}
+              onClick={() => {
+                setLateOnly(late);
+                setOffset(0);
+              }}
             />
           ))}
         </fieldset>
@@ -247,7 +249,7 @@ export function ShipmentMapPage() {
       </div>
       {query.isError && <QueryError query={query} />}
       {query.isPending && <LoadingSkeleton lines={10} />}
-      {query.data && <OpenShipments map={query.data} lateOnly={lateOnly} />}
+      {query.data && <OpenShipments map={query.data} />}
     </PageFrame>
   );
 }

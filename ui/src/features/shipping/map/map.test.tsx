@@ -22,6 +22,8 @@ const MAP: ShipmentMap = {
   places: [place("Xi'an", 109, 34), place("Dostyk", 82, 45), place("Duisburg", 7, 51)],
   shipments: [shipment("A", 0), shipment("B", 0, "2020-01-01T00:00:00.000Z"), shipment("C", 1), shipment("D", null)],
   total: 4,
+  open: 4,
+  late: 1,
 };
 
 describe("a sea route", () => {
