@@ -79,10 +79,37 @@ fn find_conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
     others.filter(contradicts).map(Record::id).collect()
 }
 
+/// All subjects whose states decide whether a record is valid, and what it changes.
+fn inputs_of(record: &Record) -> impl Iterator<Item = Subject> {
+    let named = record.subjects().iter().chain(record.reads()).cloned();
+    named.chain(systems::authority_subjects(record.party()))
+}
+
+/// The outbox records on which these subjects and records depend, directly or through others, in their order.
+fn dependencies(outbox: Vec<Record>, mut subjects: BTreeSet<Subject>, mut ids: BTreeSet<Hash>) -> Vec<Record> {
+    let mut needed = Vec::new();
+    for record in outbox.into_iter().rev() {
+        if ids.contains(&record.id()) || record.subjects().iter().any(|subject| subjects.contains(subject)) {
+            subjects.extend(inputs_of(&record));
+            ids.extend(record.refers());
+            needed.push(record);
+        }
+    }
+    needed.reverse();
+    needed
+}
+
 impl Chain {
     /// Validates records as in the next block, on top of the outbox; nothing is stored.
     pub fn check(&mut self, now: Time, candidates: &[Candidate]) -> Result<Vec<Result<(), Violation>>, NodeError> {
-        self.with_outbox_applied(now, |chain, at| {
+        let records = || candidates.iter().map(|candidate| &candidate.record);
+        let referred = records().flat_map(Record::refers).copied().collect();
+        let needed = dependencies(
+            self.store.pending_records()?,
+            records().flat_map(inputs_of).collect(),
+            referred,
+        );
+        self.with_applied(now, needed, |chain, at| {
             candidates
                 .iter()
                 .map(|candidate| {
@@ -315,9 +342,9 @@ impl Chain {
         Ok(outcomes)
     }
 
-    /// Applies the outbox to the overlay, because new records build on our pending ones.
-    fn apply_outbox(&mut self, at: &BlockContext<'_>) -> Result<(), NodeError> {
-        for record in self.store.pending_records()? {
+    /// Applies outbox records to the overlay, because new records build on our pending ones.
+    fn apply_pending(&mut self, at: &BlockContext<'_>, records: Vec<Record>) -> Result<(), NodeError> {
+        for record in records {
             let pending = Candidate::parse(record);
             // A record that the rules no longer allow changes nothing.
             let applied = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
@@ -337,7 +364,8 @@ impl Chain {
 
     /// A subject's state once the outbox is confirmed.
     pub fn pending_entry(&mut self, now: Time, subject: &Subject) -> Result<Option<Entry>, NodeError> {
-        self.with_outbox_applied(now, |chain, _| chain.overlay.entry(&chain.store, subject))
+        let needed = dependencies(self.store.pending_records()?, [subject.clone()].into(), BTreeSet::new());
+        self.with_applied(now, needed, |chain, _| chain.overlay.entry(&chain.store, subject))
     }
 
     /// The states of all subjects that the outbox writes, once it is confirmed, plus those proved by evidence.
@@ -364,13 +392,23 @@ impl Chain {
         now: Time,
         find: impl FnOnce(&mut Self, &BlockContext<'_>) -> Result<T, NodeError>,
     ) -> Result<T, NodeError> {
+        self.with_applied(now, self.store.pending_records()?, find)
+    }
+
+    /// Like [`Self::with_outbox_applied`], with only these of its records.
+    fn with_applied<T>(
+        &mut self,
+        now: Time,
+        records: Vec<Record>,
+        find: impl FnOnce(&mut Self, &BlockContext<'_>) -> Result<T, NodeError>,
+    ) -> Result<T, NodeError> {
         let alliance = self.alliance(self.next_rules());
         let at = BlockContext {
             height: self.height() + 1,
             time: self.next_block_time(now),
             alliance: &alliance,
         };
-        let found = self.apply_outbox(&at).and_then(|()| find(self, &at));
+        let found = self.apply_pending(&at, records).and_then(|()| find(self, &at));
         self.overlay.discard(self.newest_subject);
         found
     }
