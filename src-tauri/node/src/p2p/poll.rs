@@ -15,7 +15,7 @@ use bytes::Bytes;
 use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record, Time};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant, SystemTime};
@@ -264,8 +264,8 @@ impl Poller {
             "read the archive",
             node.copies_to_submit().map(|copies| ready.extend(copies)),
         );
-        self.submitted_at
-            .retain(|id, _| ready.iter().any(|record| record.id() == *id));
+        let ready_ids: BTreeSet<Hash> = ready.iter().map(Record::id).collect();
+        self.submitted_at.retain(|id, _| ready_ids.contains(id));
         match node.stamp_terms() {
             Ok(Some(terms)) => warn_on_error("stamp records", self.submit_stamped(terms, &ready)),
             Ok(None) | Err(_) => self.submit_outbox(&ready),
