@@ -13,7 +13,7 @@ use base::logging::run_logged;
 use formats::fields::SheetKind;
 use formats::table::Mapping;
 use ledger::Record;
-use node::{BatchTicket, Outcome};
+use node::Outcome;
 use serde_json::json;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -22,7 +22,7 @@ use workspace::follow_up;
 use workspace::local::import_history;
 use workspace::open_ledger::{Identity, Workspace};
 use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
-use workspace::records::submit::{reporting_stored_records, take_receipts};
+use workspace::records::submit::{Submission, reporting_stored_records};
 use workspace::records::{edits, private};
 use workspace::signing::types::SignResult;
 
@@ -256,7 +256,7 @@ struct SignedBatch {
 struct SubmittedBatch {
     partners: usize,
     rows: Vec<((u32, String), Record)>,
-    ticket: BatchTicket,
+    submission: Submission,
 }
 
 impl SignedBatch {
@@ -303,7 +303,7 @@ impl SignedBatch {
         Ok(SubmittedBatch {
             partners: self.partners,
             rows,
-            ticket: workspace.node.submit_batch(self.records)?,
+            submission: Submission::start(workspace, self.records)?,
         })
     }
 }
@@ -311,7 +311,7 @@ impl SignedBatch {
 impl SubmittedBatch {
     /// Waits for the outcome and adds it to the job's progress.
     fn settle(self, workspace: &Workspace, job: &ImportJob) -> Result<()> {
-        let receipts = take_receipts(self.ticket.wait())?;
+        let receipts = self.submission.receipts(workspace)?;
         private::discard_refused(workspace, &receipts)?;
         let mut refused = Vec::new();
         for (receipt, ((row, id), record)) in receipts.into_iter().skip(self.partners).zip(&self.rows) {

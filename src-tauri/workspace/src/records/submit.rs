@@ -7,7 +7,8 @@ use crate::open_ledger::{Identity, Workspace};
 use crate::signing::types::SignResult;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
-use node::{NodeError, Outcome, Receipt};
+use node::transport::Presence;
+use node::{BatchTicket, NodeError, Outcome, Receipt};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -67,32 +68,71 @@ pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// records are then stored in the outbox and pending.
 pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
     import_history::note(workspace, &records)?;
-    let Some(network) = workspace.network() else {
+    if workspace.network().is_none() {
         return take_receipts(workspace.node.submit(records));
-    };
-    let ids: Vec<Hash> = records.iter().map(Record::id).collect();
+    }
     edits::note(workspace, &records)?;
-    let batch = workspace.node.submit_batch(records)?;
-    let mut waited = Duration::ZERO;
-    let mut saved = false;
-    loop {
-        if let Some(receipts) = batch.wait_for(POLL_INTERVAL).transpose() {
-            return take_receipts(receipts);
-        }
-        waited += POLL_INTERVAL;
-        if !saved {
-            let waiting: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
-            saved = ids.iter().all(|id| waiting.contains(id));
-            if saved {
-                network.notify_outbox();
+    Submission::start(workspace, records)?.wait(workspace, || Ok(true))
+}
+
+/// Whether no block can be expected: this node has halted, or too few validators answer.
+fn is_stalled(workspace: &Workspace) -> Result<bool> {
+    let set = workspace.node.validators_of(u64::MAX)?;
+    let is_offline = |key| {
+        matches!(
+            workspace.network().map(|network| network.presence(key)),
+            Some(Presence::Offline(_))
+        )
+    };
+    let others = set.validators().iter().filter(|one| !is_offline(&one.key));
+    Ok(workspace.node.halt_reason().is_some() || !set.is_quorum(others.map(|one| one.weight).sum()))
+}
+
+/// Records that were handed to the node.
+pub struct Submission {
+    ids: Vec<Hash>,
+    ticket: BatchTicket,
+}
+
+impl Submission {
+    pub fn start(workspace: &Workspace, records: Vec<Record>) -> Result<Self> {
+        Ok(Self {
+            ids: records.iter().map(Record::id).collect(),
+            ticket: workspace.node.submit_batch(records)?,
+        })
+    }
+
+    /// For bulk work, which reports refusals and must not outrun the validators: waits for a decision, if one can come.
+    pub fn receipts(self, workspace: &Workspace) -> Result<Vec<Receipt>> {
+        self.wait(workspace, || is_stalled(workspace))
+    }
+
+    fn wait(self, workspace: &Workspace, may_stay_pending: impl Fn() -> Result<bool>) -> Result<Vec<Receipt>> {
+        let Self { ids, ticket } = self;
+        let Some(network) = workspace.network() else {
+            return take_receipts(ticket.wait());
+        };
+        let mut waited = Duration::ZERO;
+        let mut saved = false;
+        loop {
+            if let Some(receipts) = ticket.wait_for(POLL_INTERVAL).transpose() {
+                return take_receipts(receipts);
             }
-        }
-        if saved && waited >= DECISION_TIMEOUT {
-            let signed = |id| Receipt {
-                id,
-                outcome: Outcome::Signed,
-            };
-            return take_receipts(Ok(ids.into_iter().map(signed).collect()));
+            waited += POLL_INTERVAL;
+            if !saved {
+                let waiting: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
+                saved = ids.iter().all(|id| waiting.contains(id));
+                if saved {
+                    network.notify_outbox();
+                }
+            }
+            if saved && waited >= DECISION_TIMEOUT && may_stay_pending()? {
+                let signed = |id| Receipt {
+                    id,
+                    outcome: Outcome::Signed,
+                };
+                return take_receipts(Ok(ids.into_iter().map(signed).collect()));
+            }
         }
     }
 }
