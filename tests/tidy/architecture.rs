@@ -20,11 +20,11 @@ pub mod crate_edges {
             "src-tauri/node/Cargo.toml",
             &["ledger", "consensus", "systems", "transport"],
         ),
-        ("src-tauri/bench/Cargo.toml", &["ledger", "systems", "node", "app"]),
         (
-            "src-tauri/sim/Cargo.toml",
-            &["ledger", "systems", "node", "app", "bench"],
+            "src-tauri/bench/Cargo.toml",
+            &["ledger", "systems", "node", "app", "sim"],
         ),
+        ("src-tauri/sim/Cargo.toml", &["ledger", "systems", "node", "base"]),
         (
             "src-tauri/cli/Cargo.toml",
             &["ledger", "systems", "node", "app", "bench", "sim"],

@@ -1,7 +1,7 @@
 //! `sealroad bench`: runs benchmarks and prints the results. Compare ratios within one run; absolute figures depend on
 //! the machine.
 
-pub mod traffic;
+pub use sim::traffic;
 
 mod app_calls;
 mod board;

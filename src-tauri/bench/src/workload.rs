@@ -109,3 +109,31 @@ pub fn count_kinds(signed: &[Vec<u8>]) -> usize {
         .filter_map(|bytes| Record::parse(bytes).ok());
     first.map(|record| record.kind().clone()).collect::<BTreeSet<_>>().len()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::solo::{create_ledger, ensure_confirmed, set_up_firms};
+    use base::files::TempFolder;
+    use ledger::Party;
+
+    #[test]
+    fn trades_are_confirmed_and_arrival_reaches_five_systems() {
+        let folder = TempFolder::create().unwrap();
+        let bench = create_ledger(&folder.0).unwrap();
+        let mut traffic = set_up_firms(&bench.node, Workload::Trades).unwrap();
+        let records = traffic.interleaved_trades(0).unwrap();
+        assert_eq!(records.len(), RECORDS_PER_REQUEST);
+        for step in records.chunks(FIRM_COUNT) {
+            let firms: BTreeSet<&Party> = step.iter().map(Record::party).collect();
+            assert_eq!(firms.len(), FIRM_COUNT, "{}", step[0].kind());
+        }
+        let mut newest = records.iter().rev();
+        let arrived = newest.find(|record| record.kind().as_str() == "logistics.arrived.1");
+        let moved = arrived.unwrap().subjects().iter();
+        let moved: BTreeSet<&str> = moved.filter_map(|subject| subject.as_str().split(':').next()).collect();
+        let subject_types = ["contract", "credit", "filing", "order", "shipment"];
+        assert_eq!(moved, BTreeSet::from(subject_types));
+        ensure_confirmed(bench.node.submit(records).unwrap()).unwrap();
+    }
+}

@@ -15,10 +15,11 @@ mod machine;
 mod messaging;
 mod plan;
 mod rng;
+pub mod traffic;
 mod workload;
 mod world;
 
-use app::UserError;
+use base::error::UserError;
 use clap::Args;
 use invariants::InvariantViolation;
 use ledger::{Hash, Record};

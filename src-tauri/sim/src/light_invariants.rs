@@ -3,7 +3,7 @@
 
 use super::invariants::invariant_violation;
 use super::world::{SimAbort, World};
-use app::UserError;
+use base::error::UserError;
 use ledger::light::page::PageAsked;
 use ledger::{Hash, Subject};
 use node::Halt;

@@ -1,7 +1,7 @@
 //! A simulated light node: a real driver on a real folder, with its pending request and crash injection.
 
 use super::machine::{CrashPoint, SimTime as Time, SkewedClock, copy_if_exists, derive_key, file_error};
-use app::UserError;
+use base::error::UserError;
 use ledger::{Anchor, Genesis, Hash, Party, PublicKey, Record, Subject, Trusted};
 use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, SyncStep, Timeouts, core_subjects};
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@ use super::light_node::SimLightNode;
 use super::machine::{CrashPoint, Machine};
 use super::plan::Scenario;
 use super::world::{SimAbort, World};
-use app::UserError;
+use base::error::UserError;
 use ledger::light::page::{HeadersAsked, PageAsked};
 use ledger::{Hash, SecretKey};
 use node::sans_io::{BftEvent, PeerMessage, SyncRequest};

@@ -1,7 +1,7 @@
 //! A simulated validator machine: a real node driver on a real folder, with a skewable clock and crash injection.
 
 use super::plan::Mutant;
-use app::UserError;
+use base::error::UserError;
 use ledger::{Genesis, Hash, PublicKey, SecretKey, Time};
 use node::sans_io::{BftAction, BftEvent, DecidedBlock, Driver, DriverConfig, Now, Timeouts};
 use node::{Clock, SavePoint};

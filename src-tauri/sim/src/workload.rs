@@ -1,8 +1,8 @@
 //! The simulation's workload: firm registrations, shipments and validator votes, each resubmitted until it is
 //! confirmed.
 
-use app::{ErrorCode, UserError};
-use bench::traffic::{Traffic, build_payload};
+use crate::traffic::{Traffic, build_payload};
+use base::error::{ErrorCode, UserError};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, Subject, Validator, ValidatorSet};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

@@ -46,13 +46,13 @@ pub fn run(names: &[&str]) -> Result<bool> {
 fn build(name: &str, mutations: &[Mutation]) -> Result<PathBuf> {
     let dir = paths::repo("target/mutants");
     mutation::sync_copy(&dir.join("tree"), mutations)?;
-    Cmd::new("cargo build --locked --package sealroad --bin sealroad", 60)
+    Cmd::new("cargo build --locked --package sim --example simulate", 60)
         .arg("--manifest-path")
         .arg(dir.join("tree/Cargo.toml"))
         .env("CARGO_TARGET_DIR", dir.join("target"))
         .read()?;
     let program = dir.join(name);
-    fs::copy(dir.join("target/debug/sealroad"), &program).map_err(paths::io_error(&program))?;
+    fs::copy(dir.join("target/debug/examples/simulate"), &program).map_err(paths::io_error(&program))?;
     Ok(program)
 }
 
@@ -72,7 +72,7 @@ fn check_mutant_caught(mutant: &Mutation, original: &Path) -> Result {
 fn first_failure(program: &Path, mutant: &Mutation, seeds: u64) -> Result<Option<(u64, String)>> {
     for seed in 0..seeds {
         let plan = mutant.entry["plan"].as_array().into_iter().flatten();
-        let cmd = Cmd::program(program, 10).args(["sim", "--json", "--seed", &seed.to_string()]);
+        let cmd = Cmd::program(program, 10).args(["--seed", &seed.to_string()]);
         let output = cmd.args(plan.filter_map(Value::as_str)).output();
         // Validators that halt print messages before the report.
         let mut reports = output.text.lines().filter_map(|line| serde_json::from_str(line).ok());

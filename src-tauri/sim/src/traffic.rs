@@ -1,4 +1,4 @@
-//! Generates realistic signed records for benchmarks and for the tests that kill a node under load.
+//! Generates realistic signed records for the simulation, benchmarks and the tests that kill a node under load.
 //!
 //! Sixteen firms ship lots by rail. Each shipment yields twelve records of about a kilobyte on two subjects (lot made,
 //! shipment planned, packed, two departures and arrivals, two exceptions and a resolution, delivery, inspection). The
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use systems::{Access, Payload};
 use trade::TradeStates;
 
-use app::{ErrorCode, UserError};
+use base::error::{ErrorCode, UserError};
 
 /// How many firms take part.
 pub const FIRM_COUNT: usize = 16;
