@@ -45,16 +45,30 @@ function useActivityReports(concealed: boolean | undefined): void {
   }, [client, concealed]);
 }
 
+/** Takes an element out of the document, where saving or inspecting the page would show it. Returns the way back. */
+function detach(element: Element): () => void {
+  const scrolled = [element, ...element.querySelectorAll("*")]
+    .map((part) => ({ part, top: part.scrollTop, left: part.scrollLeft }))
+    .filter(({ top, left }) => top || left);
+  const placeholder = document.createElement("div");
+  // The lock screen needs the theme.
+  placeholder.append(...[...element.querySelectorAll("style")].map((style) => style.cloneNode(true)));
+  element.replaceWith(placeholder);
+  return () => {
+    placeholder.replaceWith(element);
+    for (const { part, top, left } of scrolled) part.scrollTo({ top, left });
+  };
+}
+
 /** Shows the lock screen in place of everything else in the document, including dialogs. */
 function Cover() {
   const [focused] = useState(document.activeElement);
   useLayoutEffect(() => {
-    const hidden = [...document.querySelectorAll("body > :not(.sr-lock)")];
+    const restorers = [...document.querySelectorAll("body > :not(.sr-lock)")].map(detach);
     document.body.classList.add(CONCEALED_CLASS);
-    for (const element of hidden) element.setAttribute("inert", "");
     return () => {
       document.body.classList.remove(CONCEALED_CLASS);
-      for (const element of hidden) element.removeAttribute("inert");
+      for (const restore of restorers) restore();
       if (focused instanceof HTMLElement) focused.focus();
     };
   }, [focused]);

@@ -25,14 +25,14 @@ it("hides a half-filled form, and gives it back with the calls that waited", asy
   const field = await screen.findByTestId("backup-folder");
   await user.type(field, "half{Control>}l{/Control}");
   const cover = within(await screen.findByTestId("lock-screen"));
-  expect(field.closest("[inert]")).not.toBeNull();
+  expect(field).not.toBeInTheDocument();
   expect(cover.getByTestId("field-passphrase")).toHaveFocus();
   const waiting = call({ call: "drafts" });
   await user.keyboard("{Control>}k{/Control}secret{Enter}");
   await waitFor(() => expect(screen.queryByTestId("lock-screen")).toBeNull());
   expect(screen.queryByRole("dialog")).toBeNull();
   expect(screen.getByTestId("backup-folder")).toHaveValue("half");
-  expect(field.closest("[inert]")).toBeNull();
+  expect(field).toHaveFocus();
   expect(await waiting).toEqual([]);
 });
 
