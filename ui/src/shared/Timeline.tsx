@@ -9,7 +9,7 @@ import { clockGap } from "./clock";
 import { CorrectEntry } from "./correction/CorrectButton";
 import { SubjectConflicts } from "./EditConflict";
 import { joinParts, shortId, type useFormats, useLocale } from "./format";
-import { LocalTime, placeOfTime } from "./LocalTime";
+import { placeOfTime, useTimeZone } from "./LocalTime";
 import { NotesSection } from "./Notes";
 import { PrivateFields, totalPrice } from "./PrivateFields";
 import { bodyOf, kindName, kindOf, voidedPayload } from "./payload";
@@ -61,6 +61,22 @@ export function ClockGap(props: { entry: TimelineEntry }) {
   );
 }
 
+/** When it happened at its place, and by the reader's clock if that differs, so that all entries can be compared. */
+function EntryTime({ entry }: { entry: TimelineEntry }) {
+  const { t, f } = useLocale();
+  const body = bodyOf(entry.payload);
+  const [at, zone] = [body.at as EventTime | undefined, useTimeZone(placeOfTime("at", body))];
+  const happened = at?.time ?? entry.claimed;
+  const local = at ? f.when(at, zone) : f.zoned(happened);
+  // A day without a time reads the same in every zone.
+  const isElsewhere = at && local !== f.when(at, Intl.DateTimeFormat().resolvedOptions().timeZone);
+  return (
+    <time dateTime={happened} title={f.stamp(happened)}>
+      {joinParts(local, isElsewhere && t("records.your-time", { time: f.time(happened) }))}
+    </time>
+  );
+}
+
 function TimelineItem({
   entry,
   previous,
@@ -77,8 +93,6 @@ function TimelineItem({
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const kind = kindOf(entry.payload);
-  const at = bodyOf(entry.payload).at as EventTime | undefined;
-  const happened = at?.time ?? entry.claimed;
   const Title = entry.voided_by ? "s" : "strong";
   const onBehalfName = f.local(entry.on_behalf_name) || (entry.on_behalf && shortId(entry.on_behalf));
   return (
@@ -104,9 +118,7 @@ function TimelineItem({
         <CorrectEntry entry={entry} />
       </div>
       <div className="sr-soft sr-entry-under">
-        <time dateTime={happened} title={f.stamp(happened)}>
-          <LocalTime time={at ?? happened} place={placeOfTime("at", bodyOf(entry.payload))} />
-        </time>
+        <EntryTime entry={entry} />
         {` · ${f.local(entry.party_name)}`}
         {entry.clerk && ` · ${entry.clerk}`}
         {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
@@ -167,10 +179,6 @@ function CollapsedRun({
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
   const kind = kindOf(newest.payload);
-  const at = (entry: TimelineEntry | undefined) => {
-    const when = entry && (bodyOf(entry.payload).at as EventTime | undefined);
-    return when ? f.when(when) : f.zoned(entry?.claimed);
-  };
   return (
     <li className="sr-entry" data-testid={`alike-${kind}`}>
       <div className="sr-entry-head">
@@ -180,7 +188,8 @@ function CollapsedRun({
         <RecordStateChip entry={newest} />
       </div>
       <div className="sr-soft sr-entry-under">
-        {`${at(entries[entries.length - 1])} – ${at(newest)} · ${f.local(newest.party_name)}`}
+        <EntryTime entry={entries.at(-1) ?? newest} /> – <EntryTime entry={newest} />
+        {` · ${f.local(newest.party_name)}`}
         {newest.clerk && ` · ${newest.clerk}`}
       </div>
       {open && (

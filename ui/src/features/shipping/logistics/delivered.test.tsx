@@ -89,6 +89,7 @@ describe("a delivered shipment", () => {
     expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
     const entry = screen.getByTestId("entry-logistics.delivered");
     expect(entry).toHaveTextContent(DESTINATION_TIME);
+    expect(entry).toHaveTextContent(/\(\+01:00\) · your time: /);
     // The firm's own record on its own shipment needs no second source.
     expect(within(entry).queryByTestId("state-single-sourced")).toBeNull();
     expect(screen.getByTestId("exception-unresolved")).toHaveTextContent("unresolved");
