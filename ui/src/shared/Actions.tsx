@@ -1,7 +1,7 @@
 // A subject's action bar and export menu, built from the actions the core allows. A refused action is listed with its
 // reason, not as a disabled button.
 
-import { Button, Menu } from "@mantine/core";
+import { Button, Menu, Skeleton } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
@@ -61,6 +61,8 @@ function useTourStep(subject: string): (HomeEntry & { kind: string }) | null {
 
 interface ActionsProps {
   detail: Detail;
+  /** The page does not know yet which buttons it has. */
+  isLoading?: boolean;
   /** The kind that usually comes next. */
   next?: string | null;
   /** The page's own buttons, shown first, and what they report, shown last. */
@@ -94,7 +96,13 @@ export function Actions(props: ActionsProps) {
   const { t } = useTranslation();
   return (
     <>
-      <ActionBar {...props} />
+      {props.isLoading ? (
+        <ButtonRow>
+          <Skeleton height={36} width={420} />
+        </ButtonRow>
+      ) : (
+        <ActionBar {...props} />
+      )}
       <PartnerCopies detail={props.detail} />
       <SubjectGrants detail={props.detail} />
       {props.detail.archived && <Banner tone="signed" title={t("move.archived-page")} id="archived" />}

@@ -1,5 +1,7 @@
 // The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
 
+import { useTimeout } from "@mantine/hooks";
+import { useState } from "react";
 import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import {
@@ -215,18 +217,29 @@ function secondaryActions(view: ShipmentView): string[] {
   return idOf(view.holder) === idOf(view.consignee) ? stated : [...stated, "logistics.delivered"];
 }
 
-/** Whether we sell the packed goods and have not invoiced them; the other documents follow from the invoice. */
-function useNeedsInvoice({ view, actions, row }: DetailProps["detail"]): boolean {
+/** After this long the buttons are shown even if they may still move. */
+const MAX_BUTTON_WAIT_MS = 700;
+
+/** Loads what decides the buttons. Goods that we sell need their invoice first; the other documents follow from it. */
+function useButtonFacts({ view, actions, row }: DetailProps["detail"]) {
   const mayInvoice = actions.some(({ kind, refused }) => kind === INVOICE_KIND && refused === null);
   const enabled = mayInvoice && view.type === "shipment" && view.packages.length > 0;
-  return useCall({ call: "billing", subject: row.subject }, { enabled }).data?.invoices.length === 0 && enabled;
+  const billing = useCall({ call: "billing", subject: row.subject }, { enabled });
+  const receipts = useCall({ call: "receipts", shipment: row.subject });
+  const papers = useCall({ call: "paper-options", subject: row.subject });
+  const [hasWaited, setHasWaited] = useState(false);
+  useTimeout(() => setHasWaited(true), MAX_BUTTON_WAIT_MS, { autoInvoke: true });
+  return {
+    needsInvoice: enabled && billing.data?.invoices.length === 0,
+    isLoading: !hasWaited && [billing, receipts, papers].some((query) => query.isLoading && !query.isFetched),
+  };
 }
 
 export function ShipmentDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
   const { view, names, row } = detail;
   const packing = useCall({ call: "packing-list", shipment: row.subject }, { enabled: view.type === "shipment" });
-  const [needsInvoice, actions] = [useNeedsInvoice(detail), useOfferedActions(detail)];
+  const [{ needsInvoice, isLoading }, actions] = [useButtonFacts(detail), useOfferedActions(detail)];
   if (view.type !== "shipment") return null;
   const first = view.legs[0];
   const last = view.legs[view.legs.length - 1];
@@ -244,6 +257,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
       </StateRow>
       <Actions
         detail={{ ...detail, actions }}
+        isLoading={isLoading}
         before={<ReceiveButton view={view} />}
         hasMain={isAwaited(view) && !isAtDestination(view)}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
