@@ -9,7 +9,7 @@ import { StateChip } from "./State";
 import { useSession } from "./session";
 
 export const GIVE_KIND = "grants.given";
-export const END_KIND = "grants.ended";
+const END_KIND = "grants.ended";
 
 /** The chip whose colour and icon each status shares. */
 const STATUS_CHIPS: Record<GrantLine["status"], string> = {

@@ -12,7 +12,7 @@ function checkDigit(digits: string): number {
 }
 
 /** The mark that comes `steps` after this one. Leading zeros stay, and an SSCC gets its check digit. */
-export function markAfter(mark: string, steps: number): string {
+function markAfter(mark: string, steps: number): string {
   const isSscc = /^\d{18}$/.test(mark);
   const digits = isSscc ? mark.slice(0, 17) : /\d+$/.exec(mark)?.[0];
   if (steps === 0 || digits === undefined) return mark;

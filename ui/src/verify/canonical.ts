@@ -171,7 +171,7 @@ class CanonicalReader {
 }
 
 /** Refuses text that contains a character forbidden by section 1 or is not in Normalization Form C. */
-export function checkText(text: string, where: string): void {
+function checkText(text: string, where: string): void {
   let triviallyNormalised = true;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

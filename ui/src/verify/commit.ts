@@ -171,7 +171,7 @@ export function readCertificate(value: Json, where: string): CommitCertificate {
 }
 
 /** The bytes a validator signs for a block. */
-export function precommitBytes(certificate: CommitCertificate, network: string): Uint8Array {
+function precommitBytes(certificate: CommitCertificate, network: string): Uint8Array {
   return canonicalBytes(
     new Map<string, Json>([
       ["block", certificate.block],

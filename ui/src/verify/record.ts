@@ -24,7 +24,7 @@ const RECORD_MEMBERS = [
 ];
 const PROOF_MEMBERS = ["cryptosuite", "proofPurpose", "proofValue", "type", "verificationMethod"];
 /** Maximum size of a record in bytes, including its proof. */
-export const MAX_RECORD_BYTES = 65_536;
+const MAX_RECORD_BYTES = 65_536;
 /** The maximum time from `claimed` to `until`: thirty days, in milliseconds. */
 const MAX_VALIDITY_MS = 30 * 24 * 60 * 60 * 1000;
 

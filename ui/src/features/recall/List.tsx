@@ -31,7 +31,7 @@ export function RecallStatusChip({ status }: { status: RecallStatus }) {
 }
 
 /** Stands beside the list even when that is empty, since a supplier's recall blocks goods too. */
-export function AllowButton() {
+function AllowButton() {
   const { t } = useLocale();
   const [open, setOpen] = useState(false);
   return (

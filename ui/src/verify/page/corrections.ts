@@ -17,7 +17,7 @@ export type ShownCorrection = {
 
 const whatOf = (isVoid: boolean, isOrigin: boolean) => (isVoid ? "void" : isOrigin ? "origin" : "details");
 
-export function attestedCorrections(facts: Json): readonly ShownCorrection[] {
+function attestedCorrections(facts: Json): readonly ShownCorrection[] {
   return asList(valueAt(facts, "notices")).flatMap((notice) => {
     const [kind, isOrigin] = [valueAt(notice, "kind"), valueAt(notice, "corrects") === "origin"];
     if (kind !== "voiding" && kind !== "correction") return [];

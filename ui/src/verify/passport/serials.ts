@@ -20,7 +20,7 @@ export function isInRange(series: Json, serial: string): boolean {
   );
 }
 
-export function isInList(series: Json, id: string, proof: LeafProof): boolean {
+function isInList(series: Json, id: string, proof: LeafProof): boolean {
   const [root, count] = [textAt(series, "root"), valueAt(series, "count")];
   if (root === null || typeof count !== "number") return false;
   return isInHistory(bytesOf(id), proof.index, count, proof.path.map(bytesOf), bytesOf(root));

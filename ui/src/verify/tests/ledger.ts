@@ -90,10 +90,7 @@ export function indexRoot(entries: readonly IndexEntry[], depth = 0): Uint8Array
 }
 
 /** The inclusion or exclusion proof for a key. */
-export function indexProof(
-  entries: readonly IndexEntry[],
-  key: Uint8Array,
-): { leaf: PlainJson; siblings: PlainJson[] } {
+function indexProof(entries: readonly IndexEntry[], key: Uint8Array): { leaf: PlainJson; siblings: PlainJson[] } {
   const siblings: PlainJson[] = [];
   let rest = entries;
   for (let depth = 0; rest.length > 1; depth++) {
@@ -130,7 +127,7 @@ function recordsPath(leaves: readonly Uint8Array[], index: number): PlainJson[] 
 }
 
 /** Audit path of RFC 6962, 2.1.1. */
-export function historyPath(leaves: readonly Uint8Array[], index: number): PlainJson[] {
+function historyPath(leaves: readonly Uint8Array[], index: number): PlainJson[] {
   if (leaves.length <= 1) return [];
   let split = 1;
   while (split * 2 < leaves.length) split *= 2;

@@ -9,7 +9,7 @@ import { InstalmentsText, TermsText } from "./Terms";
 
 export const LOAN_KIND = "credit.loan-proposed";
 export const STEP_KIND = "credit.loan-updated";
-export const LOANS_PATH = ["credit", "loans"];
+const LOANS_PATH = ["credit", "loans"];
 
 const shownField = (path: string, Text: ComponentType<{ value: JsonValue }>): Field =>
   customField(path, {

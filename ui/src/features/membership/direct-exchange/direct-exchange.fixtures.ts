@@ -13,7 +13,7 @@ import type {
 import { OPERATORS } from "../alliance/fixtures";
 
 const OWN_PARTY = OPERATORS[0];
-export const PEER_PARTY = OPERATORS[2];
+const PEER_PARTY = OPERATORS[2];
 const OWN_NAME = { en: "Jilin Textiles", zh: "吉林纺织", de: "Jilin Textil" };
 const PEER_NAME = { en: "Duisburg Port Logistics", zh: "杜伊斯堡港物流", de: "Hafenlogistik Duisburg" };
 const ZONE = "+01:00";
@@ -28,7 +28,7 @@ export const ANSWER = recordId("a5");
 export const REFUSED_BY_PEER = recordId("a6");
 export const DELIVERY = recordId("a7");
 export const PEER_CONFLICTING = recordId("b1");
-export const OWN_CONFLICTING = recordId("b2");
+const OWN_CONFLICTING = recordId("b2");
 export const REJECTED_ID = recordId("c1");
 export const REPLACEMENT_ID = recordId("c2");
 export const CONTACT_CARD = `sealroad-desk:${"eyJhZGRyZXNzZXMiOlsiMTAuMC40LjExOjUyMzExIl0s".repeat(7)}`;
