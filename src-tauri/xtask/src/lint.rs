@@ -15,7 +15,7 @@ use crate::{
 const NPM_LICENCES: [&str; 2] = ["0BSD", "OFL-1.1"];
 
 /// The checks of the sources.
-pub fn source_steps() -> Vec<Step> {
+fn source_steps() -> Vec<Step> {
     // Some test suites compile on Linux only.
     let targets = if cfg!(target_os = "linux") { "--all-targets" } else { "" };
     let clippy = format!("cargo clippy --workspace {targets} -- --deny warnings");

@@ -1,4 +1,4 @@
-//! Extra checks of `cargo xtask test --long`, after the test suites have run with `SEALROAD_LONG=1`.
+//! The parts of `cargo xtask test --long`, and what they check beyond the test suites.
 
 use crate::{
     paths,
@@ -9,6 +9,21 @@ use crate::{
         Threshold::{self, Contains, Min},
     },
 };
+
+/// The part that runs the test suites with `SEALROAD_LONG=1`.
+pub const SUITES_PART: &str = "suites";
+/// In the order in which they run. None needs another.
+pub const PARTS: [&str; 9] = [
+    "lint",
+    SUITES_PART,
+    "mutants",
+    "fuzz",
+    "planted",
+    "builds",
+    "installs",
+    "wine",
+    "clone",
+];
 
 pub const MIN_UI_TESTS: Threshold = Min(Before("passed"), 900.0);
 pub const MIN_PYTHON_TESTS: Threshold = Min(Before("tests in"), 42.0);
@@ -70,11 +85,16 @@ pub fn remove_screenshots() {
     let _may_not_exist = std::fs::remove_dir_all(paths::repo(SCREENSHOT_DIR));
 }
 
-/// To be run one after the other: most build a copy of the repository.
-pub fn steps() -> Vec<Step> {
-    let check = |name: &str, line: &str| Step::new(name, StepKind::Check, Cmd::new(line, 240));
-    let clone = |name, mode| check(name, &format!("sh src-tauri/xtask/scripts/clone.sh {mode}"));
-    let min = |label, count: u32| Min(Before(label), count.into());
+fn check(name: &str, line: &str) -> Step {
+    Step::new(name, StepKind::Check, Cmd::new(line, 240))
+}
+
+fn min(label: &'static str, count: u32) -> Threshold {
+    Min(Before(label), count.into())
+}
+
+/// Checks that the suites have left nothing out.
+fn suite_checks() -> Vec<Step> {
     let screenshots = SCREENSHOTS.iter().flat_map(|(names, languages)| {
         let files = |name| {
             languages
@@ -93,19 +113,35 @@ pub fn steps() -> Vec<Step> {
     steps.extend([
         check("TypeScript verifier", "npm --prefix ui test -- src/verify").require([min("passed", 500)]),
         check("interoperability", "npm --prefix ui test -- src/verify/tests/interop").require([min("passed", 2)]),
-        check("mutants", "cargo xtask mutants").require([min("caught,", 10)]),
-        check("fuzzing", "cargo xtask fuzz --seconds 120")
-            .require([min("targets clean", 17), min("executions,", 1_000_000)]),
-        check("fuzzing with planted bugs", "cargo xtask fuzz --planted --seconds 120")
-            .require([min("planted bugs found", 5)]),
-        check("two builds", "cargo xtask builds"),
-        check("installs", "cargo xtask installs").require([min("passed, 0 failed", 2)]),
-        check("Windows under Wine", "cargo xtask wine").require([min("passed, 0 failed", 10)]),
-        clone("fresh clone: test", "test").require([min("passed, 0 failed", 500)]),
-        clone("fresh clone: start in a terminal", "terminal")
-            .require(["playing the demo", "Accepted"].map(|text| Contains(text.to_owned()))),
-        clone("fresh clone: start the window", "window")
-            .require([min("colours on the screen", 30), min("bytes of screenshot", 5_000)]),
     ]);
     steps
+}
+
+/// The steps of a part, to be run one after the other: most build a copy of the repository.
+pub fn steps(part: &str) -> Vec<Step> {
+    let clone = |name, mode| check(name, &format!("sh src-tauri/xtask/scripts/clone.sh {mode}"));
+    match part {
+        "lint" => vec![check("lint", "cargo xtask lint")],
+        SUITES_PART => suite_checks(),
+        "mutants" => vec![check("mutants", "cargo xtask mutants").require([min("caught,", 17)])],
+        "fuzz" => vec![
+            check("fuzzing", "cargo xtask fuzz --seconds 120")
+                .require([min("targets clean", 47), min("executions,", 1_000_000)]),
+        ],
+        "planted" => vec![
+            check("fuzzing with planted bugs", "cargo xtask fuzz --planted --seconds 120")
+                .require([min("planted bugs found", 5)]),
+        ],
+        "builds" => vec![check("two builds", "cargo xtask builds")],
+        "installs" => vec![check("installs", "cargo xtask installs").require([min("passed, 0 failed", 2)])],
+        "wine" => vec![check("Windows under Wine", "cargo xtask wine").require([min("passed, 0 failed", 10)])],
+        "clone" => vec![
+            clone("fresh clone: test", "test").require([min("passed, 0 failed", 500)]),
+            clone("fresh clone: start in a terminal", "terminal")
+                .require(["playing the demo", "Accepted"].map(|text| Contains(text.to_owned()))),
+            clone("fresh clone: start the window", "window")
+                .require([min("colours on the screen", 30), min("bytes of screenshot", 5_000)]),
+        ],
+        _ => Vec::new(),
+    }
 }

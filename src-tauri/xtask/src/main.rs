@@ -40,6 +40,8 @@ const USAGE: &str = "usage: cargo xtask COMMAND
                            --lint runs `lint --quick` while they wait
   test FILTER              run the tests of both levels whose names contain FILTER
   test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
+  test --long --part NAME...
+                           run only these: lint, suites, mutants, fuzz, planted, builds, installs, wine, clone
   test --system NAME       run the Rust and UI tests of one business system
   bench [NAME]             run the benchmarks and compare the results with their thresholds
   lint [--quick]           check formatting, lints, types and licences; --quick leaves out the crates' licences

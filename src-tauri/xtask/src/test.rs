@@ -6,7 +6,7 @@ use crate::{
     Result,
     counts::Counts,
     ignored::{self, SkippedTest},
-    lint, long,
+    lint, long, mutation,
     process::{Cmd, cores},
     programs::TestProgram,
     setup,
@@ -32,12 +32,16 @@ const SYSTEMS: [(&str, &[&str]); 9] = [
 
 /// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
 const LANES: usize = 2;
+const USAGE: &str =
+    "usage: cargo xtask test [--long] [--e2e [--lint] | FILTER | --system NAME], or --long --part NAME...";
 const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
 pub struct Selection {
     level: Level,
     long: bool,
+    /// The parts of `--long` to run; empty where only tests are chosen.
+    parts: Vec<&'static str>,
     /// Whether `lint --quick` runs beside the tests.
     lint: bool,
     /// Part of the test names.
@@ -56,8 +60,13 @@ struct Plan {
 impl Selection {
     pub fn parse(args: &[&str]) -> Result<Self> {
         let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
+        let long = rest.len() < args.len();
         let (filter, system) = match rest[..] {
             [] | ["--e2e"] | ["--e2e", "--lint"] => (None, None),
+            ["--part", ref names @ ..] if long && !names.is_empty() => {
+                mutation::check_names(names, long::PARTS.into_iter())?;
+                (None, None)
+            }
             [filter] if !filter.starts_with('-') => (Some(filter.to_owned()), None),
             ["--system", name] => {
                 let known = SYSTEMS.map(|(name, _)| name).join(", ");
@@ -65,9 +74,8 @@ impl Selection {
                 let (_, folders) = system.ok_or(format!("unknown system {name}; choose from {known}"))?;
                 (Some(name.replace('-', "_") + "::"), Some(*folders))
             }
-            _ => return Err("usage: cargo xtask test [--long] [--e2e [--lint] | FILTER | --system NAME]".to_owned()),
+            _ => return Err(USAGE.to_owned()),
         };
-        let long = rest.len() < args.len();
         if long && !cfg!(target_os = "linux") {
             return Err("--long runs on Linux only".to_owned());
         }
@@ -76,8 +84,10 @@ impl Selection {
             ["--e2e", ..] => Level::E2e,
             _ => Level::Both,
         };
+        let is_chosen = |part: &&str| long && (rest.is_empty() || (rest[0] == "--part" && rest.contains(part)));
         Ok(Self {
             level,
+            parts: long::PARTS.into_iter().filter(is_chosen).collect(),
             long,
             lint: rest.contains(&"--lint"),
             filter,
@@ -215,18 +225,13 @@ fn has_memory_disk() -> bool {
 /// Returns whether everything passed.
 pub fn run(selection: &Selection) -> bool {
     let start = Instant::now();
-    let everything = selection.filter.is_none();
-    let built = set_up_and_build(selection);
-    let mut results = vec![built];
-    if everything && selection.long {
-        results.push(step::run_parallel(lint::source_steps()));
-        long::remove_screenshots();
-    }
-    if built.failed == 0 {
-        results.push(run_tests(selection));
-    }
-    if everything && selection.long {
-        results.push(step::run_serial(long::steps()));
+    let mut results = Vec::from_iter(selection.parts.is_empty().then(|| build_and_run(selection)));
+    for part in &selection.parts {
+        if *part == long::SUITES_PART {
+            long::remove_screenshots();
+            results.push(build_and_run(selection));
+        }
+        results.push(step::run_serial(long::steps(part)));
     }
     let total: Counts = results.into_iter().sum();
     println!(
@@ -236,6 +241,12 @@ pub fn run(selection: &Selection) -> bool {
     );
     println!("{total}");
     total.failed == 0
+}
+
+fn build_and_run(selection: &Selection) -> Counts {
+    let built = set_up_and_build(selection);
+    let tested = (built.failed == 0).then(|| run_tests(selection));
+    [built].into_iter().chain(tested).sum()
 }
 
 /// What only running the tests needs is installed during the build.
@@ -306,6 +317,16 @@ mod tests {
         let selection = Selection::parse(&["--system", "supply-chain"]).unwrap();
         assert_eq!(selection.filter.as_deref(), Some("supply_chain::"));
         assert_eq!(selection.system, Some(&["goods", "recall"][..]));
+    }
+
+    #[test]
+    #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
+    fn long_runs_all_parts_or_the_named_ones() {
+        let parts = |line: &str| Selection::parse(&Vec::from_iter(line.split(' '))).map(|chosen| chosen.parts);
+        assert_eq!(parts("--long").unwrap(), long::PARTS);
+        assert_eq!(parts("--long --part wine fuzz").unwrap(), ["fuzz", "wine"]);
+        assert!(parts("--long fuzz").unwrap().is_empty() && parts("--long --part none").is_err());
+        assert!(long::PARTS.iter().all(|part| !long::steps(part).is_empty()));
     }
 
     #[test]
