@@ -4,6 +4,7 @@
 //! No target may panic, even where the panic is caught. Parsed values must round-trip, and anything reported as valid
 //! is checked again.
 
+mod advices;
 mod applications;
 mod attestations;
 mod backups;
@@ -67,6 +68,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "paper", description: "an anchor, a genesis, a checkpoint, a fork, what is trusted", max_len: 32 * KIB, max_memory: 8 * MIB, run: documents::trust_documents },
     Target { name: "evidence", description: "an evidence package", max_len: 128 * KIB, max_memory: 32 * MIB, run: documents::fuzz_evidence },
     Target { name: "attestation", description: "evidence for an audience, a request for it, a response", max_len: 64 * KIB, max_memory: 32 * MIB, run: attestations::fuzz_attestation },
+    Target { name: "advice", description: "the order, shipment and lots in a partner's file", max_len: 8 * KIB, max_memory: 16 * MIB, run: advices::fuzz_advice },
     Target { name: "sealed", description: "a sealed document", max_len: 16 * KIB, max_memory: 8 * MIB, run: documents::fuzz_sealed },
     Target { name: "frames", description: "messages in one body", max_len: 16 * KIB, max_memory: 8 * MIB, run: messages::fuzz_frames },
     Target { name: "said", description: "what validators say: parts of blocks, records, blocks", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::peer_message },

@@ -27,6 +27,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "paper" => trust_documents(),
         "evidence" => evidence_seeds(),
         "attestation" => super::attestations::seeds(),
+        "advice" => super::advices::seeds(),
         "sealed" => sealed_document_seeds(),
         "frames" => frame_seeds(),
         "said" => peer_messages(),
@@ -438,6 +439,10 @@ fn invitation_seeds() -> Vec<Vec<u8>> {
     );
     let mut seeds = vec![invitation.to_text().into_bytes()];
     invitation.checkpoint = sample_checkpoint();
+    seeds.push(invitation.to_text().into_bytes());
+    let ticket = json!({ "label": "Computer 2", "secret": fixture.header.id() });
+    invitation.firm =
+        serde_json::from_value(json!({ "name": "Jilin", "party": fixture.party, "ticket": ticket })).unwrap();
     seeds.push(invitation.to_text().into_bytes());
     let node: PublicKey = fixture.genesis.validators().validators()[0].key;
     let card = json!({"addresses": ["127.0.0.1:7400"], "form": "sealroad-desk.1", "name": {"en": "Jilin Home Textiles"},
