@@ -14,6 +14,7 @@ mod mixed_builds;
 mod namespaces;
 mod paused;
 mod processes;
+mod rolling_upgrade;
 #[path = "../crash/support.rs"]
 #[allow(dead_code)]
 mod support;

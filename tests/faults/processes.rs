@@ -15,7 +15,7 @@ pub fn sealroad_command(wrapper: &[String], arguments: &[&str]) -> Command {
     wrapped_command(env!("CARGO_BIN_EXE_sealroad-terminal"), wrapper, arguments)
 }
 
-fn wrapped_command(program: &str, wrapper: &[String], arguments: &[&str]) -> Command {
+pub fn wrapped_command(program: &str, wrapper: &[String], arguments: &[&str]) -> Command {
     let mut command = match wrapper {
         [] => Command::new(program),
         [first, rest @ ..] => {

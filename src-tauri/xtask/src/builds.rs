@@ -18,11 +18,14 @@ const SECOND_RELEASE: &str = "5fc36cd6";
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
     let commit = paths::json_string(&paths::read_json(PIN_FILE)?, "commit")?;
-    let test = Cmd::new("cargo test --workspace --test faults -- --ignored mixed_builds", 60);
+    let test = Cmd::new(
+        "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade",
+        60,
+    );
     let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit, "app")?);
     let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
-    Ok(step.require([Min(Before("passed"), 2.0)]).run().failed == 0)
+    Ok(step.require([Min(Before("passed"), 3.0)]).run().failed == 0)
 }
 
 /// Builds the CLI of a commit, unless an earlier run has.
