@@ -91,8 +91,32 @@ fn consent_is_specific_and_ends() -> Scenario {
     Scenario("a consent is of one firm, for named records, until it ends", steps)
 }
 
+fn void_plan_stays_void() -> Scenario {
+    let mut steps = trade::setup();
+    for (number, revision) in [("ACTIVE", 1), ("CANCELLED", 2)] {
+        let mut plan = trade::plan_and_pack().remove(0).3;
+        plan.as_object_mut().unwrap().remove("orders");
+        plan["number"] = json!(number);
+        let amend = |revision: u32, lifecycle: &str, rule| {
+            let body = json!({"revision": revision, "details": plan, "lifecycle": lifecycle, "former_codes": []});
+            Step("", "M", "logistics.shipment-amended", body, rule)
+        };
+        steps.push(Step("planned", "M", "logistics.shipment-planned", plan.clone(), ""));
+        steps.extend((revision == 2).then(|| amend(1, "cancelled", "")));
+        steps.extend([
+            void("M", "logistics", "planned", &[], ""),
+            amend(revision, "active", "logistics.plan-void"),
+        ]);
+    }
+    Scenario("no amendment revives a void plan", steps)
+}
+
 pub(crate) fn scenarios() -> Vec<Scenario> {
-    vec![stock_returns_once(), consent_is_specific_and_ends()]
+    vec![
+        stock_returns_once(),
+        consent_is_specific_and_ends(),
+        void_plan_stays_void(),
+    ]
 }
 
 #[test]

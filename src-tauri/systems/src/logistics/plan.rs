@@ -92,6 +92,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, 
     let State::Shipment(state) = record.target_state(meta, ctx)? else {
         return Err(Violation::subject_type("details.number"));
     };
+    require(!state.is_void(), "logistics.plan-void", "details.number")?;
     let plan = &record.details;
     let orders = state.tells.iter().skip(state.held.len());
     require_unchanged(orders.eq(plan.orders.iter().flatten()), "orders")?;

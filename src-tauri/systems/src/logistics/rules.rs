@@ -299,6 +299,11 @@ fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>)
 /// The catalogue of logistics rules.
 pub const RULES: &[Rule] = &[
     rule!(
+        "logistics.plan-void",
+        "A void plan stays void, since its orders no longer track it.",
+        "protocol section 21"
+    ),
+    rule!(
         "logistics.void-received",
         "Goods that a consignee may have taken cannot return to the packer's stock as well.",
         "protocol section 43; mass balance, ISO 22095:2020"

@@ -594,14 +594,10 @@ impl SubjectState for ShipmentState {
         next
     }
 
-    /// Cancelled by the void of its plan, not by an amendment. A firm that could read it must not read its successor.
+    /// A firm that could read it must not read its successor.
     fn is_vacant(&self) -> bool {
-        let is_void = self.stage == Stage::Cancelled
-            && self
-                .version
-                .is_none_or(|version| version.lifecycle == Lifecycle::Active);
         let is_private = |who: &PartyRef| matches!(who, PartyRef::Partner(_)) || *who == self.holder;
-        is_void && self.held.is_empty() && is_private(&self.consignor) && is_private(&self.consignee)
+        self.is_void() && self.held.is_empty() && is_private(&self.consignor) && is_private(&self.consignee)
     }
 
     fn links(&self) -> &[Subject] {

@@ -3,6 +3,7 @@
 use super::{Offer, OpenException, Repacking, ShipmentState, Stage, millionths};
 use crate::Payload;
 use crate::logistics::records::{Packed, Restored, count_packages};
+use crate::shared::amendment::Lifecycle;
 use crate::shared::context::{RecordMeta, owned_by};
 use crate::shared::goods::PartyRef;
 use crate::shared::reservation::is_reservation;
@@ -18,6 +19,10 @@ impl ShipmentState {
         match &*void.original {
             Payload::ShipmentPlanned(_) => {
                 self.stage = Stage::Cancelled;
+                // This tells a void plan from one that an amendment has cancelled.
+                if let Some(version) = &mut self.version {
+                    version.lifecycle = Lifecycle::Active;
+                }
                 self.tells.truncate(self.held.len());
             }
             Payload::Packed(packed) if packed.shipment == *subject => self.unpack(meta, &void.record, packed),
@@ -55,6 +60,15 @@ impl ShipmentState {
             }
             _ => {}
         }
+    }
+
+    /// Whether the void of its plan has cancelled it, which no amendment reverses.
+    #[must_use]
+    pub fn is_void(&self) -> bool {
+        self.stage == Stage::Cancelled
+            && self
+                .version
+                .is_none_or(|version| version.lifecycle == Lifecycle::Active)
     }
 
     /// How many packings may still be entered before later events.
