@@ -122,6 +122,11 @@ pub(super) fn check_made_again(meta: &RecordMeta<'_>, payload: &Payload, ctx: &C
                     continue;
                 };
                 super::require_units(lot, 0, next.units(), "quantity")?;
+                // Its surplus still links to it.
+                let mut inputs = next.links.iter().filter_map(|link| ctx.state(link));
+                let is_circular =
+                    inputs.any(|input| matches!(input, State::Lot(input) if input.links.contains(&goods)));
+                require(!is_circular, "supply-chain.own-input", "inputs")?;
                 (&lot.links, &lot.standing, next.links)
             }
             _ => continue,

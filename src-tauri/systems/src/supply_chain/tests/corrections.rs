@@ -257,3 +257,20 @@ pub(super) fn confirmed_maker_scenario() -> Scenario {
     ];
     scenario("a maker that has confirmed leaves a lot only with its consent", steps)
 }
+
+#[test]
+fn lot_is_not_made_again_from_its_surplus() {
+    let count = with_field(adjustment("SEWN", "count", 10, 0), "surplus", json!("lot:@M:COVERS"));
+    let steps = vec![
+        step("sewn", "processed", sewing("YARN", amount(10, "KGM")), ""),
+        step("", "adjusted", count, ""),
+        void("sewn", ""),
+        step(
+            "",
+            "processed",
+            sewing("COVERS", amount(10, "H87")),
+            "supply-chain.own-input",
+        ),
+    ];
+    run_scenario_in(World::with_rule_set(RuleSet::Three), scenario("a cycle", steps));
+}
