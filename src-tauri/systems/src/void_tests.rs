@@ -303,3 +303,15 @@ fn number_that_a_carrier_has_read_is_not_used_again_in_an_alliance() {
         run_scenario_in(world, Scenario("a former carrier", steps));
     }
 }
+
+#[test]
+fn key_voids_only_what_it_may_sign() {
+    let mut steps = trade::packed_steps();
+    for (key, kind) in [("@K", "logistics.departed"), ("@R", "logistics.packed")] {
+        let mandate = json!({"key": key, "label": "Clerk", "holder": "clerk", "kinds": [kind, "logistics.voided"]});
+        steps.push(Step("", "M", "parties.mandate-granted", mandate, ""));
+    }
+    steps.push(void("M/K", "logistics", "packed", &[], "shared.mandate"));
+    steps.push(void("M/R", "logistics", "packed", &[], ""));
+    run_scenario(Scenario("a narrow mandate", steps));
+}

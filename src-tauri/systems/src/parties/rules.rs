@@ -6,7 +6,7 @@ use super::state::{Mandate, PartyState};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
-use ledger::{PublicKey, Record, Subject};
+use ledger::{Kind, PublicKey, Record, Subject};
 
 /// Byte budget for all of a party's mandates after a grant to a clerk or device. The profile needs another 2,600 of the
 /// state's 16,384 bytes.
@@ -38,7 +38,10 @@ pub(crate) fn require_mandate(record: &Record, author: &Subject, payload: &Paylo
         (None, Payload::Registered(_)) => require(meta.key == meta.party.root_key(), "shared.mandate", "proof"),
         (None, _) => Err(Violation::new("shared.not-registered", "party")),
         (Some(party), _) => {
-            let mandated = party.may_sign(meta.party, meta.key, record.kind(), ctx.height, ctx.time);
+            let may_sign = |kind: &Kind| party.may_sign(meta.party, meta.key, kind, ctx.height, ctx.time);
+            // One kind of void serves a whole system, of which a key may sign only a part.
+            let mandated =
+                may_sign(record.kind()) && payload.voided().is_none_or(|original| may_sign(&original.kind()));
             require(mandated, "shared.mandate", "proof")
         }
     }
