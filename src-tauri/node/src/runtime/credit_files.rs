@@ -15,7 +15,7 @@ use std::collections::btree_map::Entry;
 use std::sync::Arc;
 use systems::credit::records::credit_file;
 use systems::credit::score::{MissingRecord, Profile, code_hash};
-use systems::{CommittedRecord, Payload};
+use systems::{CommittedRecord, Payload, RuleSet};
 
 /// Records read per page.
 const PAGE_SIZE: u32 = 500;
@@ -169,7 +169,11 @@ impl CreditFile {
             time: stored.time,
         };
         let lookup = |id: &Hash| parse(&node.record(id).ok().flatten()?.record).ok();
-        if let Err(MissingRecord(id)) = self.profile.add(&committed, lookup) {
+        let rules = match Profile::depends_on_rule_set(&payload) {
+            true => node.rule_set_at(stored.height)?,
+            false => RuleSet::NEWEST,
+        };
+        if let Err(MissingRecord(id)) = self.profile.add_under(rules, &committed, lookup) {
             self.missing
                 .extend(holding_subject(&committed).map(|holder| (id, holder)));
         }

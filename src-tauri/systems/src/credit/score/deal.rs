@@ -1,7 +1,6 @@
 //! One order in a credit file: its agreed terms, and the events that either side or third parties reported.
 
 use super::Side;
-use crate::Payload;
 use crate::contracts::records::ContractClaimed;
 use crate::customs::records::Decision;
 use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
@@ -11,6 +10,7 @@ use crate::shared::goods::{Mode, PartyRef, Place};
 use crate::shared::order_terms::Incoterm;
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::StoredPlace;
+use crate::{Payload, RuleSet};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -200,7 +200,7 @@ impl Deal {
     }
 
     /// Applies one more record about the order; `answered` is the record it answers, for kinds that do not repeat it.
-    pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>) {
+    pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>, rules: RuleSet) {
         if let Some(void) = committed.payload.void() {
             self.forget(&void.record);
         }
@@ -221,7 +221,7 @@ impl Deal {
                 }
                 _ => {}
             },
-            Payload::ShipmentCorrected(record) => self.apply_correction(record),
+            Payload::ShipmentCorrected(record) => self.apply_correction(record, rules),
             Payload::AppealAnswered(record) if record.upheld => {
                 let decided = self.said.get_mut(&record.decision).map(|event| &mut event.word);
                 if let Some(DealEventKind::Decided { undone, .. }) = decided {
@@ -359,17 +359,19 @@ impl Deal {
     }
 
     /// Corrects the place or time of an arrival or departure, or removes it.
-    fn apply_correction(&mut self, record: &Corrected) {
+    fn apply_correction(&mut self, record: &Corrected, rules: RuleSet) {
         if record.reason == CorrectionReason::DidNotOccur {
             self.departures.remove(&record.record);
         } else if let (Some(departure), Some(right)) = (self.departures.get_mut(&record.record), &record.at) {
             departure.at = right.time;
         }
         // The seller's own word does not undo a delay that it has admitted. The buyer's receipt or consent does.
-        if self.said.get(&record.record).is_some_and(|event| {
-            event.voice == Reporter::Side(Side::Seller)
-                && matches!(event.word, DealEventKind::There { at, .. } if at > self.by)
-        }) {
+        if rules >= RuleSet::Three
+            && self.said.get(&record.record).is_some_and(|event| {
+                event.voice == Reporter::Side(Side::Seller)
+                    && matches!(event.word, DealEventKind::There { at, .. } if at > self.by)
+            })
+        {
             return;
         }
         let elsewhere = record

@@ -5,9 +5,9 @@ use super::contests::{AdverseEntry, Contests};
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
 use super::loan::LoanHistory;
 use super::{FAULT_RETENTION, Side};
-use crate::Payload;
 use crate::shared::context::{CommittedRecord, type_of};
 use crate::shared::money::Bps;
+use crate::{Payload, RuleSet};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -104,6 +104,25 @@ impl Profile {
         committed: &CommittedRecord<'_>,
         record: impl Fn(&Hash) -> Option<Payload>,
     ) -> Result<(), MissingRecord> {
+        self.add_under(RuleSet::NEWEST, committed, record)
+    }
+
+    /// Whether the rule set of its block decides how a record counts, so that it needs [`Self::add_under`].
+    #[must_use]
+    pub const fn depends_on_rule_set(payload: &Payload) -> bool {
+        matches!(payload, Payload::ShipmentCorrected(_))
+    }
+
+    /// Like [`Self::add`], for a record in a block of this set. Validators of all releases must attest the same score.
+    ///
+    /// # Errors
+    /// As for [`Self::add`].
+    pub fn add_under(
+        &mut self,
+        rules: RuleSet,
+        committed: &CommittedRecord<'_>,
+        record: impl Fn(&Hash) -> Option<Payload>,
+    ) -> Result<(), MissingRecord> {
         // A lender's file holds no step but its acceptance, which leaves no mark.
         if let Payload::LoanUpdated(step) = committed.payload {
             self.loans.entry(step.loan.clone()).or_default().apply(committed, step);
@@ -123,7 +142,7 @@ impl Profile {
             .filter(|subject| type_of(subject) == "order");
         for order in orders {
             if let Some(deal) = self.deals.get_mut(order) {
-                deal.apply(committed, answered.as_ref());
+                deal.apply(committed, answered.as_ref(), rules);
             } else if let Some(deal) = answered
                 .as_ref()
                 .and_then(|agreed| Deal::from_acceptance(order, committed, agreed))

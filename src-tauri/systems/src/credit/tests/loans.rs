@@ -165,7 +165,9 @@ fn profile_of(world: &World, name: &str) -> Profile {
     let mut profile = Profile::new(party(name));
     for committed in subject_history(world, &crate::credit::records::credit_file(&party(name))) {
         let earlier = |id: &ledger::Hash| world.history.iter().find(|(record, ..)| record.id() == *id);
-        profile.add(&committed, |id| Some(earlier(id)?.1.clone())).unwrap();
+        profile
+            .add_under(world.alliance.rules, &committed, |id| Some(earlier(id)?.1.clone()))
+            .unwrap();
     }
     profile
 }

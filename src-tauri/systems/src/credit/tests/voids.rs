@@ -142,10 +142,11 @@ fn seller_alone_neither_voids_nor_backdates_its_late_arrival() {
         "B",
     );
     let late = standing(&world);
-    assert_eq!(
-        standing(&run(world, vec![Step("", "M", "logistics.corrected", backdated, "")])),
-        late
-    );
+    let mut world = run(world, vec![Step("", "M", "logistics.corrected", backdated, "")]);
+    assert_eq!(standing(&world), late);
+    // Released validators follow the correction, and attest scores together with this program.
+    world.alliance.rules = crate::RuleSet::Two;
+    assert_eq!(report_of(&world, "M").merchant.facts.late, 0);
 }
 
 #[test]
