@@ -1,12 +1,13 @@
 //! Takes a void record out of a contract's state.
 //!
-//! The state keeps one report of each sort. If the void one had displaced another, that does not return: the goods or
-//! the payment count as awaited until they are reported again.
+//! The state keeps one report of each sort. The void of a payment states the one that it had displaced. A displaced
+//! arrival does not return: the goods count as awaited until they are reported again or counted.
 
+use super::invoices::Payment;
 use super::observations::{TrackedShipment, fingerprint, is_same_record};
 use super::state::{ContractState, Term};
 use crate::Payload;
-use crate::logistics::records::{Arrived, Delivered, Departed};
+use crate::logistics::records::{Arrived, Delivered, Departed, Restored};
 use crate::marketplace::records::Received;
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::RecordMeta;
@@ -64,12 +65,12 @@ impl ContractState {
                     term.reopen(void);
                 }
             }
-            original => self.forget_billing(meta, original),
+            _ => self.forget_billing(meta, void),
         }
     }
 
-    fn forget_billing(&mut self, meta: &RecordMeta<'_>, original: &Payload) {
-        match original {
+    fn forget_billing(&mut self, meta: &RecordMeta<'_>, void: &Void) {
+        match &*void.original {
             Payload::Invoiced(invoiced) => {
                 if let Ok(subject) = own_subject("invoice", meta.party, &invoiced.number) {
                     let wanted = fingerprint(&subject);
@@ -82,8 +83,12 @@ impl ContractState {
                 }
             }
             Payload::InvoicePaid(paid) => {
-                if let Some(invoice) = self.invoice_mut(&paid.invoice) {
-                    invoice.sent.take_if(|sent| sent.at == paid.at.time);
+                if let Some(invoice) = self.invoice_mut(&paid.invoice)
+                    && invoice.sent.is_some_and(|sent| sent.at == paid.at.time)
+                {
+                    // It is the buyer's own word, as a report is.
+                    let earlier = Restored::of(void).time.filter(|at| *at <= paid.at.time);
+                    invoice.sent = earlier.map(|at| Payment { at, record: None });
                 }
             }
             Payload::PaymentConfirmed(confirmed) if confirmed.whole => {

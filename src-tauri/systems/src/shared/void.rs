@@ -60,7 +60,7 @@ pub struct Void {
     pub reopens: Option<Box<crate::marketplace::records::ReopenedReturn>>,
     /// Its kind and body, as they were signed.
     pub original: Box<Payload>,
-    /// For a record about a shipment: what its state returns to.
+    /// For a record about a shipment, or a reported payment: what its state returns to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub restores: Option<Box<Restored>>,

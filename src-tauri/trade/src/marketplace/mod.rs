@@ -7,6 +7,7 @@ pub mod calls;
 mod cargo;
 pub mod dates;
 mod derive;
+mod payer;
 mod pictures;
 mod rejected_billing;
 mod sign_preview;
@@ -93,6 +94,7 @@ impl BusinessSystem for Marketplace {
     }
 
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        payer::restore_payment(workspace, payload)?;
         dates::date_invoice(workspace, payload).map(|()| None)
     }
 

@@ -298,3 +298,28 @@ fn seller_alone_does_not_void_an_arrival_that_it_has_corrected_to_late() {
     ]);
     start(steps);
 }
+
+#[test]
+fn payment_that_was_reported_twice_still_counts_after_one_void() {
+    let invoice = json!({"number": "R1", "order": ORDER, "due": deadline(3, 31),
+        "~": {"amount": {"amount": 45_000, "currency": "EUR"}}});
+    let paid = |on| {
+        Step(
+            "paid",
+            "B",
+            "marketplace.paid",
+            json!({"invoice": INVOICE, "at": day(on)}),
+            "",
+        )
+    };
+    let undone = json!({"record": "#paid", "restores": {"time": day(28)["time"]}, "agreed": ["M"]});
+    let mut steps = contract_steps();
+    steps.extend([
+        Step("", "M", "marketplace.invoiced", invoice, ""),
+        paid(28),
+        paid(29),
+        Step("", "B", "marketplace.voided", undone, ""),
+        expect_value(CONTRACT, "/invoices/0/sent/at", day(28)["time"].clone()),
+    ]);
+    start(steps);
+}

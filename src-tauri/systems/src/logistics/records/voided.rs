@@ -23,7 +23,7 @@ pub struct Restored {
     /// The place of the departure or arrival before a movement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub place: Option<Place>,
-    /// The ETA before an exception; the time of an offer that was accepted.
+    /// The ETA before an exception; the time of an offer that was accepted, or of the latest other reported payment.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub time: Option<Time>,
