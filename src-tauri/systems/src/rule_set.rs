@@ -124,6 +124,8 @@ impl RuleSet {
         require(!is_dated || self >= Self::Three, "shared.rule-set", "payment_period")?;
         let has_other_orders = matches!(payload, Payload::Invoiced(invoice) if invoice.needs_set_3());
         require(!has_other_orders || self >= Self::Three, "shared.rule-set", "order")?;
+        let answers_as_partner = matches!(payload, Payload::InvoiceAnswered(answer) if answer.partner.is_some());
+        require(!answers_as_partner || self >= Self::Three, "shared.rule-set", "partner")?;
         match self {
             Self::One => {
                 if let Payload::PartnerNamed(partner) = payload {

@@ -139,6 +139,20 @@ pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAc
     actions
 }
 
+/// Our answer to an invoice that names the seller's partner entry for us. Only the seller records its payments.
+pub(crate) fn linked_payer_action(viewer: &Viewer<'_>, view: &InvoiceView) -> Option<AvailableAction> {
+    let PartyRef::Partner(partner) = &view.buyer else {
+        return None;
+    };
+    let linked = viewer
+        .lookups
+        .value(viewer.workspace.try_state(partner))?
+        .linked_party()?;
+    let is_open = view.standing != InvoiceStatus::Settled && view.owed != Some(true);
+    let is_early = viewer.workspace.node.rule_status().current < RuleSet::Three;
+    (linked == viewer.us && is_open).then_some((KindId::InvoiceAnswered, is_early.then_some("shared.rule-set")))
+}
+
 /// The seller's credit note on an invoice.
 pub(crate) fn credit_action(workspace: &Workspace, view: &InvoiceView, us: &Party) -> Option<AvailableAction> {
     let is_early = workspace.node.rule_status().current < RuleSet::Two;
@@ -249,8 +263,8 @@ pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> 
         Some(&view.due),
     );
     match view.standing {
-        // A buyer without a key cannot acknowledge a debt, and the seller must not do so for it.
-        InvoiceStatus::Open if matches!(buyer, PartyRef::Partner(_)) => Vec::new(),
+        // A partner owes no answer and reports no payment, and the seller must not do so for it.
+        InvoiceStatus::Open | InvoiceStatus::Owed if matches!(buyer, PartyRef::Partner(_)) => Vec::new(),
         InvoiceStatus::Open => vec![pending_action(KindId::InvoiceAnswered, buyer, &seller, due)],
         InvoiceStatus::Owed => vec![pending_action(KindId::InvoicePaid, buyer, &payee, due)],
         InvoiceStatus::Reported => vec![pending_action(KindId::PaymentConfirmed, &payee, buyer, None)],

@@ -78,7 +78,11 @@ impl BusinessSystem for Marketplace {
             View::Order(view) => actions::order_actions(view, us),
             View::Invoice(view) => {
                 let credit = actions::credit_action(viewer.workspace, view, us);
-                actions::invoice_actions(view, us).into_iter().chain(credit).collect()
+                actions::invoice_actions(view, us)
+                    .into_iter()
+                    .chain(credit)
+                    .chain(actions::linked_payer_action(viewer, view))
+                    .collect()
             }
             View::Shipment(view) => Vec::from_iter(actions::shipment_action(viewer, &view.subject)),
             _ => Vec::new(),
@@ -95,6 +99,7 @@ impl BusinessSystem for Marketplace {
 
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         payer::restore_payment(workspace, payload)?;
+        payer::name_partner(workspace, payload)?;
         dates::date_invoice(workspace, payload).map(|()| None)
     }
 

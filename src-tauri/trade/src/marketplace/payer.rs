@@ -1,7 +1,8 @@
 //! Completes the records of an invoice's payer with what the rules cannot look up.
 
 use base::error::Result;
-use systems::Payload;
+use systems::shared::goods::PartyRef;
+use systems::{Payload, RuleSet, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
@@ -20,6 +21,18 @@ pub(super) fn restore_payment(workspace: &Workspace, payload: &mut Payload) -> R
     });
     if let Some(latest) = others.max() {
         void.restores.get_or_insert_default().time = Some(latest);
+    }
+    Ok(())
+}
+
+/// Names the seller's partner entry in the answer to an invoice that is addressed to one.
+pub(super) fn name_partner(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
+    if let Payload::InvoiceAnswered(answer) = payload
+        && workspace.node.rule_status().current >= RuleSet::Three
+        && let Some(State::Invoice(invoice)) = workspace.pending_state(&answer.invoice)?.as_deref()
+        && let PartyRef::Partner(partner) = &invoice.payer
+    {
+        answer.partner = Some(partner.clone());
     }
     Ok(())
 }

@@ -204,6 +204,7 @@ fn linked_partner_confirms_order_entered_for_it() {
     let linked = json!({ "partner": partner, "party": buyer });
     trade.submit(seller, "parties.partner-linked", linked, json!({}));
     assert!(confirm(&trade.open(buyer, &order)));
+    dispute_as_partner(&trade, &order, &partner);
     let confirmed = json!({ "order": order, "record": record, "partner": partner });
     trade.submit(buyer, "marketplace.confirmed", confirmed, json!({}));
     let page = trade.open(buyer, &order);
@@ -212,4 +213,19 @@ fn linked_partner_confirms_order_entered_for_it() {
         (&json!(false), buyer)
     );
     assert!(!confirm(&page) && trade.pdf_size("order-confirmation", &order) > 10_000);
+}
+
+/// The buyer disputes an invoice that names the seller's partner entry for it.
+fn dispute_as_partner(trade: &TradeFixture, order: &str, partner: &str) {
+    let invoiced =
+        json!({ "number": "T-I", "order": order, "buyer": { "partner": partner }, "due": trade.days_from_now(15) });
+    let amount = json!({ "amount": { "amount": 500, "currency": "EUR" } });
+    trade.submit(&trade.seller, "marketplace.invoiced", invoiced, amount);
+    let invoice = TradeFixture::subject("invoice", &trade.seller, "T-I");
+    let page = trade.open(&trade.buyer, &invoice);
+    assert!(available_and_awaited(&page, "marketplace.invoice-answered").0);
+    let amount = TradeFixture::readable_commitment(&page, &page["view"]["record"], "amount");
+    let disputed = json!({ "invoice": invoice, "owed": false, "amount": amount });
+    trade.submit(&trade.buyer, "marketplace.invoice-answered", disputed, json!({}));
+    assert_eq!(trade.open(&trade.seller, &invoice)["view"]["standing"], "disputed");
 }

@@ -339,14 +339,26 @@ pub struct InvoiceAnswered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub amount: Option<Hash>,
+    /// From rule set 3 on: the invoice's payer, if that is a partner linked to the author. The application sets it.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(skip)]
+    pub partner: Option<Subject>,
 }
 
 impl RecordBody for InvoiceAnswered {
     fn validate(&self) -> Result<()> {
+        if let Some(partner) = &self.partner {
+            check::subject(partner, &["partner"], "partner")?;
+        }
         check_invoice(&self.invoice)
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
+        self.partner.iter().for_each(|partner| access.reads(partner));
         access.writes_commuting(&self.invoice);
         Ok(())
     }

@@ -90,7 +90,25 @@ fn invoice_owed_by_author<'a>(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Co
 }
 
 fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<()> {
-    let invoice = invoice_owed_by_author(meta, &record.invoice, ctx)?;
+    let invoice = unsettled_invoice(&record.invoice, ctx)?;
+    // Reading any other partner would give that one a stake in the invoice.
+    let payer = record
+        .partner
+        .clone()
+        .map_or(PartyRef::Party(*meta.party), PartyRef::Partner);
+    if let Some(partner) = &record.partner {
+        ctx.require_state(partner, "partner")?;
+        require(
+            !owned_by(&record.invoice, meta.party),
+            "marketplace.not-payer",
+            "invoice",
+        )?;
+    }
+    require(
+        invoice.payer == payer && ctx.is_same_party(meta.party, &payer),
+        "marketplace.not-payer",
+        "invoice",
+    )?;
     require(invoice.owed != Some(true), "marketplace.owed", "invoice")?;
     require(invoice.amount == record.amount, "marketplace.amount", "amount")
 }

@@ -161,3 +161,43 @@ fn earlier_sets_refuse_the_new_changes_and_their_orders_can_be_voided() {
         run_scenario_in(world, Scenario("upgraded", steps));
     }
 }
+
+#[test]
+fn linked_member_answers_an_invoice_to_its_partner_entry_from_set_3_on() {
+    let partner = "partner:@M:Y";
+    let order = json!({"number": "E", "buyer": {"partner": partner}, "seller": {"party": "@M"},
+        "lines": trade::cover_lines(20), "delivery": trade::delivery_terms()});
+    let invoice = json!({"number": "R", "order": "order:@M:E", "buyer": {"partner": partner},
+        "due": "2026-04-01T12:00:00.000Z", "~": {"amount": {"amount": 100, "currency": "EUR"}}});
+    for rules in RuleSet::ALL {
+        let dispute = |who, rule| {
+            let body =
+                json!({"invoice": "invoice:@M:R", "owed": false, "amount": "%invoice.amount", "partner": partner});
+            let rule = if rules < RuleSet::Three {
+                "shared.rule-set"
+            } else {
+                rule
+            };
+            Step("", who, "marketplace.invoice-answered", body, rule)
+        };
+        let mut steps = trade::setup();
+        steps.extend([
+            Step("", "M", "marketplace.order-entered", order.clone(), ""),
+            Step("invoice", "M", "marketplace.invoiced", invoice.clone(), ""),
+            dispute("B", "marketplace.not-payer"),
+            Step(
+                "",
+                "M",
+                "parties.partner-linked",
+                json!({"partner": partner, "party": "@B"}),
+                "",
+            ),
+            dispute("C", "marketplace.not-payer"),
+            dispute("B", ""),
+        ]);
+        run_scenario_in(
+            World::with_rule_set(rules),
+            Scenario("an invoice from before the link", steps),
+        );
+    }
+}
