@@ -11,7 +11,9 @@ use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
-use ledger::Subject;
+use goods::supply_chain::stock::on_hand;
+use goods::supply_chain::suppliers::Articles;
+use ledger::{Party, Subject};
 use systems::Payload;
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
@@ -19,6 +21,7 @@ use systems::supply_chain::records::LotMade;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
+use workspace::query::twins::MET_NAMESPACE;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
@@ -151,6 +154,28 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place,
     }
 }
 
+/// Refuses to record goods as made that we hold under a member's article, since its recall would miss them.
+fn require_not_bought_in(workspace: &Workspace, made: &[LotToMake]) -> Result<()> {
+    if made.is_empty() {
+        return Ok(());
+    }
+    for (member, partner, _) in workspace.local_store.list_as::<Subject>(MET_NAMESPACE)? {
+        let member: Party = member.parse().map_err(UserError::bad_reply)?;
+        for (theirs, ours) in Articles::read(workspace, &partner)?.0 {
+            if made.iter().any(|lot| number_of(&lot.product) == ours)
+                && let Ok(product) = Subject::owned("product", &member, &theirs)
+                && !on_hand(workspace, [&product])?.is_empty()
+            {
+                return Err(ErrorCode::PackingBoughtIn
+                    .at("rows")
+                    .with("value", ours)
+                    .with("expected", theirs));
+            }
+        }
+    }
+    Ok(())
+}
+
 /// Adds the records that pack these cartons, and returns their packages.
 fn pack(
     workspace: &Workspace,
@@ -263,6 +288,7 @@ pub(super) fn plan(
     let mut packages = target.packages().to_vec();
     if !added.is_empty() {
         packages.extend(pack(workspace, target, (input, &start.from), &added, &mut planned)?);
+        require_not_bought_in(workspace, &planned.made)?;
     }
     // A shipment on its way cannot be amended while it is empty.
     if matches!(planned.changes.first(), Some((Payload::ShipmentAmended(_), _)))

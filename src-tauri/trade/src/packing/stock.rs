@@ -1,4 +1,5 @@
-//! Allocates our lots to cartons, as the rows name them or else oldest first, and makes a lot for what is short.
+//! Allocates our own and received lots to cartons, as the rows name them or else oldest first, and makes a lot for
+//! what is short.
 
 mod for_consumers;
 
@@ -7,14 +8,17 @@ use super::query::catalogue::{Catalogue, lot_origin, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::blocking::recalled_at;
 use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::lot_numbers::has_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
+use node::model::LotStock;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 use systems::State;
 use systems::logistics::records::{Content, Package};
-use systems::shared::goods::{Outcome, Quantity, Unit};
+use systems::shared::goods::{Outcome, PartyRef, Quantity, Unit};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -26,7 +30,7 @@ const NUMBER_PREFIX: usize = 50;
 #[derive(Clone)]
 struct StockLot {
     lot: Subject,
-    /// The shipment that brought it, if it is another firm's.
+    /// The shipment that brought it, if it was bought or returned.
     received_in: Option<Subject>,
     made: Time,
     /// The lot's own unit.
@@ -52,32 +56,44 @@ impl StockLot {
 pub struct Stock {
     /// By product, oldest first.
     free: BTreeMap<Subject, VecDeque<StockLot>>,
-    /// Those that rows name, by product and number. What the rows take is no longer free.
-    named: BTreeMap<(Subject, String), StockLot>,
+    /// What is set aside for rows that name a lot, by product and number. A lot may have come in several shipments.
+    named: BTreeMap<(Subject, String), VecDeque<StockLot>>,
     /// Those that are left out because their last inspection failed.
     failed: BTreeSet<Subject>,
     /// Those that are still under way to us, and are taken last.
     awaited: BTreeSet<Subject>,
-    /// When the youngest of the free lots that were taken was made.
+    /// When the youngest of the lots that were taken was made.
     youngest: Option<Time>,
 }
 
-/// Our lots of the catalogue's products that have something left and are known to be free of recalls, also of their
+/// Our stocks of the catalogue's products that have something left and are known to be free of recalls, also of their
 /// inputs.
-fn lots_in_stock(workspace: &Workspace, catalogue: &Catalogue) -> Result<Vec<Subject>> {
+fn lots_in_stock(workspace: &Workspace, catalogue: &Catalogue) -> Result<Vec<LotStock>> {
     let stocks = on_hand(workspace, catalogue.products())?;
     Ok(workspace.node.with_outbox(|tables| {
         let mut lots = Vec::new();
-        for stock in stocks.iter().filter(|stock| stock.received_in.is_none()) {
+        for stock in &stocks {
             if tables
                 .row(&stock.lot)?
                 .is_some_and(|row| !row.recalled && row.recall_unknown.is_none())
             {
-                lots.push(stock.lot.clone());
+                lots.push(stock.clone());
             }
         }
         Ok(lots)
     })?)
+}
+
+/// The state of a lot that this shipment brought. The rules let us pack it only if we are the consignee ourselves.
+fn received_state(pending: &PendingView<'_>, lot: &Subject, shipment: &Subject) -> Result<Option<Arc<State>>> {
+    let us = PartyRef::Party(pending.workspace.party());
+    if !matches!(pending.signed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us) {
+        return Ok(None);
+    }
+    match lot.owner().map(PartyRef::Party) == Some(us) {
+        true => pending.signed_state(lot),
+        false => pending.try_state(lot),
+    }
 }
 
 /// Whether a lot bears the number of one that was made because the stock did not cover this shipment.
@@ -118,14 +134,20 @@ impl Stock {
     /// The lots of the catalogue's products that existed at `time`, except those whose last inspection failed.
     pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
         let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
-        let (mut pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
+        let (pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
         let (mut failed, mut awaited) = (BTreeSet::new(), BTreeSet::new());
-        for lot in lots_in_stock(workspace, catalogue)? {
-            let entry = match pending.remove(&lot) {
-                Some(entry) => Some(entry),
-                None => workspace.node.entry(&lot)?,
+        for LotStock {
+            lot,
+            received_in,
+            millionths,
+        } in lots_in_stock(workspace, catalogue)?
+        {
+            let found = match (&received_in, pending.get(&lot)) {
+                (Some(shipment), _) => received_state(&view, &lot, shipment)?,
+                (None, Some(entry)) => Some(Arc::clone(&entry.state)),
+                (None, None) => workspace.node.entry(&lot)?.map(|entry| entry.state),
             };
-            let Some(whole @ State::Lot(state)) = entry.as_ref().map(|entry| &*entry.state) else {
+            let Some(whole @ State::Lot(state)) = found.as_deref() else {
                 continue;
             };
             let last = state.standing.inspections.last.last();
@@ -140,18 +162,28 @@ impl Stock {
             };
             awaited.extend(awaited_in(&view, &lot)?.map(|_| lot.clone()));
             catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole)?);
+            let left = if received_in.is_some() { millionths } else { state.left };
             stock.entry(product).or_default().push_back(StockLot {
                 lot,
-                received_in: None,
+                received_in,
                 made: state.at,
                 unit: state.unit,
-                left: Quantity::from_millionths(state.left, state.unit).millionths_in(unit),
+                left: Quantity::from_millionths(left, state.unit).millionths_in(unit),
             });
         }
+        // Our own recall of a supplier's goods is in no row.
+        let received = stock.values().flatten().filter(|free| free.received_in.is_some());
+        let recalled = recalled_at(workspace, received.map(|free| &free.lot), time)?;
         for lots in stock.values_mut() {
-            lots.retain(|lot| lot.left > 0);
-            lots.make_contiguous()
-                .sort_by_cached_key(|one| (awaited.contains(&one.lot), one.made, one.lot.clone()));
+            lots.retain(|free| free.left > 0 && !recalled.contains(&free.lot));
+            lots.make_contiguous().sort_by_cached_key(|one| {
+                (
+                    awaited.contains(&one.lot),
+                    one.made,
+                    one.lot.clone(),
+                    one.received_in.clone(),
+                )
+            });
         }
         Ok(Self {
             free: stock,
@@ -171,7 +203,8 @@ impl Stock {
         made: Time,
     ) {
         // The states of these have their amounts back already.
-        let loaded: BTreeSet<Subject> = self.free.values().flatten().map(|known| known.lot.clone()).collect();
+        let own = self.free.values().flatten().filter(|known| known.received_in.is_none());
+        let loaded: BTreeSet<Subject> = own.map(|known| known.lot.clone()).collect();
         let changes = freed
             .iter()
             .rev()
@@ -221,8 +254,8 @@ impl Stock {
     }
 
     /// When the youngest lot that was packed was made.
-    pub(super) fn youngest(&self) -> Option<Time> {
-        self.named.values().map(|lot| lot.made).chain(self.youngest).max()
+    pub(super) const fn youngest(&self) -> Option<Time> {
+        self.youngest
     }
 
     /// Sets aside what these cartons take from the lots that they name.
@@ -232,23 +265,28 @@ impl Stock {
                 let Some(named) = range.lots.get(product) else { continue };
                 let refusal =
                     |code: ErrorCode| code.at(&format!("rows.{}.lot", named.row)).with("value", &named.number);
-                let mut lots = self.free.get_mut(product).into_iter().flatten();
-                let lot = lots.find(|lot| has_number(&lot.lot, product, &named.number));
-                let lot =
-                    lot.ok_or_else(
-                        || match self.failed.iter().any(|lot| has_number(lot, product, &named.number)) {
-                            true => refusal(ErrorCode::PackingLotFailed),
-                            false => refusal(ErrorCode::PackingLot),
-                        },
-                    )?;
-                let held = self
-                    .named
-                    .entry((product.clone(), named.number.clone()))
-                    .or_insert_with(|| lot.clone())
-                    .left;
-                lot.left -= each.millionths_in(each.unit).saturating_mul(range.count().into());
-                if lot.left < 0 {
-                    let held = Quantity::from_millionths(held, each.unit);
+                let is_named = |lot: &Subject| has_number(lot, product, &named.number);
+                let lots = self.free.get_mut(product).into_iter().flatten();
+                let lots = Vec::from_iter(lots.filter(|free| is_named(&free.lot)));
+                let Some(first) = lots.first() else {
+                    return Err(match self.failed.iter().any(is_named) {
+                        true => refusal(ErrorCode::PackingLotFailed),
+                        false => refusal(ErrorCode::PackingLot),
+                    });
+                };
+                // Another firm's lot may have the same number.
+                if lots.iter().any(|free| free.lot.owner() != first.lot.owner()) {
+                    return Err(refusal(ErrorCode::PackingLotAmbiguous));
+                }
+                let reserved = self.named.entry((product.clone(), named.number.clone())).or_default();
+                let mut needed = each.millionths_in(each.unit).saturating_mul(range.count().into());
+                for free in lots {
+                    let left = needed.min(free.left.max(0));
+                    (free.left, needed) = (free.left - left, needed - left);
+                    reserved.extend((left > 0).then(|| StockLot { left, ..free.clone() }));
+                }
+                if needed > 0 {
+                    let held = Quantity::from_millionths(reserved.iter().map(|lot| lot.left).sum(), each.unit);
                     return Err(refusal(ErrorCode::PackingLotShort).with("expected", held));
                 }
             }
@@ -308,23 +346,17 @@ impl Stock {
     /// The packages of a range by number. It is split where a lot runs out, and the carton there holds both lots.
     pub(super) fn pack(&mut self, range: &Cartons) -> Vec<(u32, Package)> {
         let (mut packages, mut from) = (Vec::new(), range.details.from);
+        let number = |product: &Subject| range.lots.get(product).map(|named| named.number.as_str());
         while from <= range.details.to {
-            let fills = unnamed(range).map(|(product, each)| {
-                let oldest = self.free.get(product).and_then(VecDeque::front);
+            let fills = range.contents.iter().map(|(product, each)| {
+                let oldest = self.queue(product, number(product)).front();
                 let cartons = oldest.and_then(|lot| lot.left.checked_div(each.millionths_in(each.unit)));
                 u32::try_from(cartons.unwrap_or(0)).unwrap_or(u32::MAX)
             });
             let count = fills.min().unwrap_or(u32::MAX).clamp(1, range.details.to - from + 1);
             let mut contents = Vec::new();
             for (product, each) in &range.contents {
-                match range
-                    .lots
-                    .get(product)
-                    .and_then(|named| self.named.get(&(product.clone(), named.number.clone())))
-                {
-                    Some(lot) => contents.push(lot.content(each.millionths_in(each.unit), each.unit)),
-                    None => contents.extend(self.take(product, each, count)),
-                }
+                contents.extend(self.take_from(product, number(product), each, count));
             }
             packages.push((from, package(from, count, contents)));
             from += count;
@@ -332,22 +364,35 @@ impl Stock {
         packages
     }
 
+    /// What is set aside of the lot with this number, or else what is free.
+    fn queue(&mut self, product: &Subject, number: Option<&str>) -> &mut VecDeque<StockLot> {
+        match number {
+            Some(number) => self.named.entry((product.clone(), number.to_owned())).or_default(),
+            None => self.free.entry(product.clone()).or_default(),
+        }
+    }
+
     /// The contents of each of `count` cartons. Several cartons must fit into the oldest lot.
     pub fn take(&mut self, product: &Subject, each: &Quantity, count: u32) -> Vec<Content> {
+        self.take_from(product, None, each, count)
+    }
+
+    fn take_from(&mut self, product: &Subject, number: Option<&str>, each: &Quantity, count: u32) -> Vec<Content> {
         let (mut contents, mut needed) = (Vec::new(), each.millionths_in(each.unit));
-        let lots = self.free.entry(product.clone()).or_default();
+        let (mut youngest, lots) = (self.youngest, self.queue(product, number));
         while needed > 0
             && let Some(oldest) = lots.front_mut()
         {
             let taken = needed.min(oldest.left);
             contents.push(oldest.content(taken, each.unit));
-            self.youngest = self.youngest.max(Some(oldest.made));
+            youngest = youngest.max(Some(oldest.made));
             needed -= taken;
             oldest.left -= taken * i64::from(count);
             if oldest.left <= 0 {
                 lots.pop_front();
             }
         }
+        self.youngest = youngest;
         contents
     }
 }

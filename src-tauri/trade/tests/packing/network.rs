@@ -63,4 +63,27 @@ fn consignee_reads_the_same_packing_list() {
         .call(json!({ "call": "packing-review", "input": draft["input"], "corrects": { "record": draft["packing"] } }));
     seller.call(json!({ "call": "sign", "review": repacked["review"]["review"], "draft": null }));
     buyer.wait_until(&list, "one carton", |list| *list == repacked["list"]);
+    resell(&seller, &buyer, &review["shipment"]);
+}
+
+/// The buyer gets the carton and ships its goods to a customer of its own.
+fn resell(seller: &Machine, buyer: &Machine, shipment: &Value) {
+    let at = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let port = place("Hamburg", "DEHAM");
+    let arrived = json!({ "shipment": shipment, "place": port, "at": at, "mode": "vessel", "reported": true });
+    seller.sign("logistics.arrived.1", arrived, json!({}));
+    let delivered = json!({ "shipment": shipment, "place": port, "at": at, "packages": 1 });
+    seller.sign("logistics.delivered.1", delivered, json!({}));
+    let customer = json!({ "number": "K", "profile": crate::testing::test_profile() });
+    buyer.sign("parties.partner-named.1", customer, json!({}));
+    let sale = json!({ "number": "SO", "buyer": { "partner": buyer.subject("partner", "K") }, "seller": { "party": buyer.party },
+        "lines": [{ "product": seller.subject("product", "P1"), "quantity": pieces(15) }],
+        "delivery": { "incoterm": "DAP", "place": port, "by": "2099-01-01T00:00:00.000Z" } });
+    buyer.sign("marketplace.order-entered.1", sale, json!({}));
+    let mut input =
+        buyer.call(json!({ "call": "packing-draft", "subject": buyer.subject("order", "SO") }))["input"].take();
+    (input["legs"], input["rows"][0]["per_carton"]) = (sea_route(), json!("5"));
+    let review = ship(buyer, &input);
+    let page = buyer.call(json!({ "call": "open", "subject": review["shipment"] }));
+    assert_eq!(page["view"]["packages"][0]["contents"][0]["received_in"], *shipment);
 }
