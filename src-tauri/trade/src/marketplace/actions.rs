@@ -2,7 +2,7 @@
 //! never take are omitted.
 
 use super::derive::RECEIVED_PRODUCT;
-use super::unbilled::{lacks_first_invoice, millionths};
+use super::unbilled::millionths;
 use crate::packing;
 use ledger::{Party, Subject};
 use systems::marketplace::records::Change;
@@ -234,7 +234,7 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
         pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));
     }
-    if lacks_first_invoice(view) {
+    if view.unbilled && view.invoices.is_empty() {
         pending.push(pending_action(KindId::Invoiced, seller, buyer, None));
     }
     for goods_return in &view.returns {

@@ -5,8 +5,19 @@ use super::types::{PictureReply, StoredPicture};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
 
 calls!(
+    /// Dismiss the reminder to invoice an order, until its next delivery or invoice; signs at once.
+    fn invoice_reminder_dismiss(
+        workspace: &Workspace,
+        /// The order.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+    ) -> Result<SignResult> {
+        super::unbilled::dismiss(workspace, &order)
+    }
+
     /// Store a product picture for a listing that is being edited.
     fn picture_keep(
         workspace: &Workspace,

@@ -1,7 +1,8 @@
 //! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
-//! supports, and deliveries that earlier invoices do not cover.
+//! supports, and deliveries that no invoice covers.
 
-use super::unbilled::{has_unbilled_goods, lacks_first_invoice};
+use super::unbilled::awaits_invoice;
+use crate::billing::query::book::OrderBook;
 use crate::consumers::roles::{BUSINESS, ORDER_KIND};
 use crate::{buyers, consumers, sales};
 use base::error::Result;
@@ -9,6 +10,7 @@ use ledger::Subject;
 use systems::marketplace::state::{CertificateState, ListingState};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use systems::shared::goods::PartyRef;
+use systems::view::OrderView;
 use systems::{KindId, State};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn;
@@ -62,16 +64,30 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
-    if view.seller == us && lacks_first_invoice(view) {
-        derivation.relate(UNBILLED_TO, &id_of(&view.buyer));
-    } else if view.seller == us && has_unbilled_goods(derivation, view)? {
-        derivation.relate(UNBILLED_TO, &id_of(&view.buyer));
-        let buyer = display_name(derivation.workspace, &view.buyer)?;
-        let mut entry = entry_with_party("answer-owed", derivation.row, None, buyer);
+    remind_of_invoice(derivation, view)
+}
+
+fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
+    let us = PartyRef::Party(derivation.workspace.party());
+    let (code, other, column) = match (view.seller == us, view.buyer == us) {
+        _ if view.invoices.is_empty() && !derivation.is_open() => return Ok(()),
+        (true, _) => ("answer-owed", &view.buyer, HomeColumn::Now),
+        (_, true) => ("answer-awaited", &view.seller, HomeColumn::Waiting),
+        _ => return Ok(()),
+    };
+    let Some(found) = derivation.found()? else {
+        return Ok(());
+    };
+    let book = || OrderBook::build(derivation.pending, derivation.subject, view.clone(), &found.records);
+    if awaits_invoice(derivation.pending, view, book, || derivation.is_dormant())? {
+        if view.seller == us {
+            derivation.relate(UNBILLED_TO, &id_of(&view.buyer));
+        }
+        let mut entry = entry_with_party(code, derivation.row, None, display_name(derivation.workspace, other)?);
         entry
             .values
             .insert("kind".to_owned(), KindId::Invoiced.name().to_owned());
-        derivation.add_task(HomeColumn::Now, entry);
+        derivation.add_task(column, entry);
     }
     Ok(())
 }

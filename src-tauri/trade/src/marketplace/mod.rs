@@ -59,6 +59,7 @@ impl BusinessSystem for Marketplace {
             View::Order(order) => {
                 // On its own page a pledge awaits a price like any enquiry.
                 order.answered_with = None;
+                unbilled::mark(workspace, order)?;
                 cargo::fill_packed_quantities(workspace, order)
             }
             _ => Ok(()),

@@ -1,13 +1,60 @@
-//! Finds goods that the buyer has and that no invoice bills.
+//! Finds goods that the buyer has and that no invoice bills, unless the seller has decided not to bill them.
 
 use crate::billing::query::book::OrderBook;
 use crate::packing::query::shipped_of;
-use base::error::Result;
+use crate::sales::order::load_order;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
 use systems::marketplace::view::{OrderLineView, OrderShipmentView};
+use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
-use workspace::read_model::Derivation;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::reads::{if_here, is_unreadable};
+use workspace::records::details::{self, Details, DetailsReader};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// The deliveries and invoices that an order had when its reminder was dismissed. Any other brings it back.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+struct Dismissal {
+    shipments: Vec<String>,
+    invoices: Vec<String>,
+}
+
+impl Details for Dismissal {
+    const NAME: &'static str = "not_to_invoice";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+impl Dismissal {
+    fn of(view: &OrderView) -> Self {
+        let delivered = view
+            .shipments
+            .iter()
+            .filter(|shipment| shipment.counted || is_delivered_uncounted(view, shipment));
+        Self {
+            shipments: delivered.map(|shipment| shipment.subject.clone()).collect(),
+            invoices: view.invoices.iter().map(|invoice| invoice.number.clone()).collect(),
+        }
+    }
+}
+
+pub(super) fn dismiss(workspace: &Workspace, order: &Subject) -> Result<SignResult> {
+    let view = load_order(workspace, order)?;
+    if view.seller != PartyRef::Party(workspace.party()) {
+        return Err(ErrorCode::BillingNotSeller.with("value", &view.number));
+    }
+    sign_changes(
+        workspace,
+        vec![details::change(workspace, order, &Dismissal::of(&view))?],
+    )
+}
 
 pub(super) fn millionths(quantity: &Quantity) -> i64 {
     quantity.millionths().unwrap_or_default()
@@ -31,21 +78,40 @@ fn has_goods(view: &OrderView) -> bool {
             .any(|shipment| is_delivered_uncounted(view, shipment))
 }
 
-/// Whether the buyer has goods and there is no invoice at all.
-pub(super) fn lacks_first_invoice(view: &OrderView) -> bool {
-    has_goods(view) && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
+/// Whether the buyer has goods and no invoice at all, or, on our own sales, none for some of them.
+pub(super) fn awaits_invoice(
+    pending: &PendingView<'_>,
+    view: &OrderView,
+    book: impl FnOnce() -> Result<OrderBook>,
+    is_dormant: impl FnOnce() -> bool,
+) -> Result<bool> {
+    match view.seller {
+        PartyRef::Partner(_) => Ok(false),
+        _ if !has_goods(view) => Ok(false),
+        PartyRef::Party(seller) if seller != pending.workspace.party() => Ok(view.invoices.is_empty()),
+        _ if !view.invoices.is_empty() && !has_unbilled_goods(pending, &book()?, is_dormant)? => Ok(false),
+        PartyRef::Party(_) => {
+            let dismissal =
+                if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&parse_subject(&view.subject)?))?;
+            Ok(dismissal.flatten() != Some(Dismissal::of(view)))
+        }
+    }
+}
+
+/// Sets [`OrderView::unbilled`] for an order's page, which must open even if an invoice cannot be read.
+pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
+    let (pending, order) = (PendingView::new(workspace), parse_subject(&view.subject)?);
+    match awaits_invoice(&pending, view, || OrderBook::read(&pending, &order), || false) {
+        // Its billing section says so.
+        Err(error) if is_unreadable(&error) => {}
+        found => view.unbilled = found?,
+    }
+    Ok(())
 }
 
 /// Whether the invoices of an order leave out delivered goods. One that states no lines may cover anything.
-pub(super) fn has_unbilled_goods(derivation: &Derivation<'_>, view: &OrderView) -> Result<bool> {
-    let Some(found) = derivation
-        .found()?
-        .filter(|_| !view.invoices.is_empty() && has_goods(view))
-    else {
-        return Ok(false);
-    };
-    let pending = derivation.pending;
-    let book = OrderBook::build(pending, derivation.subject, view.clone(), &found.records)?;
+fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: impl FnOnce() -> bool) -> Result<bool> {
+    let view = &book.view;
     let (mut named, mut quantities) = (BTreeSet::new(), BTreeMap::<String, i64>::new());
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };
@@ -72,7 +138,7 @@ pub(super) fn has_unbilled_goods(derivation: &Derivation<'_>, view: &OrderView) 
         return Ok(false);
     }
     // The seller may have meant to waive what it cancelled or left off an invoice, so that reminder ends.
-    if !view.shipments.iter().any(is_left_out) && derivation.is_dormant() {
+    if !view.shipments.iter().any(is_left_out) && is_dormant() {
         return Ok(false);
     }
     if book.invoices.iter().all(|sheet| sheet.cancelled) {

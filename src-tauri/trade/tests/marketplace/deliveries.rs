@@ -86,6 +86,10 @@ fn each_delivery_asks_for_its_invoice_and_the_last_closes_the_order() {
         assert_progress(factory, delivered, 1);
         sign_reviewed(factory, "billing-review", &json!({ "about": shipment }));
         assert_progress(factory, delivered, 0);
+        // It does not cover the next delivery.
+        factory
+            .firm
+            .call(json!({ "call": "invoice-reminder-dismiss", "order": order }));
     }
 }
 
@@ -99,6 +103,10 @@ fn shared_goods_count_once_and_an_undone_arrival_reopens_the_order() {
     }
     let (shipment, arrival) = deliver(&factory, 0, &[&first, &second]);
     assert_progress(&factory, &["A"], 2);
+    factory
+        .firm
+        .call(json!({ "call": "invoice-reminder-dismiss", "order": second }));
+    assert_progress(&factory, &["A"], 1);
     let undone = json!({ "shipment": shipment, "record": arrival, "reason": "did-not-occur", "note": "Wrong train" });
     factory.firm.sign("logistics.corrected.1", undone, json!({}));
     assert_progress(&factory, &[], 0);
@@ -122,11 +130,15 @@ fn a_delivered_order_is_no_fault_of_the_tables() {
 }
 
 #[test]
-fn a_part_invoice_keeps_the_reminder() {
+fn a_part_invoice_keeps_the_reminder_until_it_is_dismissed() {
     let (factory, order) = delivered_order();
     let lines = json!([{ "product": factory.firm.subject("product", "P-0"), "quantity": pieces(1) }]);
     sign_reviewed(&factory, "billing-review", &json!({ "about": order, "lines": lines }));
     assert_progress(&factory, &["A"], 1);
+    factory
+        .firm
+        .call(json!({ "call": "invoice-reminder-dismiss", "order": order }));
+    assert_progress(&factory, &["A"], 0);
     sign_reviewed(&factory, "billing-review", &json!({ "about": order }));
     assert_progress(&factory, &["A"], 0);
 }

@@ -76,6 +76,10 @@ pub struct OrderView {
     pub returns: Vec<ReturnView>,
     /// Its invoices, oldest first.
     pub invoices: Vec<InvoiceView>,
+    /// Delivered goods await an invoice, and the seller has not dismissed that. The caller fills it in.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub unbilled: bool,
     /// The group order with whose other pledges it is answered.
     #[serde(skip)]
     #[ts(skip)]
@@ -223,6 +227,7 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
         withdrawal_until: order.withdrawal_until().map(|until| until.to_string()),
         returns: return_views(order, committed),
         invoices: invoice_views(committed, now).collect(),
+        unbilled: false,
         answered_with: committed.first().and_then(|first| match first.payload {
             Payload::Enquired(enquiry) => enquiry.group.clone(),
             _ => None,

@@ -16,6 +16,7 @@ import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
 import { OrderBankNotice, OrderBilling, OrderRejectedNotice, useIsBilledOut } from "../billing/OrderBilling";
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
+import { InvoiceReminder } from "./InvoiceReminder";
 import { OrderLines, quantityInTransit } from "./Lines";
 import { useFirstSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
@@ -180,6 +181,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderShipments detail={detail} view={view} />
       <OrderContract detail={detail} view={view} />
       <OrderBilling view={view} copies={detail.copies} />
+      <InvoiceReminder view={view} />
       <OrderReturns detail={detail} view={view} />
       <ConversationSection detail={detail} />
       <TimelineSection detail={detail} />
