@@ -4,6 +4,7 @@
 use super::unbilled::awaits_invoice;
 use crate::billing::query::book::OrderBook;
 use crate::consumers::roles::{BUSINESS, ORDER_KIND};
+use crate::packing::query::shipped_of;
 use crate::{buyers, consumers, sales};
 use base::error::Result;
 use ledger::Subject;
@@ -64,7 +65,23 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
-    remind_of_invoice(derivation, view)
+    remind_of_invoice(derivation, view)?;
+    if view.seller == us && derivation.row.status == "agreed" && is_delivered_as_packed(derivation, view)? {
+        derivation.add_task(HomeColumn::Now, home_entry("order-to-close", None, None, &[]));
+    }
+    Ok(())
+}
+
+/// Whether a buyer without a key has all its goods by the packing lists. The order's status cannot always tell, since
+/// the tables do not read whose the cartons of a shared shipment are.
+fn is_delivered_as_packed(derivation: &Derivation<'_>, view: &OrderView) -> Result<bool> {
+    let has_arrived = !view.shipments.is_empty() && view.shipments.iter().all(|shipment| shipment.arrived.is_some());
+    Ok(matches!(view.buyer, PartyRef::Partner(_))
+        && has_arrived
+        && shipped_of(derivation.workspace, view)?
+            .lines
+            .iter()
+            .all(|line| line.open.value == 0))
 }
 
 fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
