@@ -647,6 +647,8 @@ error_codes! {
     SalesOneChange = "sales.one-change",
     SalesPriceMissing = "sales.price-missing",
     SalesPriceTwice = "sales.price-twice",
+    SalesReturnTooMuch = "sales.return-too-much",
+    SalesReturnUndelivered = "sales.return-undelivered",
     SalesSchedule = "sales.schedule",
     SalesShipped = "sales.shipped",
     SalesTooManyLines = "sales.too-many-lines",

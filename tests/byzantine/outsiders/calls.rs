@@ -247,6 +247,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "paper-options", "subject": subject }),
             json!({ "call": "parcel", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
+            json!({ "call": "returnable-lots", "order": subject }),
+            json!({ "call": "return-review", "order": subject, "goods": [] }),
             json!({ "call": "invoice-reminder-dismiss", "order": subject }),
             json!({ "call": "order-step-review", "orders": [subject], "step": "cancel" }),
             json!({ "call": "contract-templates", "order": subject }),

@@ -1,7 +1,9 @@
 //! The calls of `sales`.
 
 use super::query::{customer_terms, order_sheet};
-use super::types::{CustomerTerms, OrderDraft, OrderInput, OrderPurpose, OrderSheet, OrderStep, PriceList, PriceLists};
+use super::types::{
+    CustomerTerms, OrderDraft, OrderInput, OrderPurpose, OrderSheet, OrderStep, PriceList, PriceLists, ReturnableLot,
+};
 use crate::pricing::{Calculation, Pricing};
 use base::error::Result;
 use workspace::calls;
@@ -52,6 +54,28 @@ calls!(
         reason: Option<String>,
     ) -> Result<Review> {
         super::change::review_step(workspace, &orders, step, reason.as_deref())
+    }
+
+    /// The lots of an order that a customer without a key can send back.
+    fn returnable_lots(
+        workspace: &Workspace,
+        /// The order.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+    ) -> Result<Vec<ReturnableLot>> {
+        super::returned_goods::returnable(workspace, &order)
+    }
+
+    /// Review the shipment by which such lots have come back today. It closes an order that is delivered.
+    fn return_review(
+        workspace: &Workspace,
+        /// The order.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The `goods` of returnable lots, with the quantities that are back.
+        goods: Vec<systems::logistics::records::Content>,
+    ) -> Result<Review> {
+        super::returned_goods::review(workspace, &order, &goods)
     }
 
     /// The amounts of a quotation or order that is being written; none without prices.

@@ -11,6 +11,7 @@ pub mod order;
 pub mod payment_terms;
 pub mod query;
 mod return_voids;
+mod returned_goods;
 pub mod terms;
 pub mod types;
 

@@ -4,6 +4,7 @@ use crate::pricing::{Calculation, Discount, Fee, Pricing, Vat};
 use goods::supply_chain::catalog::CatalogProduct;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
+use systems::logistics::records::Content;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, PartyRef, Place, Quantity};
 use systems::shared::money::{Bps, Money, minor_digits};
@@ -304,6 +305,19 @@ pub enum OrderStep {
     Close,
     /// It was cancelled or closed by mistake.
     Reopen,
+}
+
+/// A lot that a customer can send back.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ReturnableLot {
+    /// Its product.
+    pub product: String,
+    /// Its number.
+    pub number: String,
+    /// The lot, the shipment that carried it, and how much the customer has of that.
+    pub goods: Content,
+    /// Whether the shipment's delivery is recorded, which a return needs.
+    pub is_delivered: bool,
 }
 
 /// A quotation, order or change to be signed.

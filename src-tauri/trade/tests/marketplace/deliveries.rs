@@ -193,3 +193,30 @@ fn home_names_the_complete_order_of_a_short_shipment() {
         json!([second])
     );
 }
+
+#[test]
+fn returned_goods_leave_the_customer_and_are_shipped_again() {
+    let factory = &Factory::solo(1);
+    let (firm, lot, order) = (&factory.firm, &factory.lots[0], sell(factory, "A", 6));
+    let shipment = ship(factory, &[&order], |_| ())["shipment"].take();
+    let take_back = |count| {
+        let goods = json!([{ "subject": lot, "quantity": pieces(count), "received_in": shipment }]);
+        firm.app()
+            .call(json!({ "call": "return-review", "order": order, "goods": goods }))
+    };
+    let delivery = arrive(factory, &shipment);
+    assert_eq!(take_back(2).unwrap_err()["code"], "sales.return-undelivered");
+    firm.sign("logistics.delivered.1", delivery, json!({}));
+    firm.call(json!({ "call": "sign", "review": take_back(2).unwrap()["review"], "draft": null }));
+    assert_eq!(take_back(5).unwrap_err()["code"], "sales.return-too-much");
+    let left = firm.call(json!({ "call": "returnable-lots", "order": order }));
+    assert_eq!(left[0]["goods"]["quantity"], pieces(4));
+    let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": [lot] } }));
+    assert_eq!(impact["lots"][0]["returned"], pieces(2), "{impact}");
+    assert_eq!(list_table(firm.app(), "orders", "agreed")["total"], 0);
+    // Four pieces never left, and two are back.
+    ship(factory, &[&sell(factory, "B", 6)], |rows| {
+        (rows[0]["lot"], rows[0]["per_carton"]) = (json!("L-000"), json!("3"));
+    });
+    assert_equals_rebuilt(firm.app());
+}

@@ -13,8 +13,16 @@ const countUrl = (about: string) =>
 
 type Props = { detail: Detail; view: OrderView };
 
-function CountLinks({ detail, lines }: { detail: Detail; lines: { product: string }[] }) {
+/** Only for a customer without a key can we record the return shipment ourselves. */
+function StockLinks({ detail, view, lines }: Props & { lines: { product: string }[] }) {
   const { t } = useLocale();
+  if ("partner" in view.buyer && lines.length > 0) {
+    return (
+      <ButtonRow>
+        <Link href={routeUrl(["orders", "return"], { order: view.subject })}>{t("sales.return-lots")}</Link>
+      </ButtonRow>
+    );
+  }
   return (
     <ButtonRow>
       {[...new Set(lines.map((line) => line.product))].map((product) => (
@@ -47,7 +55,7 @@ export function AfterRefund({ detail, view }: Props) {
   return (
     <>
       {lines.length > 0 && <Hint>{t("consequences.return-stock")}</Hint>}
-      <CountLinks detail={detail} lines={lines} />
+      <StockLinks detail={detail} view={view} lines={lines} />
       {view.invoices.length > 0 && <Hint>{t("consequences.return-credit")}</Hint>}
       <CreditLinks view={view} />
     </>
@@ -67,8 +75,8 @@ export function BookReturn({ detail, view }: Props) {
       </ButtonRow>
       {isOpen && (
         <>
-          <Hint>{t("sales.book-return-why")}</Hint>
-          <CountLinks detail={detail} lines={view.lines} />
+          <Hint>{t("partner" in view.buyer ? "sales.return-lots-why" : "sales.book-return-why")}</Hint>
+          <StockLinks detail={detail} view={view} lines={view.lines} />
           <CreditLinks view={view} />
         </>
       )}

@@ -13,6 +13,7 @@ const OrdersPage = lazyComponent(async () => (await import("./Page")).OrdersPage
 const OrdersDetail = lazyComponent(async () => (await import("./Detail")).OrdersDetail);
 
 const OrderStepPage = lazyComponent(async () => (await import("./OrderSteps")).OrderStepPage);
+const ReturnedGoodsPage = lazyComponent(async () => (await import("./ReturnedGoods")).ReturnedGoodsPage);
 const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
 
 export const orders = {
@@ -20,6 +21,7 @@ export const orders = {
     orders: ({ id }) => createElement(OrdersPage, { tab: id }),
     "orders/step": ({ query }) =>
       createElement(OrderStepPage, { step: query.get("step") as OrderStep, orders: query.get("orders") ?? "" }),
+    "orders/return": ({ query }) => createElement(ReturnedGoodsPage, { order: query.get("order") ?? "" }),
     "orders/price-lists": () => createElement(PriceListsPage),
   },
   details: { order: OrdersDetail, invoice: OrdersDetail },

@@ -100,6 +100,22 @@ describe("order page", () => {
     expect(screen.getByRole("link", { name: /Count stock/ }).getAttribute("href")).toContain("supply-chain.adjusted");
   });
 
+  it("books the returned quantity of a lot, but no number that reads in two ways", async () => {
+    const goods = { subject: "lot:L-1", quantity: M.pieces(10), received_in: M.FIRST };
+    const transport = renderApp(READY_SESSION, `#/orders/return?order=${encodeURIComponent(M.ORDER)}`, {
+      ...withDetail(M.orderDetail()),
+      "returnable-lots": () => [{ product: M.COVER, number: "L-1", goods, is_delivered: true }],
+      "return-review": () => new Promise(() => undefined),
+    });
+    const input = await screen.findByLabelText(/Lot L-1/);
+    fireEvent.change(input, { target: { value: "1,000" } });
+    expect(screen.getByTestId("review")).toBeDisabled();
+    fireEvent.change(input, { target: { value: "2" } });
+    fireEvent.click(screen.getByTestId("review"));
+    const expected = [{ goods: [{ ...goods, quantity: M.pieces(2) }] }];
+    await waitFor(() => expect(requestsOf(transport, "return-review")).toMatchObject(expected));
+  });
+
   it("compares a proposed change with the current order", async () => {
     const lines = [{ product: M.COVER, quantity: M.pieces(30) }];
     const change = { record: M.recordId(9), by: M.SELLER, change: { lines } };

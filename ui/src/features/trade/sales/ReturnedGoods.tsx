@@ -1,0 +1,99 @@
+// Books the lots that a customer without a key has sent back.
+
+import { Button, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { Detail, ReturnableLot } from "../../../api/generated";
+import { useCall, useCallMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
+import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format";
+import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { replaceRoute } from "../../../shared/route";
+import { SubjectLoader } from "../../../shared/SubjectLoader";
+
+const keyOf = ({ goods }: ReturnableLot) => `${goods.received_in} ${goods.subject}`;
+
+function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set(text: string): void }) {
+  const { t, f } = useLocale();
+  const { lot, text } = props;
+  const { quantity, received_in } = lot.goods;
+  const shipment = shortId(received_in ?? "");
+  const amount = parseAmount(text);
+  const error =
+    amount === "ambiguous"
+      ? t("errors.ambiguous-number", ambiguousNumberError(text).values)
+      : !!text.trim() && !amount && t("errors.not-a-number");
+  return (
+    <TextInput
+      inputMode="decimal"
+      label={joinParts(
+        nameOf(lot.product, props.detail.names, f.language),
+        `${t("types.lot")} ${lot.number}`,
+        shipment,
+      )}
+      description={
+        lot.is_delivered
+          ? t("sales.return-held", { quantity: f.quantity(quantity) })
+          : t("errors.sales.return-undelivered", { value: shipment })
+      }
+      disabled={!lot.is_delivered}
+      value={text}
+      error={error}
+      onChange={(event) => props.set(event.currentTarget.value)}
+    />
+  );
+}
+
+function ReturnForm({ detail }: { detail: Detail }) {
+  const { t, f } = useLocale();
+  const order = detail.row.subject;
+  const lots = useCall({ call: "returnable-lots", order });
+  const [typed, setTyped] = useState<Record<string, string>>({});
+  const { mutate, reset, data: review, error, isPending } = useCallMutation<"return-review">();
+  const after = ["subject", order];
+  if (review)
+    return <ReviewScreen {...{ review, after }} names={detail.names} kind="sales.return" draft={null} onBack={reset} />;
+  if (!lots.isSuccess) return <QueryStatus query={lots} />;
+  const textOf = (lot: ReturnableLot) => typed[keyOf(lot)] ?? "";
+  const entered = lots.data.filter((lot) => textOf(lot).trim());
+  const parsed = entered.flatMap((lot) => {
+    const amount = parseAmount(textOf(lot));
+    return amount && amount !== "ambiguous" ? [{ ...lot.goods, quantity: { ...lot.goods.quantity, ...amount } }] : [];
+  });
+  const goods = parsed.filter(({ quantity }) => quantity.value !== 0);
+  return (
+    <div className="sr-form">
+      <PageHead title={f.pair(t("sales.book-return"), detail.row.number)} />
+      <Hint>{t(lots.data.length ? "sales.return-lots-why" : "sales.return-none")}</Hint>
+      {lots.data.map((lot) => (
+        <LotInput
+          key={keyOf(lot)}
+          {...{ lot, detail }}
+          text={textOf(lot)}
+          set={(text) => setTyped({ ...typed, [keyOf(lot)]: text })}
+        />
+      ))}
+      <ErrorBanner error={error} />
+      <ButtonRow>
+        <Button
+          disabled={!goods.length || parsed.length < entered.length}
+          loading={isPending}
+          onClick={() => mutate({ call: "return-review", order, goods })}
+          data-testid="review"
+        >
+          {t("forms.review")}
+        </Button>
+        <SecondaryButton onClick={() => replaceRoute(after)}>{t("common.back")}</SecondaryButton>
+      </ButtonRow>
+    </div>
+  );
+}
+
+export function ReturnedGoodsPage({ order }: { order: string }) {
+  return (
+    <PageFrame layout="narrow">
+      <SubjectLoader subject={order}>{(detail) => <ReturnForm detail={detail} />}</SubjectLoader>
+    </PageFrame>
+  );
+}
