@@ -284,14 +284,6 @@ impl FilingState {
             .sum()
     }
 
-    /// Whether an appeal waits for its answer.
-    #[must_use]
-    pub fn is_appealed(&self) -> bool {
-        self.decisions
-            .iter()
-            .any(|entry| entry.appeal.is_some() && !entry.answered)
-    }
-
     fn apply_decision(&mut self, meta: &RecordMeta<'_>, record: &CustomsDecided, at: &BlockContext<'_>) {
         if self.decisions.is_empty() {
             self.presented.clone_from(&self.arrived);
