@@ -82,7 +82,7 @@ impl Node {
                 .chain(changed)
                 .max_by_key(|entry| entry.count));
         }
-        if self.outbox()?.is_empty() {
+        if self.read(Store::pending_count)? == 0 {
             return self.entry(subject);
         }
         inputs::note(|| Input::subject(subject));
@@ -105,7 +105,7 @@ impl Node {
                 })
             });
         }
-        if self.outbox()?.is_empty() {
+        if self.read(Store::pending_count)? == 0 {
             return Ok(BTreeMap::new());
         }
         self.with_driver(|driver| {
@@ -158,7 +158,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>> {
-        if self.outbox()?.is_empty() {
+        if self.read(Store::pending_count)? == 0 {
             return Ok(BTreeMap::new());
         }
         self.with_driver(|driver| {

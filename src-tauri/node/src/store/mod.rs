@@ -233,6 +233,7 @@ pub struct Store {
     ids: HashIndex,
     /// The index of subjects by index key.
     keys: HashIndex,
+    parsed_outbox: pending::ParsedOutbox,
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
 }
@@ -259,6 +260,7 @@ impl Store {
             light: false,
             ids: HashIndex::new("records", "recent_records", writes, shared.ids),
             keys: HashIndex::new("keys", "recent_keys", writes, shared.keys),
+            parsed_outbox: shared.outbox,
             archive: None,
             shows_archive: Cell::new(false),
         };

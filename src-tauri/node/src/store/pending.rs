@@ -4,7 +4,12 @@ use super::{LEDGER_FILE, Sql, Store};
 use crate::error::{NodeError, Result};
 use crate::inputs::{self, Input};
 use ledger::{Hash, Record};
+use parking_lot::Mutex;
 use rusqlite::params;
+use std::sync::Arc;
+
+/// The outbox as it was last read, by place. A record is reused only for the same bytes, so this is never stale.
+pub(super) type ParsedOutbox = Arc<Mutex<Vec<(i64, Record)>>>;
 
 impl Store {
     pub(crate) fn save_pending(&self, record: &Record) -> Result<()> {
@@ -17,11 +22,23 @@ impl Store {
 
     /// The outbox records in signing order.
     pub(crate) fn pending_records(&self) -> Result<Vec<Record>> {
-        self.connection
-            .query_all("SELECT record FROM pending ORDER BY place", [], |row| {
-                Record::parse(&row.get::<_, Vec<u8>>(0)?)
-                    .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("outbox: {error}")))
-            })
+        let mut parsed = self.parsed_outbox.lock();
+        let sql = "SELECT place, record FROM pending ORDER BY place";
+        let rows = self.connection.query_all(sql, [], |row| {
+            let (place, bytes): (i64, Vec<u8>) = (row.get(0)?, row.get(1)?);
+            let known = parsed
+                .binary_search_by_key(&place, |(place, _)| *place)
+                .ok()
+                .map(|at| &parsed[at].1);
+            let record = match known {
+                Some(known) if known.bytes() == bytes.as_slice() => known.clone(),
+                _ => Record::parse(&bytes)
+                    .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("outbox: {error}")))?,
+            };
+            Ok((place, record))
+        })?;
+        *parsed = rows;
+        Ok(parsed.iter().map(|(_, record)| record.clone()).collect())
     }
 
     /// The number of outbox records.

@@ -63,4 +63,5 @@ impl Copies {
 pub(crate) struct SharedHashes {
     pub(super) ids: Copies,
     pub(super) keys: Copies,
+    pub(super) outbox: super::pending::ParsedOutbox,
 }
