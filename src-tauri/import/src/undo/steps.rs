@@ -126,7 +126,7 @@ impl<'a> Undoing<'a> {
             consumers::add_alignment(workspace, &mut correction, &self.unit.subject)?;
         }
         let amendments = self.amendments();
-        if is_retired || !amendments.is_empty() {
+        if is_retired || (!self.is_new && !amendments.is_empty()) {
             let found = versions::load(workspace, &self.unit.subject)?;
             let change = match is_retired {
                 true => Some(removal(workspace, &found, reason)?),

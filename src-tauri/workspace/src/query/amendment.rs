@@ -14,11 +14,11 @@ use systems::shared::amendment::Amendment;
 use systems::{KindId, Payload, State};
 
 /// The kind of record that amends a subject, if one does.
-pub const fn amendment_kind(state: &State) -> Option<KindId> {
+pub fn amendment_kind(state: &State) -> Option<KindId> {
     match state {
         State::Product(_) => Some(KindId::ProductAmended),
         State::Partner(_) => Some(KindId::PartnerAmended),
-        State::Shipment(_) => Some(KindId::ShipmentAmended),
+        State::Shipment(shipment) if !shipment.is_void() => Some(KindId::ShipmentAmended),
         _ => None,
     }
 }
