@@ -4,7 +4,8 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
-use sha2::{Digest, Sha256};
+// Unlike `sha2`, it has vector code for processors without SHA instructions.
+use ring::digest::{Context, SHA256};
 
 /// 32 bytes of SHA-256. Written as 64 lower-case hexadecimal digits (`hex32` in `docs/protocol.md`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -33,17 +34,19 @@ impl Hash {
     /// SHA-256 of `bytes`.
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
-        Self(Sha256::digest(bytes).into())
+        Self::of_parts(&[bytes])
     }
 
     /// SHA-256 of the concatenated parts.
     #[must_use]
     pub fn of_parts(parts: &[&[u8]]) -> Self {
-        let mut hasher = Sha256::new();
+        let mut hasher = Context::new(&SHA256);
         for part in parts {
             hasher.update(part);
         }
-        Self(hasher.finalize().into())
+        let mut hash = [0; 32];
+        hash.copy_from_slice(hasher.finish().as_ref());
+        Self(hash)
     }
 
     /// The 32 bytes.
