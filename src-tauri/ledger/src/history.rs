@@ -7,7 +7,9 @@ use crate::hash::Hash;
 /// complete subtree is stored once, at [`stored_hash_index`](tlog_tiles::stored_hash_index).
 pub use tlog_tiles::{Error as StoreError, Hash as StoredHash, HashReader, stored_hash_count, stored_hash_index};
 
-fn leaf_hash(data: &Hash) -> Hash {
+/// The leaf of an id.
+#[must_use]
+pub fn leaf_hash(data: &Hash) -> Hash {
     Hash::of_parts(&[&[0], data.as_bytes()])
 }
 
@@ -42,7 +44,11 @@ impl Frontier {
 
     /// Appends an id.
     pub fn push(&mut self, id: &Hash) {
-        let mut hash = leaf_hash(id);
+        self.push_leaf(leaf_hash(id));
+    }
+
+    /// Appends an id by its [`leaf_hash`], which is the same in all trees.
+    pub fn push_leaf(&mut self, mut hash: Hash) {
         // Merge with one complete subtree for each trailing one bit of the count.
         for _ in 0..self.count.trailing_ones() {
             if let Some(left) = self.peaks.pop() {

@@ -51,7 +51,7 @@ thread_local! {
     static VALID_KEYS: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
 }
 /// Keys cached per thread before the cache is cleared: 32 KiB per thousand.
-const MAX_CACHED_KEYS: usize = 8192;
+pub(crate) const MAX_CACHED_KEYS: usize = 8192;
 
 thread_local! {
     /// Cache of parsed keys: every record names the same few parties many times.

@@ -1,6 +1,7 @@
 //! Parses and verifies records (section 3 of `docs/protocol.md`). A record is one signed statement: a JSON object
 //! secured by a W3C Data Integrity proof, cryptosuite `eddsa-jcs-2022` (W3C Recommendation of 15 May 2025).
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
@@ -15,7 +16,7 @@ use crate::canonical::{self, CanonicalError};
 use crate::commitment::Commitment;
 use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
-use crate::keys::{PublicKey, verify_zip215};
+use crate::keys::{MAX_CACHED_KEYS, PublicKey, verify_zip215};
 use crate::limits;
 use crate::text::is_strictly_ascending;
 
@@ -387,7 +388,20 @@ fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
     // Widen the range to include the quotes.
     let value = value.start - 1..value.end + 1;
     let (before, after) = split_around_key(text, PROOF_VALUE_KEY, &value).ok_or(RecordError::Proof)?;
-    Ok((key, signature, Hash::of_parts(&[before.as_bytes(), after.as_bytes()])))
+    let options = OPTIONS_HASHES.with_borrow_mut(|hashes| {
+        if hashes.len() >= MAX_CACHED_KEYS {
+            hashes.clear();
+        }
+        *hashes
+            .entry(key)
+            .or_insert_with(|| Hash::of_parts(&[before.as_bytes(), after.as_bytes()]))
+    });
+    Ok((key, signature, options))
+}
+
+thread_local! {
+    /// Cache of `H(P)`. Apart from the signature, a well-formed proof's text depends only on its key.
+    static OPTIONS_HASHES: RefCell<BTreeMap<PublicKey, Hash>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// A failed batch is bisected down to this size, then verified one by one.

@@ -3,7 +3,7 @@
 
 use crate::error::Result;
 use crate::store::{Store, SubjectRow};
-use ledger::history::Frontier;
+use ledger::history::{self, Frontier};
 use ledger::{Hash, Record, Subject, Time};
 use lru::LruCache;
 use std::collections::{BTreeMap, HashMap};
@@ -242,7 +242,7 @@ impl Overlay {
                 turn: row.entry.turn.saturating_add(u64::from(new.moves_turn)),
                 changed: at.height,
             };
-            row.frontier.push(&record.id());
+            row.frontier.push_leaf(new.history_leaf);
             (row.number, place)
         };
         let last = record.clone();
@@ -363,6 +363,8 @@ struct NewState {
     state: Arc<State>,
     creates: bool,
     moves_turn: bool,
+    /// The record as a leaf of the subject's history.
+    history_leaf: Hash,
 }
 
 /// On a light node, the record's subjects that are withheld and that it can do without. Any outdated state of theirs is
@@ -393,6 +395,7 @@ fn compute_new_states(
     at: &BlockContext<'_>,
 ) -> Vec<NewState> {
     let written = record.subjects().iter().zip(payload.advances_turns());
+    let history_leaf = history::leaf_hash(&record.id());
     written
         .filter(|(subject, _)| !withheld.contains_key(*subject))
         .map(|(subject, moves_turn)| {
@@ -403,6 +406,7 @@ fn compute_new_states(
                 state: Arc::new(state),
                 creates: before.is_none(),
                 moves_turn,
+                history_leaf,
             }
         })
         .collect()
