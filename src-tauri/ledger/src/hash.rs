@@ -13,6 +13,7 @@ pub struct Hash(pub [u8; 32]);
 
 /// Orders by bytes. Two hashes nearly always differ in the first eight, which are compared as one integer.
 impl Ord for Hash {
+    #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
         let first = |hash: &Self| hash.0.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
         first(self).cmp(&first(other)).then_with(|| self.0.cmp(&other.0))
@@ -20,6 +21,7 @@ impl Ord for Hash {
 }
 
 impl PartialOrd for Hash {
+    #[inline]
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }

@@ -1,6 +1,7 @@
 //! Identifier types: parties, subjects and record kinds (sections 2 and 3 of `docs/protocol.md`).
 
 use std::cell::RefCell;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::str::FromStr;
@@ -73,8 +74,29 @@ impl FromStr for Party {
 crate::text::serde_as_text!(Party, "a did:key of a party");
 
 /// The id of the thing that records are about: `type:party:local` or `scheme:code`. Ordered as byte strings.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Subject(Arc<str>);
+
+/// Most comparisons are of different types or of one interned text, and need no call of `memcmp`.
+impl Ord for Subject {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        if Arc::ptr_eq(&self.0, &other.0) {
+            return Ordering::Equal;
+        }
+        match (self.0.as_bytes().first_chunk(), other.0.as_bytes().first_chunk()) {
+            (Some(one), Some(other)) if one != other => u64::from_be_bytes(*one).cmp(&u64::from_be_bytes(*other)),
+            _ => self.0.cmp(&other.0),
+        }
+    }
+}
+
+impl PartialOrd for Subject {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 /// The parts of a [`Subject`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -449,6 +471,23 @@ pub(crate) fn parse_form_number(text: &str) -> Option<u16> {
 #[cfg(test)]
 mod tests {
     use super::{CACHE_SLOTS, IdError, Party, Subject};
+
+    #[test]
+    fn subjects_are_ordered_as_their_texts() {
+        let texts = [
+            "gs1:2",
+            "gs1:10000",
+            "gs1:1000",
+            "gs1:0999",
+            "container:2",
+            "container:10",
+            "tracking:1",
+        ];
+        for (one, other) in texts.iter().flat_map(|one| texts.iter().map(move |other| (one, other))) {
+            let [first, second] = [one, other].map(|text| text.parse::<Subject>().unwrap());
+            assert_eq!(first.cmp(&second), one.cmp(other));
+        }
+    }
 
     #[test]
     fn only_owned_subjects_have_an_owner() {
