@@ -30,14 +30,14 @@ use crate::shared::void::VoidState;
 use crate::supply_chain::captured::EventState;
 use crate::supply_chain::state::{LotState, ProductState, SerialState};
 use ledger::{Hash, Party, Record, Subject, Time};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use std::borrow::Borrow;
 
 macro_rules! states {
     ($($variant:ident($type:ty, $stored:ty) = $form:literal $subject:literal),+ $(,)?) => {
         /// The state of a subject, as read by rules and third parties (protocol section 7): at most 16 KiB and 128
         /// links by construction.
-        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         #[serde(tag = "form")]
         pub enum State {
             $(
@@ -48,6 +48,14 @@ macro_rules! states {
         }
 
         impl State {
+            /// `members` is the state's object without `form`. A derive would first copy it all in search of the tag.
+            fn read(form: &str, members: &str) -> Result<Self, serde_json::Error> {
+                match form {
+                    $($form => serde_json::from_str(members).map(State::$variant),)+
+                    _ => Err(de::Error::unknown_variant(form, &[$($form),+])),
+                }
+            }
+
             fn as_subject_state(&self) -> &dyn SubjectState {
                 match self { $(State::$variant(state) => { let state: &$type = state.borrow(); state })+ }
             }
@@ -111,6 +119,15 @@ states! {
     Validator(ValidatorState, ValidatorState) = "validator.1" "`alliance:validator/…`.",
 }
 
+impl<'de> Deserialize<'de> for State {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let mut members = serde_json::Map::deserialize(from)?;
+        let form = members.remove("form").ok_or_else(|| de::Error::missing_field("form"))?;
+        let members = serde_json::Value::Object(members).to_string();
+        Self::read(form.as_str().unwrap_or_default(), &members).map_err(de::Error::custom)
+    }
+}
+
 /// An error in parsing a state.
 #[derive(Debug, thiserror::Error)]
 pub enum StateError {
@@ -129,7 +146,14 @@ impl State {
     /// When the bytes are not canonical or have no form this version knows.
     pub fn parse(bytes: &[u8]) -> Result<Self, StateError> {
         ledger::canonical::check(bytes, ledger::limits::DEPTH)?;
-        Ok(serde_json::from_slice(bytes)?)
+        let text = std::str::from_utf8(bytes).unwrap_or_default();
+        let members = ledger::canonical::members(text).unwrap_or_default();
+        let form = members.iter().find(|member| member.key == "form");
+        let form = form.ok_or_else(|| StateError::Form(de::Error::missing_field("form")))?;
+        // `links` always follows.
+        let after = text[form.span.end..].trim_start_matches(',');
+        let name = serde_json::from_str(&text[form.value.clone()])?;
+        Ok(Self::read(name, &[&text[..form.span.start], after].concat())?)
     }
 
     /// The canonical bytes: `form`, `links` and the state's own members.
