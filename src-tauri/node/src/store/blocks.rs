@@ -1,14 +1,12 @@
 //! Stores and reads blocks, their records and their certificates.
 
+use super::chunks::{self, CHUNK_BYTES, MAX_CHUNK_BYTES};
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, hash_column, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
 use std::collections::HashMap;
 
-/// Records are stored in chunks of about this many bytes: large enough to fill pages, small enough to read one record
-/// fast.
-const CHUNK_BYTES: usize = 64 * 1024;
 /// Records fewer than this many apart are probably in the same or the next chunk.
 const NEARBY_RECORDS: u64 = 64;
 
@@ -147,11 +145,20 @@ impl Store {
 
     fn insert_bodies(&self, first: u64, records: &[Record]) -> Result<()> {
         let mut insert_body = self.connection.prepare_cached("INSERT INTO bodies VALUES(?1, ?2)")?;
-        let mut chunk: Vec<u8> = Vec::with_capacity(CHUNK_BYTES + ledger::limits::RECORD_BYTES);
+        let compresses = self.allows_compression()?;
+        let mut insert_chunk = |first: u64, lines: &[u8]| {
+            let stored = if compresses {
+                chunks::encode(lines)
+            } else {
+                lines.into()
+            };
+            insert_body.execute(params![to_sql_int(first), &stored[..]])
+        };
+        let mut chunk: Vec<u8> = Vec::with_capacity(MAX_CHUNK_BYTES);
         let mut chunk_first = first;
         for (number, record) in (first..).zip(records) {
             if chunk.len() >= CHUNK_BYTES {
-                insert_body.execute(params![to_sql_int(chunk_first), chunk])?;
+                insert_chunk(chunk_first, &chunk)?;
                 chunk.clear();
                 chunk_first = number;
             }
@@ -161,7 +168,7 @@ impl Store {
             chunk.extend_from_slice(record.bytes());
         }
         if !chunk.is_empty() {
-            insert_body.execute(params![to_sql_int(chunk_first), chunk])?;
+            insert_chunk(chunk_first, &chunk)?;
         }
         Ok(())
     }
@@ -329,18 +336,21 @@ impl Store {
             "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
         )?;
         let mut rows = statement.query(params![to_sql_int(first), to_sql_int(first.saturating_add(count))])?;
+        let mut last_chunk = self.last_chunk.take();
         while let Some(row) = rows.next()? {
             let chunk_first = from_sql_int(row.get(0)?);
             let body = row
                 .get_ref(1)?
                 .as_blob()
                 .map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
+            let body = last_chunk.decode(body).ok_or_else(|| missing_record(chunk_first))?;
             for (number, line) in (chunk_first..first.saturating_add(count)).zip(split_records(body)) {
                 if number >= first {
                     each(number, line);
                 }
             }
         }
+        self.last_chunk.replace(last_chunk);
         Ok(())
     }
 

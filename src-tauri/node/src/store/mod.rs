@@ -6,6 +6,7 @@ pub mod archive_writer;
 pub mod blob_store;
 mod blocks;
 mod bloom;
+pub mod chunks;
 mod exchange;
 mod hash_index;
 mod history;
@@ -45,7 +46,7 @@ use hash_index::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::path::Path;
 use std::time::Duration;
 use tracing::info;
@@ -236,6 +237,7 @@ pub struct Store {
     parsed_outbox: pending::ParsedOutbox,
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
+    last_chunk: RefCell<chunks::LastChunk>,
 }
 
 impl Store {
@@ -263,6 +265,7 @@ impl Store {
             parsed_outbox: shared.outbox,
             archive: None,
             shows_archive: Cell::new(false),
+            last_chunk: RefCell::default(),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         store.archive = Archive::open(folder, &store)?.map(Box::new);

@@ -43,6 +43,11 @@ impl Store {
             .pragma_update(None, "user_version", format_for_rule_set(set))?)
     }
 
+    /// Whether every program that opens this format reads compressed chunks.
+    pub(super) fn allows_compression(&self) -> Result<bool> {
+        Ok(!self.light && schema_version(&self.connection)? >= format_for_rule_set(RuleSet::Three))
+    }
+
     /// Whether the format is the one that the newest block demands.
     pub(crate) fn format_fits_rules(&self) -> Result<bool> {
         let newest = self.newest_block(false)?.filter(|_| !self.light);

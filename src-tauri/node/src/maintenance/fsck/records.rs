@@ -2,7 +2,7 @@
 
 use super::{Checker, FsckFault, MAX_FAULTS};
 use crate::error::Result;
-use crate::store::{BlockRow, LEDGER_FILE, from_sql_int};
+use crate::store::{BlockRow, LEDGER_FILE, chunks, from_sql_int};
 use ledger::{Hash, Header, Record, merkle};
 use rusqlite::{Connection, params};
 
@@ -16,7 +16,10 @@ pub fn record_chunks(file: &Connection, first: u64, count: u64) -> rusqlite::Res
         "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
     )?;
     let rows = statement.query_map(params![bound(first), bound(first.saturating_add(count))], |row| {
-        Ok((from_sql_int(row.get(0)?), row.get(1)?))
+        let stored: Vec<u8> = row.get(1)?;
+        // What cannot be decompressed is reported as an unreadable record.
+        let lines = chunks::decode(&stored).map(std::borrow::Cow::into_owned);
+        Ok((from_sql_int(row.get(0)?), lines.unwrap_or(stored)))
     })?;
     rows.collect()
 }
