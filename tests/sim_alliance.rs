@@ -217,7 +217,8 @@ impl<'a> Alliance<'a> {
         Some(self.millis() + rest.clamp(1, 1_000))
     }
 
-    fn deliver(&mut self, from: usize, to: usize, bytes: &[u8]) {
+    /// Hands a validator a message from another.
+    pub fn deliver(&mut self, from: usize, to: usize, bytes: &[u8]) {
         let read = |records: Vec<Record>| -> Vec<Arc<Candidate>> {
             records
                 .into_iter()

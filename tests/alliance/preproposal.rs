@@ -61,3 +61,25 @@ fn preproposal_makes_block_body_message_unnecessary() {
 fn validators_vote_without_preproposals() {
     run_consensus("unplanned", |_, message| matches!(message, PeerMessage::Preproposal(_)));
 }
+
+#[test]
+fn missing_records_are_requested_once_and_late_copies_are_not_proposed() {
+    const LATE: usize = VALIDATOR_COUNT - 1;
+    let (folder, mut traffic, founding) = prepare_validators("copies");
+    let (requests, announced) = (Cell::new(0), Cell::new(0));
+    let mut alliance = Alliance::new(&folder.0, 0, |event| match event {
+        SimEvent::MessageSent(LATE, PeerMessage::GetRecords(_)) => requests.set(requests.get() + 1),
+        SimEvent::MessageSent(_, PeerMessage::Preproposal(next)) => announced.set(next.leaves.len()),
+        _ => {}
+    });
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    confirm_batches(&mut alliance, &founding);
+    let copy = PeerMessage::Records(founding.last().unwrap().clone()).to_bytes();
+    (0..VALIDATOR_COUNT).for_each(|to| alliance.deliver((to + 1) % VALIDATOR_COUNT, to, &copy));
+    alliance.drop_messages(|to, message| to == LATE && matches!(message, PeerMessage::Records(_)));
+    let batch = traffic.shipment_records(0).unwrap();
+    alliance.submit(0, &batch);
+    alliance.run_until("the request", |_| requests.get() > 0);
+    alliance.submit(LATE, &batch[..1]);
+    assert_eq!((requests.get(), announced.get()), (1, batch.len()));
+}

@@ -7,9 +7,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Number of seeds in the normal and in the long run. 36 seeds run every scenario with four and with seven validators.
 const SEED_COUNTS: [u64; 2] = [36, 4_000];
-/// Seeds added to the normal run for faults that its range does not inject: 44 has `light.other-records`, 62
-/// `light.not-in-history`.
-const RARE_FAULT_SEEDS: [u64; 2] = [44, 62];
+/// Seeds added to the normal run for faults that its range does not inject: 38 has `votes_lost`, 44
+/// `light.other-records`, 62 `light.not-in-history`.
+const RARE_FAULT_SEEDS: [u64; 3] = [38, 44, 62];
 /// Seeds simulated in parallel.
 const THREADS: u64 = 2;
 

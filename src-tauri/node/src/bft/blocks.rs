@@ -62,6 +62,7 @@ impl BftNode {
     /// Marks a block as valid; its records are persisted before the vote is sent.
     fn mark_valid(&mut self, prepared: PreparedBlock) {
         let block = prepared.header.id();
+        self.preproposals.on_executed(prepared.header.height);
         self.unsaved_bodies.push((block, Arc::clone(&prepared.records)));
         self.bodies.insert_valid(prepared);
     }
@@ -133,7 +134,9 @@ impl BftNode {
             BodyLookup::Missing(from, leaves) => {
                 self.bodies.defer_check(check);
                 for from in from {
-                    self.queue_message(Recipient::One(from), PeerMessage::GetRecords(leaves.clone()));
+                    if self.bodies.begin_request(from, block, now.millis) {
+                        self.queue_message(Recipient::One(from), PeerMessage::GetRecords(leaves.clone()));
+                    }
                 }
                 return Ok(None);
             }
@@ -204,6 +207,7 @@ impl BftNode {
         self.unsaved_bodies.clear();
         self.timers.clear();
         self.bodies.clear();
+        self.committed.push(records.iter().map(Record::leaf));
         self.preproposals.on_committed(height);
         self.deferred_round = None;
         self.last_commit_millis = now.millis;

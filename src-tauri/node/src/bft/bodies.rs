@@ -13,6 +13,8 @@ use std::sync::Arc;
 const MAX_ANNOUNCEMENTS_PER_PEER: usize = 8;
 /// Blocks remembered per height; each round has one proposal.
 const MAX_BLOCKS: usize = 64;
+/// How long a request for a block's missing records may take before it is repeated.
+const REQUEST_INTERVAL_MILLIS: u64 = 500;
 
 #[derive(Default)]
 struct CachedBlock {
@@ -33,6 +35,8 @@ pub struct BodyCache {
     /// Records that the full mempool refused, by leaf.
     overflow: BTreeMap<Hash, Arc<Candidate>>,
     waiting: Vec<ValidationRequest>,
+    /// The block whose records each peer was last asked for, and when.
+    requests: BTreeMap<PublicKey, (Hash, u64)>,
 }
 
 /// The result of looking up a block's records.
@@ -136,6 +140,16 @@ impl BodyCache {
             let announcers = announced().filter(|(_, _, announced)| *announced == leaves);
             BodyLookup::Missing(announcers.map(|(from, _, _)| *from).collect(), missing)
         }
+    }
+
+    /// Whether to ask a peer for a block's missing records now. Each answer is parsed and verified anew.
+    pub fn begin_request(&mut self, peer: PublicKey, block: Hash, millis: u64) -> bool {
+        let last = self.requests.get(&peer);
+        let is_due = last.is_none_or(|(asked, at)| *asked != block || millis >= at + REQUEST_INTERVAL_MILLIS);
+        if is_due {
+            self.requests.insert(peer, (block, millis));
+        }
+        is_due
     }
 
     /// Stores a record that the mempool refused, if a proposed block contains it.

@@ -7,6 +7,7 @@ mod approvals;
 mod block_sync;
 mod blocks;
 mod bodies;
+mod committed;
 mod double_sign_guard;
 pub mod message;
 mod pacing;
@@ -21,6 +22,7 @@ use crate::store::VoteStore;
 use crate::types::Outcome;
 use approvals::{APPROVAL_HEIGHT, Approvals};
 use bodies::BodyCache;
+use committed::CommittedLeaves;
 use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, Party, PublicKey, Record, SecretKey, Time};
 use message::PeerMessage;
@@ -127,6 +129,7 @@ pub struct BftNode {
     votes: VoteStore,
     mempool: Mempool<MempoolEntry>,
     bodies: BodyCache,
+    committed: CommittedLeaves,
     preproposals: Preproposals,
     timers: BTreeMap<Timer, u64>,
     unsaved: Vec<WalEntry>,
@@ -181,6 +184,7 @@ impl BftNode {
             votes,
             mempool: Mempool::new(MempoolLimits::default()),
             bodies: BodyCache::default(),
+            committed: CommittedLeaves::default(),
             preproposals: Preproposals::default(),
             timers: BTreeMap::new(),
             unsaved: Vec::new(),
@@ -288,6 +292,11 @@ impl BftNode {
         let mut shares = BTreeMap::new();
         for candidate in candidates {
             let record = &candidate.record;
+            if from.is_some() && self.committed.contains(&record.leaf()) {
+                // A proposal that repeats it must still be found invalid.
+                self.bodies.store_overflow(candidate);
+                continue;
+            }
             let party = match shares.get(record.party()) {
                 Some(share) => *share,
                 None => *shares

@@ -104,6 +104,11 @@ impl BftNode {
 
     /// Whether the next block would hold a record. If not, the records are refused here without a block.
     fn has_includable_record(&mut self, chain: &mut Chain, now: Now) -> Result<bool> {
+        // Under load the oldest record answers this, without selecting a whole block.
+        let oldest = self.mempool.iter().next().map(|one| Arc::clone(&one.candidate));
+        if chain.outcomes_if_all_excluded(now.time, oldest.as_slice())?.is_none() {
+            return Ok(true);
+        }
         let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
         let candidates: Vec<_> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
         let Some(outcomes) = chain.outcomes_if_all_excluded(now.time, &candidates)? else {

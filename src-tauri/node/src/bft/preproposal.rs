@@ -42,6 +42,11 @@ impl Preproposals {
         self.pre_executed.take_if(|prepared| prepared.header.id() == *block)
     }
 
+    /// Stops waiting for a preproposal's records once a block of its height has been executed.
+    pub fn on_executed(&mut self, height: u64) {
+        self.received.take_if(|received| received.height == height);
+    }
+
     /// Resets after `height` is committed, retaining a preproposal for a later height.
     pub fn on_committed(&mut self, height: u64) {
         let received = self.received.take().filter(|received| received.height > height);
@@ -91,10 +96,19 @@ impl BftNode {
         }
     }
 
-    /// Pre-executes the received preproposal, if all its records are available.
+    /// Pre-executes the received preproposal, once all its records are available.
     pub(super) fn pre_execute(&mut self, chain: &mut Chain) -> Result<()> {
         let next = chain.height() + 1;
-        let Some(received) = self.preproposals.received.take_if(|received| received.height == next) else {
+        // The newest records are the likeliest to be on their way.
+        let is_ready = |received: &mut Preproposal| {
+            received.height == next
+                && received
+                    .leaves
+                    .iter()
+                    .rev()
+                    .all(|leaf| self.mempool.get(leaf).is_some())
+        };
+        let Some(received) = self.preproposals.received.take_if(is_ready) else {
             return Ok(());
         };
         let found = received.leaves.iter().map(|leaf| self.mempool.get(leaf));
