@@ -2,7 +2,7 @@
 //! changes.
 
 use crate::error::Result;
-use crate::store::{Store, SubjectRow};
+use crate::store::{ParsedBlock, Store, SubjectRow};
 use ledger::history::{self, Frontier};
 use ledger::{Hash, Record, Subject, Time};
 use lru::LruCache;
@@ -337,8 +337,7 @@ pub struct BlockChanges {
     pub time: Time,
     /// Sorted by subject.
     pub touched: Vec<SubjectUpdate>,
-    /// Records that put marks on packages.
-    pub marking: Vec<Record>,
+    pub parsed: ParsedBlock,
 }
 
 /// A subject that a block changed, with its resulting state.
@@ -348,14 +347,6 @@ pub struct SubjectUpdate {
     pub entry: Entry,
     /// The newest record that wrote it.
     pub last_record: Record,
-}
-
-/// Selects the records that put marks on packages.
-pub fn marking_records(records: &[Record]) -> Vec<Record> {
-    let marking = records
-        .iter()
-        .filter(|record| systems::logistics::summary::counts_packages(record));
-    marking.cloned().collect()
 }
 
 struct NewState {

@@ -23,9 +23,9 @@ pub use snapshot::Snapshot;
 
 use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
-use crate::store::{HashedSubject, LEDGER_FILE, Store, TreeCache};
+use crate::store::{HashedSubject, LEDGER_FILE, ParsedBlock, Store, TreeCache};
 use crate::types::{Head, Outcome};
-use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, marking_records, number_by_name};
+use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, number_by_name};
 use hashing::hash_changed;
 use ledger::index::UpdateBatch;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Record, Subject, Time, ValidatorSet, merkle};
@@ -363,7 +363,7 @@ impl Chain {
             Ok(false) => {}
         }
         self.hit_failpoint(SavePoint::AfterBlock);
-        self.apply_committed(&header, &records, changed)
+        self.apply_committed(&header, records, changed)
     }
 
     fn write_block(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
@@ -390,7 +390,7 @@ impl Chain {
     fn apply_committed(
         &mut self,
         header: &Header,
-        records: &[Record],
+        records: Arc<Vec<Record>>,
         changed: Vec<(Subject, ChangedSubject)>,
     ) -> Result<()> {
         if self.recent_changes.len() >= MAX_RECENT_BLOCKS {
@@ -403,7 +403,10 @@ impl Chain {
             height: header.height,
             time: header.time,
             touched: self.overlay.commit(changed, self.newest_subject),
-            marking: marking_records(records),
+            parsed: ParsedBlock {
+                first: self.next_record,
+                records,
+            },
         });
         debug!(
             height = header.height,

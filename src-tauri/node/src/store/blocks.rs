@@ -293,16 +293,7 @@ impl Store {
         let mut found = Vec::with_capacity(numbers.len());
         let mut block: Option<BlockRow> = None;
         for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
-            let (first, last) = (near[0], near[near.len() - 1]);
-            let mut wanted = near.iter().copied().peekable();
-            let mut records = Vec::with_capacity(near.len());
-            self.for_each_line(first, last - first + 1, |number, line| {
-                records.extend(wanted.next_if_eq(&number).map(|_| parse_record(number, line)));
-            })?;
-            if let Some(number) = wanted.next() {
-                return Err(missing_record(number));
-            }
-            for (number, record) in near.iter().zip(records) {
+            for (number, record) in near.iter().zip(self.nearby_records(near)?) {
                 let known =
                     block.filter(|block| !self.light && (block.first..block.first + block.count).contains(number));
                 let (row, index) = match known {
@@ -310,7 +301,6 @@ impl Store {
                     None => self.position_of(*number)?,
                 };
                 block = Some(row);
-                let record = record?;
                 found.push(StoredRecord {
                     time: systems::shared::dating::effective_time(&record, row.time),
                     record,
@@ -323,8 +313,28 @@ impl Store {
         Ok(found)
     }
 
+    /// Reads the records with these ascending numbers in one pass.
+    fn nearby_records(&self, numbers: &[u64]) -> Result<Vec<Record>> {
+        if let Some(records) = numbers.iter().map(|number| self.parsed_record(*number)).collect() {
+            return Ok(records);
+        }
+        let (first, last) = (numbers[0], numbers[numbers.len() - 1]);
+        let mut wanted = numbers.iter().copied().peekable();
+        let mut records = Vec::with_capacity(numbers.len());
+        self.for_each_line(first, last - first + 1, |number, line| {
+            records.extend(wanted.next_if_eq(&number).map(|_| parse_record(number, line)));
+        })?;
+        match wanted.next() {
+            Some(number) => Err(missing_record(number)),
+            None => records.into_iter().collect(),
+        }
+    }
+
     /// Reads `count` records starting at number `first`; fewer only at the end of the ledger.
     pub(crate) fn records_from(&self, first: u64, count: u64) -> Result<Vec<Record>> {
+        if let Some(record) = self.parsed_record(first).filter(|_| count == 1) {
+            return Ok(vec![record]);
+        }
         let mut records = Vec::new();
         self.for_each_line(first, count, |number, line| records.push(parse_record(number, line)))?;
         records.into_iter().collect()

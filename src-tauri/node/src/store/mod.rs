@@ -17,6 +17,7 @@ pub mod local_store;
 pub mod mailbox;
 mod offers;
 mod openness;
+mod parsed_blocks;
 mod pending;
 pub mod protection;
 mod recent_hashes;
@@ -33,6 +34,7 @@ pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub(crate) use hash_index::hash_prefix;
 pub use light::RecordPosition;
+pub use parsed_blocks::ParsedBlock;
 pub(crate) use recent_hashes::SharedHashes;
 pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
@@ -238,6 +240,7 @@ pub struct Store {
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
     last_chunk: RefCell<chunks::LastChunk>,
+    parsed_blocks: RefCell<Vec<ParsedBlock>>,
 }
 
 impl Store {
@@ -266,6 +269,7 @@ impl Store {
             archive: None,
             shows_archive: Cell::new(false),
             last_chunk: RefCell::default(),
+            parsed_blocks: RefCell::default(),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         store.archive = Archive::open(folder, &store)?.map(Box::new);

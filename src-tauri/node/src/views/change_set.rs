@@ -52,7 +52,8 @@ pub(super) fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> Ch
         let touched = block.touched.into_iter();
         let touched = touched.map(|touched| (touched.subject, (Some(touched.entry), touched.last_record)));
         changes.touched.extend(touched);
-        changes.packing_records.extend(block.marking);
+        let packing = block.parsed.records.iter().filter(|record| counts_packages(record));
+        changes.packing_records.extend(packing.cloned());
     }
     changes
 }

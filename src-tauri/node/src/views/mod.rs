@@ -349,12 +349,13 @@ impl Views {
                     self.write_changes(views, ledger, changes)?;
                 }
             }
+            let parsed = batch.fresh.iter().map(|block| block.parsed.clone()).collect();
             let changes = match batch.fresh.is_empty() {
                 false => merge_changes(batch.fresh, batch.indexed_height),
                 true if ledger.light => read_synced(ledger, batch.indexed_height)?,
                 true => read_blocks(ledger, batch.indexed_height, batch.target_height)?,
             };
-            self.write_changes(views, ledger, changes)
+            ledger.with_parsed_blocks(parsed, || self.write_changes(views, ledger, changes))
         })
     }
 
