@@ -69,6 +69,14 @@ impl Store {
         Ok(None)
     }
 
+    /// The number of [`Self::subject`], without parsing its state.
+    pub(crate) fn row_number(&self, subject: &Subject) -> Result<Option<u64>> {
+        match self.shown_archive().zip(self.archived_number(subject)?) {
+            Some((archive, number)) => Ok(Some(archive.subject(self, number)?.number)),
+            None => self.subject_number(&subject.index_key()),
+        }
+    }
+
     pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
         if let Some((archive, number)) = self.shown_archive().zip(self.archived_number(subject)?) {
             return archive.subject(self, number).map(Some);

@@ -119,6 +119,14 @@ impl<'a> RowWriter<'a> {
 
     /// Rewrites the row of each subject, then the rows that depend on them.
     pub fn write(&self, touched: &TouchedSubjects) -> Result<()> {
+        for (subject, (entry, _)) in touched {
+            if let Some(entry) = entry {
+                let mut states = self.state_cache.borrow_mut();
+                states
+                    .entry(subject.clone())
+                    .or_insert_with(|| Some(Arc::clone(&entry.state)));
+            }
+        }
         let mut changes = Vec::with_capacity(touched.len());
         let referring = self.referring_subjects(touched)?;
         let subjects: Vec<&Subject> = touched.keys().chain(&referring).collect();
@@ -294,8 +302,8 @@ impl<'a> RowWriter<'a> {
         let mut journey = shipments::journey(self.views, id)?;
         let missing = u32::try_from(entry.count.saturating_sub(journey.records)).unwrap_or(u32::MAX);
         let mut records = Vec::new();
-        if let Some(row) = self.ledger.subject(subject)?.filter(|_| missing > 0) {
-            let numbers = self.ledger.record_numbers(row.number, journey.records, missing)?;
+        if let Some(number) = self.ledger.row_number(subject)?.filter(|_| missing > 0) {
+            let numbers = self.ledger.record_numbers(number, journey.records, missing)?;
             records.extend(
                 self.ledger
                     .stored_records(&numbers)?
@@ -326,8 +334,8 @@ impl<'a> RowWriter<'a> {
 
     /// The body of the record that created a subject.
     pub(super) fn creating_payload(&self, subject: &Subject) -> Result<Option<Payload>> {
-        Ok(match self.ledger.subject(subject)? {
-            Some(row) => self.record_at(row.number, 0)?.as_ref().and_then(parse_body),
+        Ok(match self.ledger.row_number(subject)? {
+            Some(number) => self.record_at(number, 0)?.as_ref().and_then(parse_body),
             None => self.unconfirmed(subject).first().copied().and_then(parse_body),
         })
     }
