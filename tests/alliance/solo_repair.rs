@@ -223,3 +223,23 @@ fn undecided_block_is_discarded() {
         .unwrap();
     assert_eq!(remaining, 0);
 }
+
+#[test]
+fn compressed_records_are_checked_and_rebuilt_from() {
+    let (temp, mut traffic) = solo_ledger("compressed");
+    let path = &temp.0;
+    let node = open(path);
+    let batch = (2..6).flat_map(|number| traffic.shipment_records(number).unwrap());
+    node.submit(batch.collect()).unwrap();
+    node.stop();
+    let before = node::fsck(path).unwrap();
+    assert!(before.clean, "{:?}", before.faults);
+    execute_sql(path, "DELETE FROM touches");
+    let rebuilt = repair(path).after;
+    assert_eq!((rebuilt.clean, rebuilt.root), (true, before.root));
+    execute_sql(
+        path,
+        "UPDATE bodies SET body = substr(body, 1, 999) WHERE substr(body, 1, 1) = x'00'",
+    );
+    assert_eq!(repair(path).failure, Some(RepairFailure::NoOtherCopy(before.height)));
+}

@@ -8,6 +8,7 @@ mod advices;
 mod applications;
 mod attestations;
 mod backups;
+mod chunks;
 mod credit;
 mod credit_proofs;
 mod documents;
@@ -87,6 +88,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
     Target { name: "sanctions", description: "a sanctions list: CSV, XLSX, XML; the names in it", max_len: 8 * KIB, max_memory: 512 * MIB, run: sanctions::fuzz_sanctions },
     Target { name: "update", description: "the manifest of an update, its signature", max_len: 8 * KIB, max_memory: 8 * MIB, run: updates::fuzz_update },
+    Target { name: "stored", description: "a chunk of records in the ledger's file", max_len: 4 * KIB, max_memory: 8 * MIB, run: chunks::fuzz_chunk },
     Target { name: "backup", description: "the header and a file of an encrypted backup", max_len: 4 * KIB, max_memory: 8 * MIB, run: backups::fuzz_backup },
     Target { name: "proxy", description: "Windows' proxy setting", max_len: KIB, max_memory: 8 * MIB, run: proxy::fuzz_proxy },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },

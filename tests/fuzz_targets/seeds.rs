@@ -54,6 +54,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "risk" => super::risk::seeds(),
         "sanctions" => super::sanctions::seeds(),
         "update" => super::updates::seeds(),
+        "stored" => super::chunks::seeds(),
         "backup" => super::backups::seeds(),
         "proxy" => super::proxy::seeds(),
         "payment-terms" => [

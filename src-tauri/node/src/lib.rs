@@ -130,5 +130,6 @@ pub mod fuzzing {
     pub use crate::p2p::{MailboxAction, MailboxRequest, MailboxResponse};
     pub use crate::private::mail::letter::Letter;
     pub use crate::runtime::attest::{AttestRequest, AttestResponse};
+    pub use crate::store::chunks::{decode as decode_chunk, encode as encode_chunk};
     pub use crate::store::mailbox::{Deposit, Envelope, Position, Upload, Withdrawal};
 }

@@ -13,6 +13,7 @@ const MIN_COMPRESSED_BYTES: usize = CHUNK_BYTES / 2;
 /// No record starts with it.
 const COMPRESSED: u8 = 0;
 
+/// The stored form of these lines.
 pub fn encode(lines: &[u8]) -> Cow<'_, [u8]> {
     if lines.len() < MIN_COMPRESSED_BYTES {
         return Cow::Borrowed(lines);
