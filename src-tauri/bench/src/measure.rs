@@ -24,6 +24,15 @@ pub fn process_cpu_ms(process: u32) -> f64 {
     (ticks(11) + ticks(12)) * 10.0
 }
 
+/// Bytes that a process has written to storage so far (Linux; NaN elsewhere).
+pub fn process_written_bytes(process: u32) -> f64 {
+    let text = std::fs::read_to_string(format!("/proc/{process}/io")).unwrap_or_default();
+    let bytes = text
+        .lines()
+        .find_map(|line| line.strip_prefix("write_bytes: ")?.parse().ok());
+    bytes.unwrap_or(f64::NAN)
+}
+
 /// Resident memory of this process in bytes.
 pub fn resident_bytes() -> f64 {
     memory_stats::memory_stats().map_or(f64::NAN, |memory| memory.physical_mem as f64)

@@ -1,6 +1,6 @@
 //! Benchmarks the consensus throughput of validator processes over HTTPS, against the machine's baseline.
 
-use super::measure::{process_cpu_ms, quantile, round_to_thousandths};
+use super::measure::{process_cpu_ms, process_written_bytes, quantile, round_to_thousandths};
 use super::pacer::Pacer;
 use super::solo::{scratch_path, verify_sample};
 use super::traffic::{FIRM_COUNT, Traffic, build_payload};
@@ -257,6 +257,13 @@ impl BenchNetwork {
         self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
     }
 
+    fn written_bytes(&self) -> f64 {
+        self.processes
+            .iter()
+            .map(|one| process_written_bytes(one.child.id()))
+            .sum()
+    }
+
     pub(super) fn start_client(&self) -> Result<Transport, UserError> {
         self.start_client_with(SecretKey::from_seed(&node::random()?))
     }
@@ -330,6 +337,7 @@ impl BenchNetwork {
 struct Throughput {
     per_s: f64,
     cpu_ms: f64,
+    written_bytes: f64,
     records: u64,
     seconds: f64,
     /// How far the slowest index of readers was behind at the end. Work that is only put off would show here.
@@ -340,6 +348,7 @@ struct Throughput {
 fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() -> bool) -> Throughput {
     std::thread::sleep(WARM_UP);
     let (start, cpu, before) = (Instant::now(), network.cpu_ms(), network.committed_records());
+    let written_bytes = network.written_bytes();
     while start.elapsed() < time && has_records() {
         std::thread::sleep(Duration::from_millis(20));
     }
@@ -349,6 +358,7 @@ fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() 
     Throughput {
         per_s,
         cpu_ms: network.cpu_ms() - cpu,
+        written_bytes: network.written_bytes() - written_bytes,
         records: committed - before,
         seconds,
         index_lag_s: unindexed as f64 / per_s,
@@ -520,6 +530,7 @@ fn measure(
             "insert_per_s": round_to_thousandths(bound.insert_per_s.max(again.insert_per_s)),
         },
         "cpu_ms_per_record": round_to_thousandths(full.cpu_ms / (full.records.max(1)) as f64),
+        "written_bytes_per_record": (full.written_bytes / full.records.max(1) as f64).round(),
         "soak_per_s": soaked.as_ref().map(|soaked| round_to_thousandths(soaked.per_s)),
         "soak_cpu_ms_per_record": soaked.as_ref().map(|soaked| round_to_thousandths(soaked.cpu_ms / (soaked.records.max(1)) as f64)),
         "p50_ms": round_to_thousandths(quantile(&latencies, 0.5)),

@@ -54,10 +54,9 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/bound_parts/verify_batch_256_one_thread_per_s", 53_900.0),
         at_least("/bound_parts/insert_indexed_full_groups_1000_per_s", 45_430.0),
     ]),
-    // Records of all systems, mixed, must reach four fifths of the plain rate.
     ("solo-mixed", Release("solo --records 200000 --rooms"), &[
         at_least("/committed_per_s", 8_000.0),
-        at_least("/bound_ratio", 0.32),
+        at_least("/bound_ratio", 0.70),
         at_least("/fsck_clean", 1.0),
     ]),
     ("network", Release("network --validators 4 --seconds 120 --soak 600"), &[
