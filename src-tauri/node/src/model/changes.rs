@@ -147,6 +147,14 @@ impl Marker<'_> {
 
     /// A subject that no longer reads an input stays listed until that changes, which saves an index.
     fn readers_of(&self, input: Input) -> Result<()> {
+        // Most have none, and this query is the cheapest.
+        if !self
+            .views
+            .prepare_cached("SELECT 1 FROM inputs WHERE input = ?1")?
+            .exists([input.0])?
+        {
+            return Ok(());
+        }
         let sql =
             "INSERT OR IGNORE INTO stale SELECT type, id FROM inputs CROSS JOIN derived USING(id) WHERE input = ?1";
         self.views.execute_cached(sql, [input.0])?;
@@ -170,12 +178,13 @@ impl Marker<'_> {
         let mut statement = self.views.prepare_cached(
             "SELECT id, subject FROM rows WHERE id > ?1 UNION ALL SELECT id, subject FROM rewritten CROSS JOIN rows USING(id)",
         )?;
+        let has_unconfirmed: bool = self.views.query_value("SELECT EXISTS(SELECT 1 FROM unconfirmed)", [])?;
         let (mut rows, mut has_changed) = (statement.query([last_row])?, false);
         while let Some(row) = rows.next()? {
             let subject = parse_subject(&row.get::<_, String>(1)?)?;
             self.subject(&subject, || Ok(row.get(0)?))?;
             let sql = "SELECT id FROM unconfirmed WHERE subject = ?1";
-            if let Some(id) = self.views.query_optional(sql, [subject.as_str()])? {
+            if has_unconfirmed && let Some(id) = self.views.query_optional(sql, [subject.as_str()])? {
                 save::forget(self.views, &StaleSubject { id, subject })?;
             }
             has_changed = true;

@@ -157,8 +157,12 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
 /// # Errors
 /// If it cannot be opened.
 pub fn open_writer(path: &Path) -> Result<Connection> {
-    let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
+    let connection = Connection::open_with_flags(
+        path,
+        OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
+    )?;
     connection.busy_timeout(Duration::ZERO)?;
+    enable_stable_plans(&connection)?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "synchronous", "NORMAL")?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
