@@ -64,7 +64,8 @@ struct RecordData {
     text: Box<str>,
     body: Range<usize>,
     id: Hash,
-    leaf: Hash,
+    /// The record of a dry run enters no block, and has none.
+    leaf: Option<Hash>,
     network: Hash,
     kind: Kind,
     party: Party,
@@ -135,6 +136,11 @@ impl Record {
     /// # Errors
     /// If the bytes are not a well-formed record.
     pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
+        Self::parse_with(bytes, None, true)
+    }
+
+    /// Like [`Record::parse`], without the hashes that the record's author has already or does not need.
+    fn parse_with(bytes: &[u8], id: Option<Hash>, needs_leaf: bool) -> Result<Self, RecordError> {
         if bytes.len() > limits::RECORD_BYTES {
             return Err(RecordError::TooLong(bytes.len()));
         }
@@ -150,7 +156,9 @@ impl Record {
         let body = subslice_range(text, wire.body).ok_or(RecordError::Proof)?;
         let proof = subslice_range(text, wire.proof).ok_or(RecordError::Proof)?;
         let (before, after) = split_around_key(text, PROOF_KEY, &proof).ok_or(RecordError::Proof)?;
-        let id = Hash::of_parts(&[before.as_bytes(), after.as_bytes()]);
+        let hash = || Hash::of_parts(&[before.as_bytes(), after.as_bytes()]);
+        debug_assert!(id.is_none_or(|id| id == hash()));
+        let id = id.unwrap_or_else(hash);
         let (key, signature, options) = parse_proof(wire.proof)?;
         let mut signed = [0; 64];
         signed[..32].copy_from_slice(options.as_bytes());
@@ -158,7 +166,7 @@ impl Record {
         Ok(Self(Arc::new(RecordData {
             body,
             id,
-            leaf: crate::merkle::leaf(bytes),
+            leaf: needs_leaf.then(|| crate::merkle::leaf(bytes)),
             network: wire.network,
             kind: wire.kind,
             party: wire.party,
@@ -209,7 +217,7 @@ impl Record {
     /// The leaf in its block's tree (section 4).
     #[must_use]
     pub fn leaf(&self) -> Hash {
-        self.0.leaf
+        self.0.leaf.unwrap_or_else(|| crate::merkle::leaf(self.bytes()))
     }
 
     /// The network it was signed for.

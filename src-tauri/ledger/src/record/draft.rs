@@ -12,6 +12,8 @@ use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
 use crate::keys::{PublicKey, SecretKey};
 
+/// Its scalar is above the group order, and no signature has a longer text.
+const NO_SIGNATURE: [u8; 64] = [u8::MAX; 64];
 const BODY_START: &[u8] = br#"{"body":"#;
 const READS_KEY: &[u8] = br#""reads":["#;
 /// The canonical text of a proof before its value.
@@ -70,7 +72,7 @@ impl RecordDraft {
     /// # Errors
     /// If the draft breaks a rule of section 1 or 3.
     pub fn sign(self, key: &SecretKey) -> Result<Record, RecordError> {
-        self.with_proof(key.public(), None, |message| key.sign(message))
+        self.with_proof(key.public(), None, Some(key))
     }
 
     /// Like [`RecordDraft::sign`], with a body that is canonical text already. The member `body` is ignored.
@@ -79,7 +81,7 @@ impl RecordDraft {
     /// As [`RecordDraft::sign`].
     pub fn sign_with_body(mut self, body: &str, key: &SecretKey) -> Result<Record, RecordError> {
         self.body = Value::Null;
-        self.with_proof(key.public(), Some(body), |message| key.sign(message))
+        self.with_proof(key.public(), Some(body), Some(key))
     }
 
     /// The record that `key` would sign, with a signature that never verifies. It serves to ask the rules in advance.
@@ -87,15 +89,14 @@ impl RecordDraft {
     /// # Errors
     /// As [`RecordDraft::sign`].
     pub fn for_dry_run(self, key: PublicKey) -> Result<Record, RecordError> {
-        // Its scalar is above the group order, and no signature has a longer text.
-        self.with_proof(key, None, |_| [u8::MAX; 64])
+        self.with_proof(key, None, None)
     }
 
     fn with_proof(
         mut self,
         key: PublicKey,
         body: Option<&str>,
-        sign: impl FnOnce(&[u8]) -> [u8; 64],
+        secret: Option<&SecretKey>,
     ) -> Result<Record, RecordError> {
         self.subjects.sort();
         self.reads.sort();
@@ -120,8 +121,11 @@ impl RecordDraft {
         }
         let name = key.multibase();
         let end = format!(r#""type":"DataIntegrityProof","verificationMethod":"did:key:{name}#{name}"}}"#);
-        let options = Hash::of_parts(&[PROOF_START.as_bytes(), end.as_bytes()]);
-        let signature = sign([options.0, Hash::of(&record).0].as_flattened());
+        let id = Hash::of(&record);
+        let signature = secret.map_or(NO_SIGNATURE, |secret| {
+            let options = Hash::of_parts(&[PROOF_START.as_bytes(), end.as_bytes()]);
+            secret.sign([options.0, id.0].as_flattened())
+        });
         let mut member = [super::PROOF_KEY, PROOF_START, super::PROOF_VALUE_KEY, "\"z"].concat();
         crate::base58::encode(&signature, &mut member);
         member.extend(["\",", &end, ","]);
@@ -129,6 +133,6 @@ impl RecordDraft {
         let next = record.windows(READS_KEY.len()).rposition(|text| text == READS_KEY);
         let next = next.ok_or(RecordError::Proof)?;
         record.splice(next..next, member.into_bytes());
-        Record::parse(&record)
+        Record::parse_with(&record, Some(id), secret.is_some())
     }
 }

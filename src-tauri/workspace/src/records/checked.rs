@@ -54,7 +54,7 @@ impl CheckedDraft {
 
     pub fn sign(self, composer: &Composer<'_>, signer: &Signer<'_>, claimed: Time) -> Result<(Record, SaltedFields)> {
         let mut draft = RecordDraft {
-            network: composer.node.network(),
+            network: composer.network,
             kind: self.kind,
             party: self.party,
             subjects: self.subjects,

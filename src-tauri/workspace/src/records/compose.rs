@@ -30,7 +30,8 @@ pub type SaltedFields = Vec<(String, Hash, Value)>;
 pub struct Composer<'a> {
     alliance: Alliance,
     clock: &'a dyn Clock,
-    pub(super) node: &'a Node,
+    node: &'a Node,
+    pub(super) network: Hash,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<HashMap<Subject, Arc<State>>>,
     /// Subjects that were not found; a record asks for each of its new ones several times.
@@ -65,6 +66,7 @@ impl<'a> Composer<'a> {
             alliance,
             clock,
             node,
+            network: node.network(),
             states: RefCell::default(),
             absent: RefCell::default(),
             pending: OnceCell::new(),
@@ -258,7 +260,7 @@ impl<'a> Composer<'a> {
             }
         }
         Ok(RecordDraft {
-            network: self.node.network(),
+            network: self.network,
             kind: payload.kind(),
             party: *party,
             subjects: access_set.subjects(),
