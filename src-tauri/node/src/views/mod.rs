@@ -51,7 +51,7 @@ use crate::types::CommitEvent;
 use change_set::{ChangeSet, merge_changes, read_blocks, read_synced};
 use ledger::{Hash, Subject};
 use parking_lot::{Condvar, Mutex, MutexGuard, RwLock};
-use rows::RowWriter;
+use rows::{RowWriter, StateCache};
 use rusqlite::{Connection, TransactionBehavior, params};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
@@ -335,18 +335,18 @@ impl Views {
                 connections.insert(Connections::open(&self.folder)?)
             }
         };
-        let Connections { ledger, views } = connections;
+        let Connections { ledger, views, firms } = connections;
         ledger.with_archive(|| {
             if let Some(archive) = ledger.shown_archive().filter(|_| batch.indexed_height == 0) {
                 for subjects in archive.subjects()?.chunks(LIGHT_SUBJECTS_PER_BATCH as usize) {
                     if self.progress().stopped {
-                        return self.write_changes(views, ledger, merge_changes(Vec::new(), 0));
+                        return self.write_changes(views, ledger, firms, merge_changes(Vec::new(), 0));
                     }
                     let mut changes = merge_changes(Vec::new(), 0);
                     subjects
                         .iter()
                         .try_for_each(|subject| changes.add_history(ledger, subject.clone()))?;
-                    self.write_changes(views, ledger, changes)?;
+                    self.write_changes(views, ledger, firms, changes)?;
                 }
             }
             let parsed = batch.fresh.iter().map(|block| block.parsed.clone()).collect();
@@ -355,18 +355,25 @@ impl Views {
                 true if ledger.light => read_synced(ledger, batch.indexed_height)?,
                 true => read_blocks(ledger, batch.indexed_height, batch.target_height)?,
             };
-            ledger.with_parsed_blocks(parsed, || self.write_changes(views, ledger, changes))
+            ledger.with_parsed_blocks(parsed, || self.write_changes(views, ledger, firms, changes))
         })
     }
 
-    fn write_changes(&self, views: &mut Connection, ledger: &Store, changes: ChangeSet) -> Result<CommitEvent> {
+    fn write_changes(
+        &self,
+        views: &mut Connection,
+        ledger: &Store,
+        firms: &mut StateCache,
+        changes: ChangeSet,
+    ) -> Result<CommitEvent> {
         let _writing = self.lock_for_writing();
         // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
         let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let rows = RowWriter::new(&transaction, ledger);
+        let rows = RowWriter::new(&transaction, ledger).with_states(std::mem::take(firms), &changes.touched);
         // Packing comes first: the location of lots depends on it.
         rows.index_packing(&changes.packing_records)?;
         rows.write(&changes.touched)?;
+        *firms = rows.into_firms();
         transaction.execute("UPDATE progress SET height = ?1", [to_sql_int(changes.height)])?;
         transaction.commit()?;
         Ok(CommitEvent {
@@ -439,10 +446,11 @@ struct IndexBatch {
     requests: u64,
 }
 
-/// The indexer thread's database connections.
+/// The indexer thread's database connections, and what it keeps between batches.
 struct Connections {
     ledger: Store,
     views: Connection,
+    firms: StateCache,
 }
 
 impl Connections {
@@ -455,6 +463,7 @@ impl Connections {
         Ok(Self {
             ledger: Store::open_read_only(folder)?,
             views,
+            firms: StateCache::default(),
         })
     }
 }

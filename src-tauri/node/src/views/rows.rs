@@ -40,6 +40,11 @@ const ENTRIES_PER_INSERT: usize = 32;
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
 
+/// The states of subjects; `None` for those that are not stored.
+pub type StateCache = HashMap<Subject, Option<Arc<State>>, lru::DefaultHasher>;
+/// Firms whose states are kept from one batch to the next.
+const MAX_KEPT_FIRMS: usize = 10_000;
+
 /// The one record of a new subject, with its body. It is at hand, and reading it again took a third of a row's time.
 type OnlyRecord<'a> = (&'a Record, Payload);
 
@@ -48,7 +53,7 @@ pub struct RowWriter<'a> {
     pub(super) views: &'a Connection,
     pub(super) ledger: &'a Store,
     /// Cache of referenced subjects' states: many rows name the same few firms and products.
-    state_cache: RefCell<HashMap<Subject, Option<Arc<State>>, lru::DefaultHasher>>,
+    state_cache: RefCell<StateCache>,
     /// Cache of the states whose names are sealed, with the opened names.
     named_cache: RefCell<HashMap<Subject, Arc<State>, lru::DefaultHasher>>,
     /// Firms that the current row shows and whose names are sealed.
@@ -99,6 +104,28 @@ impl<'a> RowWriter<'a> {
             self.state_cache.get_mut().insert(subject.clone(), state);
         }
         self
+    }
+
+    /// Starts from the firms of the batch before and the states that this one leaves, which then need no parsing.
+    pub fn with_states(mut self, mut states: StateCache, touched: &TouchedSubjects) -> Self {
+        // A light node's states change without blocks too.
+        if !self.ledger.light {
+            for (subject, (entry, _)) in touched {
+                match entry {
+                    Some(entry) => states.insert(subject.clone(), Some(Arc::clone(&entry.state))),
+                    None => states.remove(subject),
+                };
+            }
+            *self.state_cache.get_mut() = states;
+        }
+        self
+    }
+
+    /// The states of firms, for the next batch.
+    pub fn into_firms(self) -> StateCache {
+        let states = self.state_cache.into_inner().into_iter();
+        let firms = states.filter(|(_, state)| matches!(state.as_deref(), Some(State::Party(_) | State::Partner(_))));
+        firms.take(MAX_KEPT_FIRMS).collect()
     }
 
     /// Rewrites those of these subjects' rows that exist.
