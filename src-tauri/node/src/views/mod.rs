@@ -27,6 +27,7 @@ mod sealed;
 mod series;
 mod shipments;
 mod snapshots;
+pub mod stored_row;
 mod terms;
 mod text_index;
 mod text_search;
@@ -134,6 +135,7 @@ pub fn code_hash() -> String {
             include_str!("row_groups.rs"),
             include_str!("rows.rs"),
             include_str!("shipments.rs"),
+            include_str!("stored_row.rs"),
             include_str!("terms.rs"),
             include_str!("text_index.rs"),
             include_str!("text_search.rs"),

@@ -51,7 +51,7 @@ pub fn seller_column(subject: &str) -> Option<i64> {
 
 /// The columns `seller` of a country's firms, as a JSON array.
 pub fn sellers_in(views: &Connection, country: &str) -> Result<String> {
-    let sql = "SELECT subject FROM rows WHERE type = 'party' AND row ->> 'country' = ?1";
+    let sql = "SELECT subject FROM rows WHERE type = 'party' AND members ->> 'country' = ?1";
     let parties: Vec<String> = views.query_column(sql, [country])?;
     Ok(serde_json::Value::from_iter(parties.iter().filter_map(|party| seller_column(party))).to_string())
 }

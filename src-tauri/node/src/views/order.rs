@@ -91,9 +91,8 @@ impl RowQuery {
                 let reader = literal(&self.reader_did());
                 format!("iif(type = 'certificate' OR instr(subject, {reader}) > 0, other, owner)")
             }
-            member @ ("bill_of_lading" | "reference" | "hs") => format!("row ->> '{member}'"),
-            member @ ("conveyance" | "carrier" | "consignor" | "consignee") => {
-                format!("row ->> '$.transport.{member}'")
+            "bill_of_lading" | "reference" | "hs" | "conveyance" | "carrier" | "consignor" | "consignee" => {
+                format!("members ->> '{}'", self.sort)
             }
             "date" if self.type_filter == ["shipment"] => "day".to_owned(),
             "number" | "name" | "status" | "place" | "due" | "expected" | "owner" | "quantity" | "code" => {

@@ -2,13 +2,14 @@
 
 use super::chips::Chips;
 use super::documents::DocumentFilter;
+use super::stored_row::{self, ROW_COLUMNS};
 use super::text_search::TextQuery;
 use super::{filters, order, shipments};
-use crate::error::{NodeError, Result};
+use crate::error::Result;
 use crate::store::Sql;
 use ledger::{Party, Time};
 use rusqlite::types::Value;
-use rusqlite::{Connection, OptionalExtension, params_from_iter};
+use rusqlite::{Connection, params};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::view::OfferFilter;
 use systems::view::{Row, RowFilter};
@@ -158,44 +159,44 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
     Ok((order::page_ids(views, query, &chosen)?, page))
 }
 
-fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>> {
-    let mut rows = views.query_all(sql, params_from_iter(values), |row| {
-        parse_row(&row.get::<_, String>(0)?)
-    })?;
+/// The rows whose ids a query returns, by subject.
+fn fetch_rows(views: &Connection, ids: &str, text: &str, limit: u32) -> Result<Vec<Row>> {
+    let sql = format!("SELECT {ROW_COLUMNS} FROM rows NOT INDEXED WHERE id IN ({ids}) ORDER BY subject LIMIT ?2");
+    let mut rows = views.query_all(&sql, params![text, limit], stored_row::read)?;
     fill_shipment_places(views, &mut rows)?;
     Ok(rows)
 }
 
+fn as_stored(views: &Connection, subject: &str) -> Result<Option<Row>> {
+    let sql = format!("SELECT {ROW_COLUMNS} FROM rows WHERE subject = ?1");
+    Ok(views.query_all(&sql, [subject], stored_row::read)?.pop())
+}
+
 /// The row of a subject.
 pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>> {
-    let found = fetch_rows(
-        views,
-        "SELECT row FROM rows WHERE subject = ?",
-        [Value::from(subject.to_owned())],
-    )?;
-    Ok(found.into_iter().next())
+    let mut row = as_stored(views, subject)?;
+    fill_shipment_places(views, row.as_mut_slice())?;
+    Ok(row)
 }
 
 /// The parties and partners that have this name in any language, ignoring the case of ASCII letters.
 pub fn firms_named(views: &Connection, name: &str) -> Result<Vec<Row>> {
     let selects = ["en", "zh", "de"].map(|language| {
         format!(
-            "SELECT row FROM rows INDEXED BY firms_{language}
-             WHERE type IN ('party', 'partner') AND lower(row ->> '$.name.{language}') = lower(?1)"
+            "SELECT id FROM rows INDEXED BY firms_{language}
+             WHERE type IN ('party', 'partner') AND lower(members ->> '$.name.{language}') = lower(?1)"
         )
     });
-    fetch_rows(views, &selects.join(" UNION "), [Value::from(name.to_owned())])
+    fetch_rows(views, &selects.join(" UNION "), name, u32::MAX)
 }
 
 /// Sets the place of shipped goods from the row of their shipment.
 fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
-    let mut carrying = views.prepare_cached("SELECT row FROM rows WHERE subject = ?1")?;
     let mut places = BTreeMap::new();
     for row in rows {
         let Some(shipment) = &row.shipment else { continue };
         if !places.contains_key(shipment) {
-            let text: Option<String> = carrying.query_row([shipment], |row| row.get(0)).optional()?;
-            let found = text.map(|text| parse_row(&text)).transpose()?.and_then(|row| row.place);
+            let found = as_stored(views, shipment)?.and_then(|row| row.place);
             places.insert(shipment.clone(), found);
         }
         if let Some(Some(place)) = places.get(shipment) {
@@ -208,12 +209,12 @@ fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
 /// The rows with the code or number `?1`. An OR would cause a full table scan. Numbers are indexed by type.
 const NUMBERED: &str = "WITH RECURSIVE types(name) AS (SELECT min(type) FROM rows
       UNION ALL SELECT (SELECT min(type) FROM rows WHERE type > types.name) FROM types WHERE types.name IS NOT NULL)
-    SELECT row FROM rows WHERE code <> '' AND code = ?1
-    UNION SELECT row FROM rows INDEXED BY rows_type_number WHERE type IN types AND number = ?1";
+    SELECT id FROM rows WHERE code <> '' AND code = ?1
+    UNION SELECT id FROM rows INDEXED BY rows_type_number WHERE type IN types AND number = ?1";
 
 /// All rows that have exactly this number or code.
 pub fn numbered(views: &Connection, text: &str) -> Result<Vec<Row>> {
-    fetch_rows(views, NUMBERED, [Value::from(text.to_owned())])
+    fetch_rows(views, NUMBERED, text, u32::MAX)
 }
 
 /// Exact codes and numbers first, then words, newest first.
@@ -222,12 +223,11 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
     if exact.is_empty() {
         return Ok(Vec::new());
     }
-    let limit_value = Value::from(i64::from(limit));
     let sql = &format!(
-        "{NUMBERED} UNION SELECT row FROM rows WHERE subject = ?1
-         UNION SELECT row FROM marks JOIN rows ON rows.subject = marks.subject WHERE mark = ?1 LIMIT ?2"
+        "{NUMBERED} UNION SELECT id FROM rows WHERE subject = ?1
+         UNION SELECT id FROM marks JOIN rows ON rows.subject = marks.subject WHERE mark = ?1"
     );
-    let mut found = fetch_rows(views, sql, [Value::from(exact.clone()), limit_value])?;
+    let mut found = fetch_rows(views, sql, &exact, limit)?;
     if let Some(words) = TextQuery::parse(&exact) {
         let by_words = words
             .newest(views, limit)?
@@ -240,8 +240,4 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
     }
     found.truncate(usize::try_from(limit).unwrap_or(usize::MAX));
     Ok(found)
-}
-
-pub fn parse_row(text: &str) -> Result<Row> {
-    serde_json::from_str(text).map_err(|error| NodeError::damaged("views.db", error))
 }

@@ -33,9 +33,9 @@ fn insert_row(views: &Connection, id: i64, subject: &str, row: &str) {
     let day = format!("2026-{:02}-{:02}", 1 + id * 7 % 12, 1 + id % 28);
     let sql =
         "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, expected, exceptions, single, owner,
-                 other, shipment, quantity, code, recall, discrepancy, flags, late_after, keeper, day, row)
+                 other, shipment, quantity, code, recall, discrepancy, flags, late_after, keeper, day, members, row)
                VALUES(?1, ?2, substr(?2, 1, instr(?2, ':') - 1), 'N-' || ?1, ?1 % 13, ?3, '', ?4, '', '', 0, 0, '',
-                 '', '', 0, '', '', 0, ?5, iif(?6, ?4, NULL), iif(?6, ?7, NULL), iif(?6, ?4, NULL), ?8)";
+                 '', '', 0, '', '', 0, ?5, iif(?6, ?4, NULL), iif(?6, ?7, NULL), iif(?6, ?4, NULL), ?8, '')";
     let flags = flags | if is_shipment { CONDITIONAL } else { 0 };
     let values = params![
         id,

@@ -5,7 +5,7 @@ use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchText};
 use super::writer::note_rewritten;
-use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, participants, recalls, shipments, words};
+use super::{chips, deliveries, disclosed, links, names, offers, participants, recalls, shipments, stored_row, words};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Record, Subject};
@@ -687,7 +687,7 @@ impl<'a> RowWriter<'a> {
 
     /// Inserts a row, or replaces the one with `id`; returns the id.
     fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str) -> Result<i64> {
-        let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
+        let (members, packed) = stored_row::columns(row)?;
         let transport = row.transport.as_deref();
         let group = GroupKey {
             row_type: &row.r#type,
@@ -700,13 +700,13 @@ impl<'a> RowWriter<'a> {
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,
                code = ?12, row = ?13, run = ?14, expected = ?15, exceptions = ?16,
                single = ?17, shipment = ?18, other = ?19, recall = ?20, discrepancy = ?21, flags = ?22, late_after = ?23,
-               expired_after = ?24, arriving_after = ?25, keeper = ?26, recipient = ?27, day = ?28
+               expired_after = ?24, arriving_after = ?25, keeper = ?26, recipient = ?27, day = ?28, members = ?29
              WHERE id = ?1 AND subject = ?2"
         } else {
             "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, owner, quantity, code, row, run, expected, exceptions,
-               single, shipment, other, recall, discrepancy, flags, late_after, expired_after, arriving_after, keeper, recipient, day)
+               single, shipment, other, recall, discrepancy, flags, late_after, expired_after, arriving_after, keeper, recipient, day, members)
              VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22,
-               ?23, ?24, ?25, ?26, ?27, ?28)"
+               ?23, ?24, ?25, ?26, ?27, ?28, ?29)"
         };
         self.views.execute_cached(
             sql,
@@ -725,7 +725,7 @@ impl<'a> RowWriter<'a> {
                     .as_ref()
                     .map_or(0, |quantity| quantity.millionths().unwrap_or(i64::MAX)),
                 row.code.as_deref().unwrap_or_default(),
-                text,
+                packed,
                 shipments::run_column(row),
                 row.expected.as_deref().unwrap_or_default(),
                 row.exceptions,
@@ -741,6 +741,7 @@ impl<'a> RowWriter<'a> {
                 transport.and_then(|transport| transport.keeper.as_ref()),
                 transport.and_then(|transport| transport.recipient.as_ref()),
                 transport.map(|transport| &transport.date),
+                members
             ],
         )?;
         let id = id.unwrap_or_else(|| self.views.last_insert_rowid());

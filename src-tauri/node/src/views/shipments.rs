@@ -2,7 +2,7 @@
 
 use super::id_set::IdSet;
 use super::journey::{Journey, normal};
-use super::query::parse_row;
+use super::stored_row::{self, ROW_COLUMNS};
 use super::{VIEWS_FILE, chips};
 use crate::error::{NodeError, Result};
 use crate::store::Sql;
@@ -159,7 +159,8 @@ pub fn ids_numbered(views: &Connection, text: &str) -> Result<Vec<(NumberKind, u
 
 /// The row with an id.
 pub fn row_by_id(views: &Connection, id: u32) -> Result<Row> {
-    parse_row(&views.query_value::<String>("SELECT row FROM rows WHERE id = ?1", [id])?)
+    let sql = format!("SELECT {ROW_COLUMNS} FROM rows WHERE id = ?1");
+    views.query_first(&sql, [id], |row| Ok(stored_row::read(row)))?
 }
 
 /// The oldest of these rows on each run.

@@ -9,15 +9,16 @@ CREATE TABLE rows(
   recall TEXT NOT NULL, discrepancy INTEGER NOT NULL,
   -- What the filter chips test (chips.rs), a shipment's day of departure, and the run of its train while it is open.
   flags INTEGER NOT NULL, late_after TEXT, expired_after TEXT, arriving_after TEXT, keeper TEXT, recipient TEXT, day TEXT, run TEXT,
-  row TEXT NOT NULL);
+  -- See stored_row.rs.
+  members TEXT NOT NULL, row BLOB NOT NULL);
 -- The two usual orders, and what the chips count, so that the wide rows are read only for the page.
 CREATE INDEX rows_type_at ON rows(type, at);
 CREATE INDEX rows_type_number ON rows(type, number);
 CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected);
 CREATE INDEX rows_run ON rows(run, flags, late_after) WHERE run IS NOT NULL;
-CREATE INDEX firms_en ON rows(lower(row ->> '$.name.en')) WHERE type IN ('party', 'partner');
-CREATE INDEX firms_zh ON rows(lower(row ->> '$.name.zh')) WHERE type IN ('party', 'partner');
-CREATE INDEX firms_de ON rows(lower(row ->> '$.name.de')) WHERE type IN ('party', 'partner');
+CREATE INDEX firms_en ON rows(lower(members ->> '$.name.en')) WHERE type IN ('party', 'partner');
+CREATE INDEX firms_zh ON rows(lower(members ->> '$.name.zh')) WHERE type IN ('party', 'partner');
+CREATE INDEX firms_de ON rows(lower(members ->> '$.name.de')) WHERE type IN ('party', 'partner');
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
 -- The numbers of a series in the order of their counters (series.rs). For IN, each write would build a table.
 CREATE INDEX rows_series ON rows(type, length(number), number) WHERE type = 'order' OR type = 'invoice' OR type = 'shipment' OR type = 'partner';

@@ -5,6 +5,7 @@ use super::{Checker, SubjectHistory, describe_fault};
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::store::{LEDGER_FILE, Sql, Store, from_sql_int, open_reader};
 use crate::views;
+use crate::views::stored_row::{self, ROW_COLUMNS};
 use ledger::Subject;
 use rusqlite::{Connection, OptionalExtension};
 use serde_json::Value;
@@ -140,16 +141,15 @@ fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &S
     }
     let found = views
         .query_first(
-            "SELECT row, type, number, name, status, at, due, code FROM rows WHERE subject = ?1",
+            &format!("SELECT {ROW_COLUMNS}, type, number, name, status, at, due, code FROM rows WHERE subject = ?1"),
             [subject.as_str()],
             |row| {
-                let columns: Result<Vec<String>, _> = (1..8).map(|column| row.get(column)).collect();
-                Ok((row.get::<_, String>(0)?, columns?))
+                let columns: Result<Vec<String>, _> = (2..9).map(|column| row.get(column)).collect();
+                Ok((stored_row::read(row), columns?))
             },
         )
         .optional()?;
-    let Some((text, columns)) = found else { return Ok(false) };
-    let Ok(row) = serde_json::from_str::<Row>(&text) else {
+    let Some((Ok(row), columns)) = found else {
         return Ok(false);
     };
     // Inherited recalls depend on other rows, and exceptions that outlast a delivery depend on records.
