@@ -1,16 +1,15 @@
 //! Composes, validates and signs payloads, with the private fields and checks that the business systems add.
 
 use super::types::SignResult;
+use crate::hooks;
 use crate::open_ledger::{Identity, Workspace};
 use crate::records::compose::{Composer, PrivateValues, SaltedFields};
 use crate::records::subjects::parse_payload;
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout, take_receipts};
 use crate::records::{parts, private};
-use crate::{hooks, keys};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, RecordDraft};
 use systems::Payload;
-use systems::shared::void::VOID_KINDS;
 
 /// Maximum documents in one review.
 const MAX_REVIEW_RECORDS: usize = 1_000;
@@ -55,7 +54,6 @@ pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<Us
         let outcomes: Vec<_> = checked.by_ref().take(document.len()).collect();
         let mut numbered = outcomes.into_iter().enumerate();
         let problem = match numbered.find_map(|(at, outcome)| Some((at, outcome.err()?))) {
-            None if voids_beyond_mandate(workspace, closing)? => Some(UserError::relayed("shared.mandate")),
             None => hooks::check(workspace, closing, earlier)?,
             Some((at, mut violation)) => {
                 let is_in_part = at + 1 < document.len() && !violation.field.is_empty();
@@ -68,22 +66,6 @@ pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<Us
         problems.extend(problem.map(|error| if many { error.with("record", i + 1) } else { error }));
     }
     Ok(problems)
-}
-
-/// Whether a record takes back a kind that its key may not sign. The rules ask only for the void of that system.
-fn voids_beyond_mandate(workspace: &Workspace, record: &Record) -> Result<bool> {
-    let is_void = VOID_KINDS.iter().any(|kind| kind.text() == record.kind().as_str());
-    let payload = is_void.then(|| parse_payload(record)).flatten();
-    let Some(kind) = payload
-        .as_ref()
-        .and_then(Payload::void)
-        .map(|void| void.original.kind())
-    else {
-        return Ok(false);
-    };
-    let firm = keys::party_state(workspace, record.party())?;
-    let mandate = firm.and_then(|firm| firm.keys.into_iter().rfind(|mandate| mandate.key == *record.key()));
-    Ok(mandate.is_some_and(|mandate| !mandate.kinds.iter().any(|pattern| kind.matches(pattern))))
 }
 
 /// Signs payloads for submission in the given order. The openings of their private fields are stored, unless the records
