@@ -84,6 +84,8 @@ const MAX_BACKLOG: usize = 32_768;
 pub struct Node {
     pub(crate) folder: PathBuf,
     genesis: Genesis,
+    /// The hash of the genesis, which every new record needs.
+    network: Hash,
     submissions: Mutex<Option<Sender<Submission>>>,
     work: SyncSender<WorkItem>,
     pub(crate) shared: Arc<SharedState>,
@@ -174,6 +176,7 @@ impl Node {
         }
         Ok(Self {
             folder: path,
+            network: genesis.network(),
             genesis,
             submissions: Mutex::new(Some(submissions)),
             work,
@@ -384,7 +387,7 @@ impl Node {
     /// The network's id.
     #[must_use]
     pub fn network(&self) -> Hash {
-        self.genesis.network()
+        self.network
     }
 
     /// The anchor by which others can trust this network.
