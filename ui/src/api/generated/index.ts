@@ -1174,7 +1174,11 @@ advised: Quantity,
 /**
  * What our books have left of it.
  */
-left: Quantity, };
+left: Quantity, 
+/**
+ * The serial numbers and ranges that the supplier has stated.
+ */
+serials?: Array<string>, };
 
 export type BoxNeed = "required" | "messages" | "useful" | "rare";
 
@@ -1465,7 +1469,7 @@ as: string,
 for?: string, }
 | { "call": "partner-file", 
 /**
- * An order, a shipment, or the id or number of a recall.
+ * An order, an invoice, a shipment, or the id or number of a recall.
  */
 about: string, 
 /**
@@ -2835,6 +2839,11 @@ contract: string,
  */
 height: number | null, }
 | { "call": "credit-entries", }
+| { "call": "invoice-reminder-dismiss", 
+/**
+ * The order.
+ */
+order: string, }
 | { "call": "picture-keep", 
 /**
  * JPEG, PNG or WebP, base64; at most 1 MiB.
@@ -2952,6 +2961,20 @@ step: OrderStep,
  * Why.
  */
 reason?: string, }
+| { "call": "returnable-lots", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "return-review", 
+/**
+ * The order.
+ */
+order: string, 
+/**
+ * The `goods` of returnable lots, with the quantities that are back.
+ */
+goods: Array<Content>, }
 | { "call": "order-amounts", 
 /**
  * Only its purpose, lines, currency, freight, discount, fees and VAT are read.
@@ -3114,7 +3137,11 @@ text: string,
 /**
  * The first of a page of 5,000, from 0.
  */
-offset?: number, }
+offset?: number, 
+/**
+ * Only those that are late, expected late or held.
+ */
+late?: boolean, }
 | { "call": "count", 
 /**
  * The count.
@@ -7638,6 +7665,10 @@ copies?: Array<PartnerCopy>,
  */
 bought_in?: Array<BoughtInLot>, 
 /**
+ * Of a lot that we hold only from deliveries, the first that is not used up.
+ */
+received?: ReceivedStock, 
+/**
  * The lots in this shipment that still have their supplier's number.
  */
 supplier_numbers?: Array<string>, 
@@ -8473,7 +8504,11 @@ in_clear: boolean,
 /**
  * The number of backups in the data folder. They are not changed.
  */
-backups: number, };
+backups: number, 
+/**
+ * The numbers of the business that still needs the partner's address, under `recall` and `unbilled`.
+ */
+unfinished: { [key in string]: Array<string> }, };
 
 export type ErasureReceipt = { 
 /**
@@ -9846,7 +9881,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events";
 
 export type GeneratedFile = { 
 /**
@@ -14517,7 +14552,11 @@ returns: Array<ReturnView>,
 /**
  * Its invoices, oldest first.
  */
-invoices: Array<InvoiceView>, };
+invoices: Array<InvoiceView>, 
+/**
+ * Delivered goods await an invoice, and the seller has not dismissed that. The caller fills it in.
+ */
+unbilled?: boolean, };
 
 export type Ordered = { 
 /**
@@ -16235,7 +16274,15 @@ twin?: string,
 /**
  * The time of its newest file.
  */
-as_of: string | null, };
+as_of: string | null, 
+/**
+ * The invoices of a purchase that came by file.
+ */
+invoices?: Array<StatedInvoice>, 
+/**
+ * The severity with which it has recalled cargo that we forward.
+ */
+recalled?: Hazard, };
 
 export type PartnerFileChoices = { 
 /**
@@ -16265,11 +16312,11 @@ own_lot_numbers?: boolean, };
 
 export type PartnerFileEntry = { 
 /**
- * `purchase`, `sale`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
+ * `purchase`, `sale`, `invoice`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
  */
 kind: string, 
 /**
- * Our subject, or the id of a notice.
+ * Our subject, the purchase of an invoice, or the id of a notice.
  */
 id: string, 
 /**
@@ -16285,7 +16332,7 @@ outcome: PartnerFileOutcome,
  */
 goods: Array<[string, Quantity]>, 
 /**
- * The total of an order.
+ * The total of an order or invoice.
  */
 total: Money | null, };
 
@@ -18087,7 +18134,11 @@ as_of?: string,
 /**
  * Our partner for it, if our answer goes by file.
  */
-partner?: string, };
+partner?: string, 
+/**
+ * Serial numbers that it recalls and that are no items here, so that their whole lots are affected.
+ */
+unlocated?: Array<string>, };
 
 export type RecallTemplate = { 
 /**
@@ -18268,6 +18319,16 @@ received: Quantity,
  * The part of it rejected as non-conforming.
  */
 rejected?: Quantity, };
+
+export type ReceivedStock = { 
+/**
+ * The shipment that brought it.
+ */
+shipment: string, 
+/**
+ * How much.
+ */
+left: Quantity, };
 
 export type ReceivingPage = { 
 /**
@@ -18696,6 +18757,7 @@ export type Replies = {
 "contract-clause": LocalText,
 "contract-replay": ContractReplay,
 "credit-entries": Array<ContestableEntry>,
+"invoice-reminder-dismiss": SignResult,
 "picture-keep": StoredPicture,
 "picture": PictureReply,
 "packing-draft": PackingDraft,
@@ -18713,6 +18775,8 @@ export type Replies = {
 "order-review": Review,
 "order-correction-review": Review,
 "order-step-review": Review,
+"returnable-lots": Array<ReturnableLot>,
+"return-review": Review,
 "order-amounts": PriceCalculation | null,
 "pricing-amounts": PriceCalculation | null,
 "order-sheet": OrderSheet,
@@ -18996,7 +19060,7 @@ consignee?: PartyRef,
  */
 place?: Place, 
 /**
- * The ETA before an exception; the time of an offer that was accepted.
+ * The ETA before an exception; the time of an offer that was accepted, or of the latest other reported payment.
  */
 time?: string, 
 /**
@@ -19221,6 +19285,24 @@ refund: Bps | null,
  * The return shipment.
  */
 shipment: string | null, };
+
+export type ReturnableLot = { 
+/**
+ * Its product.
+ */
+product: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The lot, the shipment that carried it, and how much the customer has of that.
+ */
+goods: Content, 
+/**
+ * Whether the shipment's delivery is recorded, which a return needs.
+ */
+is_delivered: boolean, };
 
 export type ReturnedWork = { 
 /**
@@ -20637,7 +20719,15 @@ shipments: Array<MappedShipment>,
 /**
  * How many match, on all pages.
  */
-total: number, };
+total: number, 
+/**
+ * How many open shipments contain the text.
+ */
+open: number, 
+/**
+ * How many of those are late, expected late or held.
+ */
+late: number, };
 
 export type ShipmentOutlook = { 
 /**
@@ -21288,6 +21378,36 @@ records: number,
  * The expected time, in seconds.
  */
 seconds: number, };
+
+export type StatedInvoice = { 
+/**
+ * The seller's number.
+ */
+number: string, 
+/**
+ * Its date.
+ */
+day: string, 
+/**
+ * The last day for payment.
+ */
+due: string, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * Before the deposit.
+ */
+total: number, 
+/**
+ * What credit notes take off.
+ */
+credited: number, 
+/**
+ * What the seller still awaits; negative if it owes.
+ */
+open: number, };
 
 export type StatusEntry = { 
 /**
@@ -22868,7 +22988,7 @@ record: string,
  */
 original: Payload, 
 /**
- * For a record about a shipment: what its state returns to.
+ * For a record about a shipment, or a reported payment: what its state returns to.
  */
 restores?: Restored, 
 /**
