@@ -92,12 +92,13 @@ fn shipment_is_searchable_by_references_and_can_be_cancelled() {
         body["details"]["bill_of_lading"] = json!("COSU6412");
     });
     edit(&app, &partner, |body| {
-        body["details"]["profile"]["name"]["en"] = json!("Leuchten Mueller")
+        body["details"]["profile"]["name"]["en"] = json!("Leuchten Mueller Größe")
     });
     for text in ["1000019", "1000024", "cosu64", "PO-4711"] {
         assert_eq!(search_numbers(&app, text), ["S"], "{text}");
     }
     assert_eq!(search_numbers(&app, "Mueller"), ["K", "S"]);
+    assert_eq!(search_numbers(&app, "GRÖSSE"), ["K", "S"]);
 
     let list = json!({ "call": "list", "table": "shipments", "text": "", "chip": "late", "sort": "number",
         "descending": false, "offset": 0, "limit": 10 });

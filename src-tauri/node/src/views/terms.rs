@@ -30,7 +30,11 @@ fn without_umlauts(text: &str) -> String {
     };
     text.split(' ')
         .filter(has_umlaut)
-        .flat_map(|word| [spell(word, 0), spell(word, 1)])
+        .flat_map(|word| {
+            // Capitals and Swiss spelling keep the umlauts but have no ß.
+            let swiss = word.contains('ß').then(|| format!(" {}", word.replace('ß', "ss")));
+            [spell(word, 0), spell(word, 1)].into_iter().chain(swiss)
+        })
         .collect()
 }
 
