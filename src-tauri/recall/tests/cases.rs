@@ -76,8 +76,14 @@ fn departure(firm: &Machine, shipment: &str) -> Value {
 
 fn deliver(firm: &Machine, number: &str, consignee: &Value, content: Value) -> String {
     let shipment = plan(firm, number, consignee);
-    sign(firm, &packing(firm, &shipment, content));
-    sign(firm, &departure(firm, &shipment));
+    carry(firm, &shipment, content);
+    shipment
+}
+
+/// Takes a planned shipment from its packing to its delivery.
+fn carry(firm: &Machine, shipment: &str, content: Value) {
+    sign(firm, &packing(firm, shipment, content));
+    sign(firm, &departure(firm, shipment));
     for (kind, mut body) in [
         ("logistics.arrived.1", json!({ "mode": "rail" })),
         ("logistics.delivered.1", json!({ "packages": 1 })),
@@ -87,7 +93,6 @@ fn deliver(firm: &Machine, number: &str, consignee: &Value, content: Value) -> S
         payload["body"]["place"] = place("Duisburg", "DEDUI");
         sign(firm, &payload);
     }
-    shipment
 }
 
 fn content(lot: &str, count: i64) -> Value {
@@ -471,4 +476,28 @@ fn a_recall_passes_through_three_tiers_and_only_totals_come_back() {
     lamps.wait_until(&json!({ "call": "home" }), "the withdrawal", |home| {
         home["now"][0]["code"] == "recall-unfounded"
     });
+}
+
+#[test]
+fn a_letters_total_leaves_out_what_came_back() {
+    let folder = TestFolder::new();
+    let firm = &Machine::new(app_with_firm(&folder), folder);
+    define(firm, "LAMP", "Desk lamp");
+    let lot = make(firm, "SOLD", "LAMP", 120, None);
+    let customer = partner(firm, "K9", "Leeds Lighting", "GB");
+    let mut returned = content(&lot, 15);
+    returned["received_in"] = json!(deliver(firm, "OUT", &customer, content(&lot, 120)));
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Duisburg", "DEDUI"), "mode": "rail" });
+    let plan = json!({ "number": "BACK", "consignor": customer, "consignee": { "party": firm.party }, "legs": [leg] });
+    firm.sign("logistics.shipment-planned.1", plan, json!({}));
+    carry(firm, &firm.subject("shipment", "BACK"), returned);
+    let id = start(firm, json!({ "subjects": [lot] }));
+    let case = firm.call(page(&id));
+    assert_eq!(customers(&case), json!([["Leeds Lighting", 120, 15]]));
+    let to = &case["holdings"]["customers"][0]["id"];
+    let letter = file(
+        firm,
+        json!({ "call": "recall-paper", "id": id, "paper": "letters", "customer": to }),
+    );
+    assert_shows(&letter, &[": 105"], &[": 120"]);
 }

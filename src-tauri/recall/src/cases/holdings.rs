@@ -50,6 +50,18 @@ fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String>
     Ok(agreed.map_or(of_country, |language| language.tag()).to_owned())
 }
 
+/// Like a holder's amounts, without the goods that it has shipped back: those are in our stock again.
+pub(super) fn amounts_held(holder: &RecallHolding) -> Vec<RecallAmount> {
+    let mut held = amounts(&holder.lines);
+    for amount in &mut held {
+        let unit = amount.affected.unit;
+        let returned = std::mem::replace(&mut amount.recovered, Quantity::from_millionths(0, unit));
+        let left = amount.affected.millionths_in(unit) - returned.millionths_in(unit);
+        amount.affected = Quantity::from_millionths(left, unit);
+    }
+    held
+}
+
 fn amounts(lines: &[ImpactLine]) -> Vec<RecallAmount> {
     let mut sums: BTreeMap<(&String, &String, Unit), (&ImpactLine, i64, i64)> = BTreeMap::new();
     // Goods that came back count with the customer that returned them.

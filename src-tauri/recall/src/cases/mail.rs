@@ -203,15 +203,11 @@ pub(super) fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
     let recovered = entered
         .map(|amount| &amount.recovered)
         .chain(beyond().flat_map(|one| &one.recovered));
+    let sent_on: Vec<_> = customers.iter().flat_map(holdings::amounts_held).collect();
     RecallTotals {
         closed,
         in_stock: holdings::by_unit(holdings.own.lines.iter().map(|line| &line.quantity)),
-        sent_on: holdings::by_unit(
-            customers
-                .iter()
-                .flat_map(|one| &one.amounts)
-                .map(|amount| &amount.affected),
-        ),
+        sent_on: holdings::by_unit(sent_on.iter().map(|amount| &amount.affected)),
         firms: sum(customers.len(), |one| one.firms),
         acknowledged: sum(answered.count(), |one| one.acknowledged),
         recovered: holdings::by_unit(recovered),

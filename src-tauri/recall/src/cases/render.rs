@@ -161,7 +161,7 @@ impl RecallPapers<'_> {
         sheet.add_parties([to.to_cell(f), facts.aligned(Align::Right)]);
         sheet.add_text(f.message("recall.opening"));
         sheet.add_table(lines_table(f, &customer.lines));
-        for amount in &customer.amounts {
+        for amount in &super::holdings::amounts_held(customer) {
             let (quantity, name) = (quantity_text(f, &amount.affected), f.localize(&amount.name));
             let total = f.translate("recall.total", &[("name", name), ("quantity", &quantity)]);
             sheet.add_text(Cell::new(Style::Strong, total));
