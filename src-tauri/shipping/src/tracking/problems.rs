@@ -14,7 +14,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
 /// Problems in one reply.
-const PAGE_SIZE: u32 = 500;
+const PAGE_SIZE: usize = 500;
 
 fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
     let mut problems: Vec<StatusProblem> = Vec::new();
@@ -109,12 +109,13 @@ pub fn forget(workspace: &Workspace, source: &str, times: [ledger::Time; 2]) -> 
 
 /// A page of the open problems, newest first.
 pub(crate) fn list(workspace: &Workspace, offset: u32) -> Result<StatusProblems> {
-    let ids = workspace
-        .local_store
-        .newest_keys(PROBLEMS, offset.saturating_add(PAGE_SIZE))?;
+    // One read for both, or a problem that arrives meanwhile would be counted but not listed.
+    let ids = workspace.local_store.newest_keys(PROBLEMS, u32::MAX)?;
+    let total = ids.len().try_into().unwrap_or(u32::MAX);
+    let page = Vec::from_iter(ids.into_iter().skip(offset as usize).take(PAGE_SIZE));
     Ok(StatusProblems {
-        total: workspace.local_store.count(PROBLEMS)?,
-        problems: read(workspace, ids.get(offset as usize..).unwrap_or_default())?,
+        total,
+        problems: read(workspace, &page)?,
     })
 }
 
