@@ -21,7 +21,7 @@ pub enum RuleSet {
     One,
     /// Set 1 with the additions that `rule_set_2.json` lists. Frozen too.
     Two,
-    /// Set 2 with the additions that `rule_set_3.json` lists. It may grow, but a record that it accepted keeps its result.
+    /// Set 2 with the additions that `rule_set_3.json` lists. Frozen too.
     Three,
 }
 
@@ -216,13 +216,16 @@ mod tests {
     }
 
     #[test]
-    fn additions_of_set_2_are_pinned() {
-        let additions = serde_json::from_str(include_str!("rule_set_2.json")).unwrap();
+    fn additions_are_pinned() {
+        let lists = [include_str!("rule_set_2.json"), include_str!("rule_set_3.json")];
         assert_eq!(
-            hash_of(&additions).to_string(),
-            "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf"
+            lists.map(|list| hash_of(&serde_json::from_str(list).unwrap()).to_string()),
+            [
+                "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf",
+                "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1"
+            ]
         );
-        assert_eq!([RuleSet::One, RuleSet::Two].map(|set| set.kinds().len()), [90, 126]);
+        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137]);
     }
 
     /// A set includes those before it, so nothing is removed, and nothing is added without a new set.

@@ -2,11 +2,11 @@
 //! against it still work.
 
 mod credit;
+mod frozen_sets;
 mod interface;
 mod reading;
 mod rollback;
 mod second_release;
-mod set_2;
 mod upgrade;
 mod voids;
 

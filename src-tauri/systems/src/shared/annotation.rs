@@ -117,4 +117,16 @@ mod tests {
             assert_eq!(verdict(RuleSet::Two, Some(["@M"])), Err("marketplace.same-sides"));
         }
     }
+
+    #[test]
+    fn an_annotation_is_voided_once() {
+        let mut world = World::with_rule_set(RuleSet::Three);
+        let note = json!({"about": "lot:@C:UNKNOWN"});
+        world.submit("note", "M", "customs.annotated", note).unwrap();
+        let verdicts = [(); 2].map(|()| {
+            let outcome = world.submit("", "M", "customs.voided", json!({"record": "#note", "agreed": []}));
+            outcome.map_err(|violation| violation.rule)
+        });
+        assert_eq!(verdicts, [Ok(()), Err("shared.void-again")]);
+    }
 }

@@ -18,6 +18,9 @@ struct Vector {
     validators: ValidatorSet,
     /// Each subject's state, count, turn and height of its last change.
     entries: BTreeMap<Subject, (String, u64, u64, u64)>,
+    /// The earlier records that the rules read, from set 3 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    earlier: Vec<String>,
     outcome: Outcome,
 }
 
@@ -90,9 +93,13 @@ fn shape_of(record: &Record, ctx: &Context<'_>, states: &[State]) -> BTreeSet<St
 /// Writes the vector of a record under the newest rule set, unless a shorter one of the same case is there.
 #[expect(clippy::disallowed_methods, reason = "only tests write vectors")]
 pub(super) fn write(record: &Record, ctx: &Context<'_>) {
-    let Some(folder) = folder().filter(|_| ctx.alliance.rules == RuleSet::NEWEST) else {
-        return;
+    let Some(folder) = folder() else { return };
+    // A scenario of an earlier set gives the states that a ledger has when it switches.
+    let alliance = &Alliance {
+        rules: RuleSet::NEWEST,
+        ..ctx.alliance.clone()
     };
+    let ctx = &Context { alliance, ..*ctx };
     let (outcome, states) = execute(record, ctx);
     let case = match &outcome {
         Outcome::Refused(rule) => rule.clone(),
@@ -109,6 +116,7 @@ pub(super) fn write(record: &Record, ctx: &Context<'_>) {
         profile: ctx.alliance.profile,
         validators: ctx.alliance.validators.clone(),
         entries: entries.collect(),
+        earlier: ctx.records.iter().map(|earlier| earlier.text().to_owned()).collect(),
         outcome,
     };
     let text = serde_json::to_string(&vector).unwrap();
@@ -144,7 +152,7 @@ impl Vector {
                 validators: self.validators.clone(),
                 rules,
             },
-            records: &[],
+            records: &Vec::from_iter(self.earlier.iter().map(|text| Record::parse(text.as_bytes()).unwrap())),
             has_all_records: true,
             entries: &entries.collect::<BTreeMap<_, _>>(),
         };
@@ -156,37 +164,44 @@ impl Vector {
     }
 }
 
-/// The vectors that were written when set 2 was frozen. The file is read at run time to keep it out of every build.
+/// The vectors that were written when a set was frozen. The file is read at run time to keep it out of every build.
 #[expect(clippy::disallowed_methods, reason = "a test reads its fixture")]
-fn set_2_vectors() -> Vec<Vector> {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fixtures/released/set-2.zip");
-    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(std::fs::read(file).unwrap())).unwrap();
+fn vectors_of(set: RuleSet) -> Vec<Vector> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fixtures/released");
+    let file = std::fs::read(format!("{folder}/set-{}.zip", set.number())).unwrap();
+    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(file)).unwrap();
     let text = std::io::read_to_string(archive.by_name("vectors.jsonl").unwrap()).unwrap();
     text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 #[test]
-fn set_2_gives_the_frozen_outcomes() {
-    for (line, vector) in (1..).zip(set_2_vectors()) {
-        assert_eq!(
-            vector.replay(RuleSet::Two),
-            vector.outcome,
-            "line {line}: {}",
-            vector.record
-        );
+fn frozen_sets_give_the_frozen_outcomes() {
+    for set in [RuleSet::Two, RuleSet::Three] {
+        for (line, vector) in (1..).zip(vectors_of(set)) {
+            assert_eq!(
+                vector.replay(set),
+                vector.outcome,
+                "{set:?}, line {line}: {}",
+                vector.record
+            );
+        }
     }
 }
 
-#[test]
-fn every_kind_and_rule_of_set_2_has_a_vector() {
-    let (mut kinds, mut rules) = (RuleSet::Two.kinds().clone(), RuleSet::Two.rule_codes().clone());
-    for vector in set_2_vectors() {
+/// The kinds and rules of a set that none of its vectors has.
+fn without_vector(set: RuleSet) -> Vec<String> {
+    let (mut kinds, mut rules) = (set.kinds().clone(), set.rule_codes().clone());
+    for vector in vectors_of(set) {
         match &vector.outcome {
             Outcome::Accepted(_) => kinds.remove(vector.record().kind().as_str()),
             Outcome::Refused(rule) => rules.remove(rule),
         };
     }
-    assert_eq!(Vec::from_iter(kinds), Vec::<String>::new());
+    kinds.into_iter().chain(rules).collect()
+}
+
+#[test]
+fn every_kind_and_rule_has_a_vector() {
     // The first needs the states of hundreds of lots. No signed record gets the others under set 2.
     let left_out = [
         "shared.goods-many",
@@ -194,13 +209,14 @@ fn every_kind_and_rule_of_set_2_has_a_vector() {
         "shared.rule-set",
         "shared.text-characters",
     ];
-    assert_eq!(Vec::from_iter(rules), left_out);
+    assert_eq!(without_vector(RuleSet::Two), left_out);
+    assert_eq!(without_vector(RuleSet::Three), left_out);
 }
 
 /// Set 1 stands in for a version with other rules: it judges some records differently, and gives some other states.
 #[test]
 fn vectors_notice_other_verdicts_and_other_states() {
-    let changes = set_2_vectors().into_iter().filter_map(|vector| {
+    let changes = vectors_of(RuleSet::Two).into_iter().filter_map(|vector| {
         let outcome = vector.replay(RuleSet::One);
         let is_accepted = |outcome: &Outcome| matches!(outcome, Outcome::Accepted(_));
         (outcome != vector.outcome).then(|| (is_accepted(&vector.outcome), is_accepted(&outcome)))

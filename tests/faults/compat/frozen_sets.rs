@@ -1,4 +1,4 @@
-//! Tests that what was stored when rule set 2 was frozen still replays, opens and verifies. Its rule vectors are replayed
+//! Tests that what was stored when a rule set was frozen still replays, opens and verifies. Its rule vectors are replayed
 //! in `systems`.
 
 use super::interface::assert_commands_repeat;
@@ -6,24 +6,34 @@ use super::upgrade::{force_rebuild, replay_story, rule_set_history};
 use super::{extract, read_json, run, run_json};
 use systems::RuleSet;
 
-const ARCHIVE: &str = "set-2.zip";
+const ARCHIVES: [(&str, RuleSet); 2] = [("set-2.zip", RuleSet::Two), ("set-3.zip", RuleSet::Three)];
 
 #[test]
 fn replaying_the_story_yields_identical_headers() {
-    let scratch = extract(ARCHIVE, "set-2-story");
-    let height = replay_story(&scratch).height();
-    assert_eq!(read_json(&scratch, "commands.json")[1]["output"]["height"], height);
-    assert_eq!(rule_set_history(&scratch.join("new")), [RuleSet::Two]);
+    for (archive, set) in ARCHIVES {
+        let scratch = extract(archive, &format!("{archive}-story"));
+        let height = replay_story(&scratch).height();
+        assert_eq!(read_json(&scratch, "commands.json")[1]["output"]["height"], height);
+        assert_eq!(rule_set_history(&scratch.join("new")), [set]);
+    }
 }
 
 #[test]
 fn ledger_roots_and_evidence_verdicts_are_unchanged() {
-    assert_commands_repeat(&extract(ARCHIVE, "set-2-commands"), 8);
+    for (archive, _) in ARCHIVES {
+        assert_commands_repeat(&extract(archive, &format!("{archive}-commands")), 8);
+    }
 }
 
 #[test]
 fn data_folder_and_backup_keep_their_sealed_data_and_go_on() {
-    let scratch = extract(ARCHIVE, "set-2-firm");
+    for (archive, _) in ARCHIVES {
+        assert_firm_goes_on(archive);
+    }
+}
+
+fn assert_firm_goes_on(archive: &str) {
+    let scratch = extract(archive, &format!("{archive}-firm"));
     let root = read_json(&scratch, "commands.json")[0]["output"]["root"].clone();
     let restored = run(&scratch, "restore backup --nothing-later --data restored");
     assert!(restored.status.success(), "{restored:?}");
