@@ -221,6 +221,25 @@ fn a_surplus_of_processed_goods_is_one_new_lot_with_their_recalls() {
     assert_equals_rebuilt(factory.firm.app());
 }
 
+/// It could otherwise be made again from its own descendant, which the rules do not see.
+#[test]
+fn a_lot_stands_while_its_surplus_is_processed() {
+    let (factory, output) = with_output(1, 1);
+    sign(&factory, entry("count", &output, 13));
+    let mut further = processing(&factory, &[factory.firm.subject("lot", "OUT-S1")], 1);
+    further["payloads"][0]["body"]["outputs"][0]["number"] = json!("NEXT");
+    let at = json!({ "time": factory.firm.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
+    further["payloads"][0]["body"]["at"] = at;
+    sign(&factory, further);
+    let (making, circular) = (
+        founded(&factory, &output),
+        processing(&factory, &[factory.firm.subject("lot", "NEXT")], 1),
+    );
+    for call in [void(&making), replacing(circular, &making)] {
+        assert_eq!(call_error_code(factory.firm.app(), call), "stock.in-use");
+    }
+}
+
 fn evidence(factory: &Factory, subject: &str, audience: &str) -> Value {
     let (workspace, audience) = (
         factory.firm.app().workspace().unwrap(),
