@@ -479,18 +479,24 @@ fn a_recall_passes_through_three_tiers_and_only_totals_come_back() {
 }
 
 #[test]
-fn a_letters_total_leaves_out_what_came_back() {
+fn returned_goods_are_our_stock_and_count_once_in_every_total() {
     let folder = TestFolder::new();
     let firm = &Machine::new(app_with_firm(&folder), folder);
     define(firm, "LAMP", "Desk lamp");
-    let lot = make(firm, "SOLD", "LAMP", 120, None);
+    let lot = make(firm, "SOLD", "LAMP", 300, None);
     let customer = partner(firm, "K9", "Leeds Lighting", "GB");
-    let mut returned = content(&lot, 15);
+    let mut returned = content(&lot, 11);
     returned["received_in"] = json!(deliver(firm, "OUT", &customer, content(&lot, 120)));
     let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Duisburg", "DEDUI"), "mode": "rail" });
-    let plan = json!({ "number": "BACK", "consignor": customer, "consignee": { "party": firm.party }, "legs": [leg] });
-    firm.sign("logistics.shipment-planned.1", plan, json!({}));
-    carry(firm, &firm.subject("shipment", "BACK"), returned);
+    let [back, coming] = ["BACK", "COMING"].map(|number| {
+        let plan = json!({ "number": number, "consignor": customer, "consignee": { "party": firm.party },
+            "legs": [leg] });
+        firm.sign("logistics.shipment-planned.1", plan, json!({}));
+        firm.subject("shipment", number)
+    });
+    carry(firm, &back, returned.clone());
+    returned["quantity"] = pieces(4);
+    sign(firm, &packing(firm, &coming, returned));
     let id = start(firm, json!({ "subjects": [lot] }));
     let case = firm.call(page(&id));
     assert_eq!(customers(&case), json!([["Leeds Lighting", 120, 15]]));
@@ -500,4 +506,13 @@ fn a_letters_total_leaves_out_what_came_back() {
         json!({ "call": "recall-paper", "id": id, "paper": "letters", "customer": to }),
     );
     assert_shows(&letter, &[": 105"], &[": 120"]);
+
+    let holdings = serde_json::from_value(case["holdings"].clone()).unwrap();
+    let for_supplier = json!({ "closed": false, "in_stock": [pieces(195)], "sent_on": [pieces(105)], "firms": 1,
+        "acknowledged": 0, "recovered": [pieces(15)] });
+    assert_eq!(json!(::recall::cases::mail::totals(&holdings, false)), for_supplier);
+    let own = &case["holdings"]["own"]["amounts"][0];
+    assert_eq!((&own["affected"], &own["taken_back"]), (&pieces(180), &pieces(15)));
+    let report = file(firm, json!({ "call": "recall-paper", "id": id, "paper": "report" }));
+    assert_shows(&report, &["300", "285", ": 195"], &[]);
 }

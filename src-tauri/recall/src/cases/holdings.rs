@@ -52,7 +52,7 @@ fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String>
 
 /// Like a holder's amounts, without the goods that it has shipped back: those are in our stock again.
 pub(super) fn amounts_held(holder: &RecallHolding) -> Vec<RecallAmount> {
-    let mut held = amounts(&holder.lines);
+    let mut held = amounts(&holder.lines, HolderRole::Customer);
     for amount in &mut held {
         let unit = amount.affected.unit;
         let returned = std::mem::replace(&mut amount.recovered, Quantity::from_millionths(0, unit));
@@ -62,29 +62,37 @@ pub(super) fn amounts_held(holder: &RecallHolding) -> Vec<RecallAmount> {
     held
 }
 
-fn amounts(lines: &[ImpactLine]) -> Vec<RecallAmount> {
-    let mut sums: BTreeMap<(&String, &String, Unit), (&ImpactLine, i64, i64)> = BTreeMap::new();
-    // Goods that came back count with the customer that returned them.
-    for line in lines.iter().filter(|line| line.stage != ImpactStage::Returned) {
+fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
+    let mut sums: BTreeMap<(&String, &String, Unit), (&ImpactLine, [i64; 3])> = BTreeMap::new();
+    let is_own = role == HolderRole::Own;
+    for line in lines
+        .iter()
+        .filter(|line| is_own || line.stage != ImpactStage::Returned)
+    {
         let (goods, unit) = (&line.goods, line.quantity.unit);
         let product = if goods.product.is_empty() {
             &goods.lot
         } else {
             &goods.product
         };
-        let (_, held, returned) = sums.entry((&goods.article, product, unit)).or_insert((line, 0, 0));
+        let (_, [held, returned, taken_back]) = sums.entry((&goods.article, product, unit)).or_insert((line, [0; 3]));
+        if is_own && line.is_return {
+            *taken_back = taken_back.saturating_add(line.quantity.millionths_in(unit));
+            continue;
+        }
         *held = held.saturating_add(line.quantity.millionths_in(unit));
         *returned = returned.saturating_add(line.returned.millionths_in(unit));
     }
-    let all = sums
-        .into_iter()
-        .map(|((article, product, unit), (line, held, returned))| RecallAmount {
+    let all = sums.into_iter().map(
+        |((article, product, unit), (line, [held, returned, taken_back]))| RecallAmount {
             product: product.clone(),
             article: article.clone(),
             name: line.goods.name.clone(),
             affected: Quantity::from_millionths(held.saturating_add(returned), unit),
             recovered: Quantity::from_millionths(returned, unit),
-        });
+            taken_back: (taken_back > 0).then(|| Quantity::from_millionths(taken_back, unit)),
+        },
+    );
     all.collect()
 }
 
@@ -101,7 +109,7 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
         is_shop: shop.map(|_| true),
         language: language_of(workspace, &holder.id, &country)?,
         has_app: is_on_ledger && mail::party_of(workspace, &holder.id)?.is_some(),
-        amounts: amounts(&holder.lines),
+        amounts: amounts(&holder.lines, holder.role),
         id: holder.id,
         name: holder.name,
         country,

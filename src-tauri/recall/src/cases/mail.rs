@@ -186,7 +186,7 @@ pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Par
 }
 
 /// What we report to the supplier.
-pub(super) fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
+pub fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
     let customers = &holdings.customers;
     let beyond = || customers.iter().filter_map(|customer| customer.reported.as_ref());
     let sum = |direct: usize, of: fn(&RecallTotals) -> u32| {

@@ -228,6 +228,9 @@ impl RecallPapers<'_> {
                 sheet.add_text(named(f, "recall.answer", holder.answer));
             }
             sheet.add_table(progress_table(f, holder.amounts.iter()));
+            for stock in holder.amounts.iter().filter_map(|amount| stock_text(f, amount)) {
+                sheet.add_text(stock);
+            }
             sheet.add_text(
                 holder
                     .reported
@@ -400,6 +403,18 @@ fn by_product<'l>(lines: impl IntoIterator<Item = &'l ImpactLine>) -> BTreeMap<&
         products.entry(&line.goods.product).or_default().push(line);
     }
     products
+}
+
+/// Our whole stock of a product, if customers have returned some of it.
+fn stock_text(f: &LocaleFormat, amount: &RecallAmount) -> Option<String> {
+    let returned = amount.taken_back.as_ref()?;
+    let [quantity, returned] = [&plus(&amount.affected, returned), returned].map(|one| quantity_text(f, one));
+    let values = [
+        ("name", f.localize(&amount.name)),
+        ("quantity", &quantity),
+        ("returned", &returned),
+    ];
+    Some(f.translate("recall.with-returns", &values))
 }
 
 fn progress_table<'a>(f: &LocaleFormat, amounts: impl Iterator<Item = &'a RecallAmount>) -> Section {

@@ -30,6 +30,10 @@ pub struct RecallAmount {
     pub affected: Quantity,
     /// What we have entered, and at least what recorded shipments took back.
     pub recovered: Quantity,
+    /// What else is in our own stock: returns from customers. The other two figures count them with those customers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub taken_back: Option<Quantity>,
 }
 
 /// What a customer with the application reports. It names nobody; quantities are summed by unit.

@@ -35,6 +35,7 @@ fn line(goods: ImpactGoods) -> ImpactLine {
     ImpactLine {
         goods,
         stage: ImpactStage::Delivered,
+        is_return: false,
         shipment: None,
         received: none(),
         returned: none(),

@@ -87,6 +87,7 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
     ImpactLine {
         goods: goods.clone(),
         stage: ImpactStage::Delivered,
+        is_return: false,
         shipment: Some(ImpactShipment {
             subject: delivery.event.to_string(),
             number: "EPCIS".to_owned(),
@@ -276,6 +277,7 @@ impl<'a> Report<'a> {
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
+                is_return: account.is_return,
                 shipment: shipment.as_ref().and_then(|one| self.shipments.get(one)).cloned(),
                 received: quantity(account.received),
                 returned: quantity(account.returned),

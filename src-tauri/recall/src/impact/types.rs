@@ -139,6 +139,10 @@ pub struct ImpactLine {
     pub goods: ImpactGoods,
     /// Where the goods are.
     pub stage: ImpactStage,
+    /// The holder had sent the goods out; they are back or on their way back.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub is_return: bool,
     /// The shipment; none for the stock of a lot that we made.
     pub shipment: Option<ImpactShipment>,
     /// What the shipment carried, or what was made.

@@ -104,8 +104,9 @@ export function ProgressDialog(props: { id: string; holder: RecallHolding; isOwn
     options,
     optionPrefix: "recall.answer",
   };
-  const amounts = holder.amounts.map(({ article, name, affected }, n): Field => {
-    const labelText = f.pair(t("recall.recovered"), joinParts(article, f.local(name), `≤ ${f.quantity(affected)}`));
+  const amounts = holder.amounts.map(({ article, name, affected, taken_back }, n): Field => {
+    const most = joinParts(`≤ ${f.quantity(affected)}`, taken_back && t("recall.without-returns"));
+    const labelText = f.pair(t("recall.recovered"), joinParts(article, f.local(name), most));
     return { path: `recovered${n}`, type: "text", optional: true, wide: true, labelText };
   });
   const typed = holder.amounts.map(({ recovered: { value, scale } }, n) => [

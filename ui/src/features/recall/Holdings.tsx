@@ -2,7 +2,14 @@
 
 import { IconCircleCheck, IconClock } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { ImpactLot, RecallHolding, RecallHoldings, RecallTotals } from "../../api/generated";
+import type {
+  ImpactLot,
+  Quantity,
+  RecallAmount,
+  RecallHolding,
+  RecallHoldings,
+  RecallTotals,
+} from "../../api/generated";
 import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
 import { joinParts, useLocale } from "../../shared/format";
@@ -57,6 +64,13 @@ function Lines({ holder }: { holder: RecallHolding }) {
   );
 }
 
+function withReturns({ affected, taken_back }: RecallAmount): Quantity {
+  if (!taken_back) return affected;
+  const scale = Math.max(affected.scale, taken_back.scale);
+  const scaled = (part: Quantity) => part.value * 10 ** (scale - part.scale);
+  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) };
+}
+
 interface HolderProps {
   holder: RecallHolding;
   isOwn: boolean;
@@ -88,9 +102,14 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
               {holder.note && <Subline>{holder.note}</Subline>}
             </th>
           )}
-          <td>{amount ? joinParts(amount.article, f.local(amount.name)) : isOwn && t("recall.only-returns")}</td>
+          <td>
+            {amount && joinParts(amount.article, f.local(amount.name))}
+            {amount?.taken_back && (
+              <Subline>{t("recall.taken-back", { quantity: f.quantity(amount.taken_back) })}</Subline>
+            )}
+          </td>
           <td className="sr-recall-figure">
-            <strong>{f.quantity(amount?.affected)}</strong>
+            <strong>{amount && f.quantity(withReturns(amount))}</strong>
           </td>
           {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
           {actions && n === 0 && (
