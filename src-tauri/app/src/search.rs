@@ -8,13 +8,14 @@ use formats::gs1::label::Label;
 use goods::events::page::find_container;
 use goods::labels::codes::{ParsedQuery, normalize_query, parse_query};
 use goods::labels::former::recalls_of_unit;
-use goods::sightings;
 use goods::sightings::types::LabelAnswer;
 use goods::trace::types::UnknownGoods;
+use goods::{serials, sightings};
 use ledger::{Hash, Subject};
 use node::{NodeError, Tables};
 use serde::Serialize;
 use std::collections::BTreeSet;
+use systems::supply_chain::records::MAX_SERIAL_LENGTH;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use ts_rs::TS;
@@ -35,7 +36,8 @@ pub struct SearchResults {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub marks: Option<Vec<NamesakeMarks>>,
-    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
+    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`,
+    /// `serial`, `words`.
     pub read_as: String,
     /// The one subject an exact code or RecordId names, if any.
     pub exact: Option<String>,
@@ -109,6 +111,30 @@ fn add_shipments(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<R
     Ok(())
 }
 
+/// Puts first the lots that have the text as a serial number of a series, and returns whether there are any. Lists are
+/// slow to read, and are read only if nothing else matches.
+fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<bool> {
+    let is_named = |row: &Row| row.number == text || row.code.as_deref() == Some(text);
+    let may_be_serial = (1..=MAX_SERIAL_LENGTH).contains(&text.chars().count()) && !rows.iter().any(is_named);
+    if !may_be_serial || (!rows.is_empty() && read_model::is_far_behind(workspace, &["lot"])?) {
+        return Ok(false);
+    }
+    let mut lots = serials::search::in_ranges(workspace, text)?;
+    if rows.is_empty() {
+        lots.extend(serials::search::in_lists(workspace, text)?);
+    }
+    if lots.is_empty() {
+        return Ok(false);
+    }
+    let found = lots.iter().take(limit as usize).map(|lot| names::row(workspace, lot));
+    let mut found = found.collect::<Result<Vec<Row>>>()?;
+    workspace
+        .node
+        .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut found))?;
+    rows.splice(..0, found);
+    Ok(true)
+}
+
 fn has_page(row: &Row) -> bool {
     !matches!(
         row.r#type.as_str(),
@@ -172,6 +198,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     rows.extend(found);
     add_filings(workspace, text, limit, &mut rows)?;
     add_shipments(workspace, text, limit, &mut rows)?;
+    let is_serial = exact.is_none() && add_series(workspace, text, limit, &mut rows)?;
     let mut seen = BTreeSet::new();
     rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
@@ -190,7 +217,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     Ok(SearchResults {
         marks: mark_rows(workspace, &rows)?,
         rows,
-        read_as: query.read_as.to_owned(),
+        read_as: if is_serial { "serial" } else { query.read_as }.to_owned(),
         exact,
         recalls: Some(recalls).filter(|recalls| !recalls.is_empty()),
         label: label.transpose()?,

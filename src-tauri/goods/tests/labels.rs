@@ -123,6 +123,27 @@ fn labels(request: Value) -> Value {
     json!({ "call": "labels", "request": request })
 }
 
+/// The numbers of the rows in a reply, separated by spaces.
+fn numbers(reply: &Value) -> String {
+    let rows = reply["rows"].as_array().unwrap().iter();
+    Vec::from_iter(rows.map(|row| row["number"].as_str().unwrap())).join(" ")
+}
+
+fn assert_serials_are_found(firm: &Factory) {
+    // `SN0011` is only in a withdrawn series.
+    for (text, lots) in [
+        ("sn0007", "L-8"),
+        ("T10", "L-8"),
+        ("k-9", "L-7"),
+        ("SN0011", ""),
+        ("SN7", ""),
+    ] {
+        let found = firm.call(json!({ "call": "search", "text": text, "limit": 20 }));
+        assert_eq!(numbers(&found), lots, "{text}");
+    }
+    crate::testing::read_model::assert_equals_rebuilt(&firm.app);
+}
+
 #[test]
 fn no_serial_is_issued_twice_and_each_is_provable() {
     let firm = Factory::new();
@@ -168,6 +189,7 @@ fn no_serial_is_issued_twice_and_each_is_provable() {
     firm.call(json!({ "call": "serials-withdraw", "subject": "L-7", "series": first["record"], "reason": "Misprint" }));
     assert_eq!(firm.check("L-7", "SN0007")["made"], false);
     firm.call(issue("L-8", range("SN0001", 10)));
+    assert_serials_are_found(&firm);
 
     let Factory { app, folder } = firm;
     drop(app);

@@ -4,6 +4,7 @@ pub mod calls;
 pub mod duplicates;
 pub(crate) mod list;
 pub mod query;
+pub mod search;
 pub mod series;
 pub mod shipped;
 pub mod shipped_query;

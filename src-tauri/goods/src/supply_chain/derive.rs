@@ -1,9 +1,9 @@
-//! Fills the read model for goods: the dates of lots, their stock, and what Home says of them.
+//! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
 
 use super::lot_records::LotRecords;
 use super::{home, stock};
-use crate::conformity;
 use crate::passport::published;
+use crate::{conformity, serials};
 use base::error::Result;
 use systems::State;
 use workspace::query::days::day_of_event;
@@ -56,6 +56,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
         stock::derive_lot(derivation, lot, records)?;
     }
+    derivation.or_mark(serials::search::derive(derivation, lot))?;
     derivation.or_mark(home::derive_lot(derivation, lot, records))?;
     published::derive(derivation)
 }

@@ -1,0 +1,104 @@
+//! Finds the lots that have a serial number in a series. Such a unit is no subject, and so not in the search index.
+
+use super::query;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Hash, Subject};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::KindId;
+use systems::supply_chain::records::{SerialRange, SerialSeries};
+use systems::supply_chain::state::LotState;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{Derivation, Role};
+use workspace::records::documents;
+
+/// Lots by the stem of each of their ranges, with its series.
+const RANGES: Role = Role::new("serial-range", &["lot"]);
+/// Our lots with the series of each of their lists, all under the empty target.
+const LISTS: Role = Role::new("serial-list", &["lot"]);
+
+/// What all serial numbers of a range have in common.
+fn stem(serial: &str) -> String {
+    serial
+        .trim_end_matches(|one: char| one.is_ascii_digit())
+        .to_ascii_uppercase()
+}
+
+/// Lists the series of a lot in the read model.
+pub(crate) fn derive(derivation: &Derivation<'_>, lot: Option<&LotState>) -> Result<()> {
+    let Derivation { workspace, subject, .. } = *derivation;
+    // The state of a migrated or disclosed lot does not count its series.
+    let may_have = lot.is_some_and(|lot| lot.series.is_some())
+        || workspace.node.disclosed_goods(subject)?.is_some()
+        || (workspace.is_alliance()
+            && !workspace
+                .node
+                .history_of_kinds(subject, &[KindId::Published])?
+                .is_empty());
+    if !may_have {
+        return Ok(());
+    }
+    for one in query::series(workspace, subject)? {
+        let data = Some(json!(one.series).to_string());
+        match &one.series.range {
+            Some(range) => derivation.relate_ranked(RANGES, &stem(&range.prefix), 0, data),
+            None if derivation.is_ours() => derivation.relate_ranked(LISTS, "", 0, data),
+            None => {}
+        }
+    }
+    Ok(())
+}
+
+fn related_series(workspace: &Workspace, role: Role, target: &str) -> Result<Vec<(Subject, SerialSeries)>> {
+    let mut all = Vec::new();
+    for related in role.page(workspace, target, 0, u32::MAX)?.rows {
+        let series = serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        all.push((related.subject, series));
+    }
+    Ok(all)
+}
+
+/// The lots that have a serial number in a range, in upper or lower case.
+pub fn in_ranges(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
+    let (serial, mut found) = (serial.to_ascii_uppercase(), Vec::new());
+    if !serial.ends_with(|one: char| one.is_ascii_digit()) {
+        return Ok(found);
+    }
+    for (lot, SerialSeries { count, range, .. }) in related_series(workspace, RANGES, &stem(&serial))? {
+        let range = range.map(|range| SerialRange {
+            prefix: range.prefix.to_ascii_uppercase(),
+            ..range
+        });
+        found.extend(range.and_then(|range| range.position(&serial, count)).map(|_| lot));
+    }
+    Ok(found)
+}
+
+/// Our lots that have a serial number in a list that this computer can open. It decrypts all of them.
+pub fn in_lists(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
+    let (mut lists, mut found) = (BTreeMap::<String, (Subject, Hash)>::new(), Vec::new());
+    for (lot, series) in related_series(workspace, LISTS, "")? {
+        lists.extend(series.root.map(|root| (query::list_file_name(&root), (lot, root))));
+    }
+    if lists.is_empty() {
+        return Ok(found);
+    }
+    let is_wanted = |line: &str| line.eq_ignore_ascii_case(serial);
+    for attached in workspace.attachments().into_iter().flat_map(|index| index.all()) {
+        let file = &attached.document;
+        let Some((lot, root)) = lists.get(&file.name).filter(|_| attached.author == workspace.party()) else {
+            continue;
+        };
+        let content = match documents::decrypt(workspace, &file.hash, &file.name) {
+            Err(error) if error.code == ErrorCode::DocumentsNotHere || error.code == ErrorCode::Locked => continue,
+            content => content?,
+        };
+        // Checking a list against its root hashes every line, so only a match is checked.
+        if String::from_utf8_lossy(&content).lines().any(is_wanted)
+            && query::list(workspace, lot, root)?.is_some_and(|list| list.serials().any(is_wanted))
+        {
+            found.push(lot.clone());
+        }
+    }
+    Ok(found)
+}
