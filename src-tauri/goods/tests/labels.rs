@@ -420,3 +420,13 @@ fn desktop_in_an_alliance_labels_random_serials() {
     let check = maker.call(json!({ "call": "serial-check", "subject": "L-1", "serial": first }));
     assert_eq!(check["made"], true);
 }
+
+#[test]
+fn an_article_filters_its_lots_and_scans_as_its_product() {
+    let firm = Factory::new();
+    let list = json!({ "call": "list", "table": "lots", "text": "台灯/2", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 20 });
+    assert_eq!(numbers(&firm.call(list)), "批次7");
+    let search = json!({ "call": "search", "text": "台灯/2", "limit": 2 });
+    assert_eq!(numbers(&firm.call(search)), "台灯/2");
+}

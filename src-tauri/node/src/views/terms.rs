@@ -1,6 +1,7 @@
 //! Builds the full-text search terms of a row.
 
 use super::offers;
+use super::text_search::FILTER_ONLY;
 use super::words::fold_case;
 use ledger::Subject;
 use systems::shared::goods::LocalText;
@@ -88,6 +89,15 @@ pub fn search_text(
             words.push(word);
         }
     }
-    let text = words.join(" ");
-    fold_case(&format!("{text}{}", without_umlauts(&text)))
+    let mut text = words.join(" ");
+    text.push_str(&without_umlauts(&text));
+    // A search for an article is to find the product, not its newest lots.
+    if let State::Lot(lot) = state
+        && let Some(product) = lot.links.iter().find(|link| link.type_name() == "product")
+    {
+        let article = Row::from_subject(product).number;
+        text.push(char::from(FILTER_ONLY));
+        text.extend([article.as_str(), &without_umlauts(&article)]);
+    }
+    fold_case(&text)
 }

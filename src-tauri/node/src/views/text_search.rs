@@ -11,6 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Consecutive ids whose texts are the lines of one row of `texts`, which then fits in a page.
 const BLOCK_IDS: u32 = 16;
 
+/// Precedes the words of a text that only the filter of a list matches. No query holds a control character.
+pub const FILTER_ONLY: u8 = 0x1F;
+
 /// The search text of a row, with its case folded.
 pub struct SearchText {
     pub row: i64,
@@ -64,7 +67,9 @@ impl TextQuery {
         let (blocks, mut found) = (self.candidates(views)?.within(wanted.as_ref()), IdSet::default());
         for row_type in types {
             let sql = "SELECT block, lines FROM texts WHERE type = ?1 AND substr(?2, block + 1, 1) = x'01'";
-            self.scan(views, sql, params![row_type, blocks.as_mask()], |id| found.insert(id))?;
+            self.scan(views, sql, params![row_type, blocks.as_mask()], true, |id| {
+                found.insert(id)
+            })?;
         }
         Ok(found.within(within))
     }
@@ -81,13 +86,20 @@ impl TextQuery {
             && let Some(block) = blocks.pop()
         {
             let sql = "SELECT block, lines FROM texts WHERE block = ?1";
-            self.scan(views, sql, [block], |id| found.extend([id]))?;
+            self.scan(views, sql, [block], false, |id| found.extend([id]))?;
         }
         Ok(found.into_iter().rev().take(limit as usize).collect())
     }
 
     /// Reports the matching rows of the blocks that a query returns.
-    fn scan(&self, views: &Connection, sql: &str, values: impl Params, mut found: impl FnMut(u32)) -> Result<()> {
+    fn scan(
+        &self,
+        views: &Connection,
+        sql: &str,
+        values: impl Params,
+        is_filter: bool,
+        mut found: impl FnMut(u32),
+    ) -> Result<()> {
         let mut statement = views.prepare_cached(sql)?;
         let mut blocks = statement.query(values)?;
         while let Some(block) = blocks.next()? {
@@ -96,7 +108,11 @@ impl TextQuery {
             let lines = block.get_ref(1)?.as_bytes().unwrap_or_default();
             let mut start = 0;
             for (line, end) in (0..BLOCK_IDS).zip(memchr::memchr_iter(b'\n', lines).chain([lines.len()])) {
-                if self.0.iter().all(|word| word.is_in(&lines[start..end])) {
+                let mut text = &lines[start..end];
+                if !is_filter && let Some(at) = memchr::memchr(FILTER_ONLY, text) {
+                    text = &text[..at];
+                }
+                if self.0.iter().all(|word| word.is_in(text)) {
                     found(first.saturating_add(line));
                 }
                 start = end + 1;
