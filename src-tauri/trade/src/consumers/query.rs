@@ -1,7 +1,7 @@
 //! Reads and finds consumers' orders.
 
 use super::concurrent::merged;
-use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
+use super::roles::{PARCEL_PAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, Shop, ShopLine, ShopSale};
 use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
 use crate::sales::terms::out_of_bounds;
@@ -304,9 +304,4 @@ pub fn by_number_in(pending: &PendingView<'_>, shops: &[(Subject, Shop)], number
         }
     }
     Ok(found)
-}
-
-/// Oldest first.
-pub fn in_stage(workspace: &Workspace, stage: ParcelStage) -> Result<Vec<Subject>> {
-    PARCEL_STAGE.subjects(workspace, stage.name())
 }
