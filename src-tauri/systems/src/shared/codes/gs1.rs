@@ -58,16 +58,6 @@ impl Gtin {
         let digits = parse_numeric_key(text, &[8, 12, 13, 14])?;
         Ok(Self(format!("{digits:0>14}")))
     }
-
-    /// The shortest written form: 8, 12, 13 or 14 digits.
-    pub fn shortest_form(&self) -> &str {
-        for (zeros, length) in [(6, 8), (2, 12), (1, 13)] {
-            if self.0[..14 - length] == "0"[..].repeat(zeros) {
-                return &self.0[14 - length..];
-            }
-        }
-        &self.0
-    }
 }
 checked_text!(Gtin);
 
@@ -123,7 +113,6 @@ mod tests {
         ] {
             let gtin = Gtin::parse(text).unwrap();
             assert_eq!(gtin.as_str(), long);
-            assert_eq!(gtin.shortest_form(), text);
         }
     }
 
