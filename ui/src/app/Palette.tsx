@@ -57,6 +57,25 @@ function useCaseHits(text: string, listed: Row[]) {
   return { hits, isPending };
 }
 
+/** Recalls and suppliers' notices by their number, which is sealed and so not in the search index. */
+function useRecallHits(text: string) {
+  const { t, f } = useLocale();
+  const enabled = text.length > 1 && /\d|^rc/i.test(text);
+  const { data, isLoading, error } = useCall({ call: "recall-cases" }, { enabled });
+  const matching = (data ?? []).filter(({ number }) => enabled && number.toLowerCase().includes(text.toLowerCase()));
+  const hits = matching.map(
+    ({ id, number, status, supplier, terms }): SearchHit => ({
+      ...HIT_DEFAULTS,
+      key: `recall-${id}`,
+      href: routeUrl(["recall", id]),
+      kind: t("recall.title"),
+      title: number,
+      details: joinParts(t(`recall.status.${status}`), f.local(supplier?.name), f.local(terms.reason)),
+    }),
+  );
+  return { hits, isLoading, error: enabled ? error : null };
+}
+
 function useHits(text: string, commands: Command[]) {
   const { t, f } = useLocale();
   const [debouncedText] = useDebouncedValue(text.trim(), 80);
@@ -98,6 +117,7 @@ function useHits(text: string, commands: Command[]) {
     hits.splice(Number(isNamed), 0, { ...HIT_DEFAULTS, key: "board", href, kind: t("search.page"), title });
   }
   const cases = useCaseHits(text, rows);
+  const recalls = useRecallHits(debouncedText);
   const exact = found.data?.exact;
   if (debouncedText && found.data?.read_as === "record" && exact)
     hits.unshift({
@@ -108,7 +128,9 @@ function useHits(text: string, commands: Command[]) {
       title: exact.slice(0, 16),
     });
   // Commands come first, so that late search results do not move the entry about to be chosen.
-  return { hits: [...commandHits, ...hits, ...cases.hits], found, debouncedText, isPending: cases.isPending };
+  const all = [...commandHits, ...hits, ...recalls.hits, ...cases.hits];
+  const error = found.error ?? (all.length === 0 ? recalls.error : null);
+  return { hits: all, found, error, debouncedText, isPending: cases.isPending || recalls.isLoading };
 }
 
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
@@ -258,7 +280,7 @@ export function Palette(props: PaletteProps) {
       attributes={{ content: { "aria-label": t("search.hint") } }}
     >
       <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
-      <ErrorBanner error={found.error} />
+      <ErrorBanner error={search.error} />
       <ErrorBoundary resetKey={debouncedText}>
         {debouncedText && <ScanWarnings found={found.data} />}
         <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />

@@ -23,6 +23,14 @@ async function openPalette(session: Session, hash = "#/") {
 }
 
 describe("the command palette", () => {
+  it("finds a recall by its number", async () => {
+    const { type, found, transport } = await openPalette(READY_SESSION);
+    transport.overrides["recall-cases"] = () =>
+      ["01", "02"].map((id) => ({ id, number: `RC-2026-${id}`, status: "open", terms: { reason: { en: "Fire" } } }));
+    await type("rc-2026-02");
+    await expect.poll(found).toEqual(["recall-02"]);
+  });
+
   it("finds commands in all three languages", async () => {
     const { type, found } = await openPalette(READY_SESSION);
     for (const [text, keys] of [

@@ -338,6 +338,8 @@ function cannedKeysReply(request: Call): unknown {
       return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
     case "next-root":
       return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
+    case "recall-cases":
+      return [];
     default:
       throw UNMOCKED_CALL_ERROR;
   }
