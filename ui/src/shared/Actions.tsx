@@ -59,6 +59,9 @@ function useTourStep(subject: string): (HomeEntry & { kind: string }) | null {
   return { ...tourStep, kind: tourStepKind(tourStep) };
 }
 
+/** A next step that is an export and no kind of record. */
+export const PROOF_OF_ORIGIN = "proof-of-origin";
+
 interface ActionsProps {
   detail: Detail;
   /** The page does not know yet which buttons it has. */
@@ -127,6 +130,20 @@ function changeStatus(
   else openEditForm(kind, row.subject, status);
 }
 
+function ActionButton(props: {
+  kind: string;
+  isMain: boolean;
+  nameOf(kind: string): string;
+  open(kind: string): void;
+}) {
+  const { kind, isMain, nameOf, open } = props;
+  return (
+    <Button size="sm" variant={isMain ? "filled" : "default"} onClick={() => open(kind)} data-testid={`action-${kind}`}>
+      {nameOf(kind)}
+    </Button>
+  );
+}
+
 function ActionBar(props: ActionsProps) {
   const { t } = useTranslation();
   const { detail, later = [] } = props;
@@ -145,26 +162,17 @@ function ActionBar(props: ActionsProps) {
   const status = edit && nextStatus(detail);
   const open = (kind: string) =>
     step?.kind === kind ? openTourStep(step) : (kind === edit?.kind ? openEditForm : openForm)(kind, subject);
+  const isProofMain = next === PROOF_OF_ORIGIN && !step;
   const [first, ...others] = allowed;
   // An unlikely action gets no button of its own.
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
+  const main = first && !props.hasMain && !isProofMain && sortKey(first.kind) < ACTION_ORDER.length && first;
   const more = second ? others.slice(1) : others;
   return (
     <ButtonRow>
       {props.before}
       {[first, second, edit].map(
-        (a, position) =>
-          a && (
-            <Button
-              key={position}
-              size="sm"
-              variant={a === first && !props.hasMain && sortKey(a.kind) < ACTION_ORDER.length ? "filled" : "default"}
-              onClick={() => open(a.kind)}
-              data-testid={`action-${a.kind}`}
-            >
-              {nameOf(a.kind)}
-            </Button>
-          ),
+        (a, n) => a && <ActionButton key={n} {...{ nameOf, open }} kind={a.kind} isMain={a === main} />,
       )}
       {(more.length > 0 || refused.length > 0 || status) && (
         <Menu position="bottom-end" shadow="md" width={320}>
@@ -192,7 +200,11 @@ function ActionBar(props: ActionsProps) {
       {props.pdfs && <PdfMenu subject={subject} kinds={props.pdfs} />}
       {detail.view.type === "shipment" && <TransportPapers key={subject} shipments={[subject]} />}
       <SendSubject detail={detail} />
-      <ExportMenu subject={subject} type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type} />
+      <ExportMenu
+        isProofMain={isProofMain}
+        subject={subject}
+        type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type}
+      />
       {props.after}
     </ButtonRow>
   );
@@ -215,7 +227,13 @@ export function exportFormats(type: string, migrated = false): string[] {
 }
 
 /** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */
-export function ExportMenu(props: { subject?: string; record?: string; type: string; migrated?: boolean }) {
+export function ExportMenu(props: {
+  subject?: string;
+  record?: string;
+  type: string;
+  migrated?: boolean;
+  isProofMain?: boolean;
+}) {
   const { t } = useTranslation();
   const exporter = useExport(props);
   const { run, pending } = exporter;
@@ -223,7 +241,12 @@ export function ExportMenu(props: { subject?: string; record?: string; type: str
   return (
     <>
       {ORIGIN_PROOF_TYPES.includes(props.type) && (
-        <SecondaryButton size="sm" onClick={() => run("evidence")} data-testid="proof-of-origin">
+        <SecondaryButton
+          size="sm"
+          variant={props.isProofMain ? "filled" : "default"}
+          onClick={() => run("evidence")}
+          data-testid="proof-of-origin"
+        >
           {t("exports.proof")}
         </SecondaryButton>
       )}

@@ -16,7 +16,6 @@ import {
   StateRow,
   Warning,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
@@ -38,6 +37,7 @@ import { SerialAlarms, SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";
 import { ConsumerRecall } from "./ConsumerRecall";
 import { DisclosedDetail } from "./DisclosedDetail";
+import { GoodsActions } from "./GoodsActions";
 import { StockSection } from "./Stock";
 
 function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
@@ -181,9 +181,6 @@ function CorrectMaking({ detail: { actions, row, timeline, view } }: { detail: D
   );
 }
 
-/** Actions that must not be suggested first for recalled goods. */
-const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
-
 export function GoodsDetail({ detail, full }: DetailProps) {
   const { t, f } = useLocale();
   const { view, names, row } = detail;
@@ -191,6 +188,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
   const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
   const hasFailed = view.inspections[0]?.outcome === "failed";
+  const isSaleable = !row.recalled && row.status !== "cancelled";
   const isDuplicated = view.type === "item" && view.claims > 1;
   return (
     <DetailPage subject={row.subject}>
@@ -198,19 +196,18 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <StateRow>
         <RowStates row={row} />
       </StateRow>
-      <Actions
+      <GoodsActions
         detail={{
           ...detail,
           actions: detail.actions.filter(({ kind }) => kind !== CORRECTION && row.status !== "cancelled"),
         }}
         after={
           <>
-            <LabelsButton subject={row.subject} owner={view.owner} />
+            {isSaleable && <LabelsButton subject={row.subject} owner={view.owner} />}
             <CorrectMaking detail={detail} />
-            <ConsumerRecall detail={detail} />
+            {isSaleable && <ConsumerRecall detail={detail} />}
           </>
         }
-        later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined}
       />
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />

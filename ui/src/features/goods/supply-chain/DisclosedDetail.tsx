@@ -1,7 +1,6 @@
 // The detail view of another firm's lot or item, of which only its disclosure may be read.
 
 import { DetailPage, DetailTop, Hint, PageHead, StateRow } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
 import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
 import { useLocale } from "../../../shared/format";
 import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
@@ -11,6 +10,7 @@ import type { DetailProps } from "../../../shared/SubjectLoader";
 import { ConformitySections } from "../conformity/Sections";
 import { SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";
+import { GoodsActions } from "./GoodsActions";
 import { StockSection } from "./Stock";
 
 export function DisclosedDetail({ detail, full }: DetailProps) {
@@ -25,7 +25,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
       <StateRow>
         <RowStates row={row} />
       </StateRow>
-      <Actions detail={detail} later={row.recalled ? detail.actions.map(({ kind }) => kind) : undefined} />
+      <GoodsActions detail={detail} />
       <DetailTop>
         <RecallBanners
           own={recalls.flatMap(([source, recall]) => (source === row.subject ? [recall] : []))}

@@ -71,6 +71,8 @@ export function StockSection({ subject }: { subject: string }) {
   const [offset, setOffset] = useState(0);
   const asked = useCall({ call: "stock-movements", subject, offset }, { keepPrevious: true });
   const file = useCallMutation<"stock-export">(({ name, content }) => saveFile(name, content));
+  const stock = useCall({ call: "stock-on-hand", subject, offset: 0 }).data;
+  const isEmpty = !stock?.under_way && stock?.totals.every(({ value }) => value <= 0);
   if (!asked.data?.total) return <QueryError query={asked} />;
   const withLot = !subject.startsWith("lot:");
   const enter = (reason: string) =>
@@ -80,7 +82,7 @@ export function StockSection({ subject }: { subject: string }) {
     <Section title={t("stock.title")} id="stock">
       <OnHand subject={subject} />
       <ButtonRow>
-        {(locked ? [] : ["count", "scrap"]).map((reason) => (
+        {(locked ? [] : isEmpty ? ["count"] : ["count", "scrap"]).map((reason) => (
           <SecondaryButton key={reason} onClick={() => enter(reason)} data-testid={`stock-${reason}`}>
             {t(`stock.${reason}`)}
           </SecondaryButton>
