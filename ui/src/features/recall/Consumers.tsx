@@ -9,7 +9,7 @@ import { useLocale } from "../../shared/format";
 import { replaceRoute, useRoute } from "../../shared/route";
 import { saveFile } from "../../shared/saving";
 
-export function Consumers({ id }: { id: string }) {
+export function Consumers({ id, isMain }: { id: string; isMain: boolean }) {
   const { t, f } = useLocale();
   const { language } = f;
   const { data, error } = useCall({ call: "parcels-recall", id }, { fresh: true });
@@ -42,7 +42,13 @@ export function Consumers({ id }: { id: string }) {
       )}
       <ErrorBanner error={made.error} />
       <ButtonRow>
-        <Button size="sm" onClick={save} loading={made.isPending} data-testid="recall-mailing">
+        <Button
+          size="sm"
+          variant={isMain ? "filled" : "default"}
+          onClick={save}
+          loading={made.isPending}
+          data-testid="recall-mailing"
+        >
           {t("after-sale.mailing")}
         </Button>
       </ButtonRow>

@@ -34,11 +34,22 @@ import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
 
-function MenuButton(props: { label: string; id: string; size?: string; items: Array<[string, string, () => void]> }) {
+function MenuButton(props: {
+  label: string;
+  id: string;
+  size?: string;
+  isMain?: boolean;
+  items: Array<[string, string, () => void]>;
+}) {
   return (
     <Menu position="bottom-end" shadow="md">
       <Menu.Target>
-        <SecondaryButton size={props.size ?? "sm"} rightSection={<IconChevronDown size={14} />} data-testid={props.id}>
+        <SecondaryButton
+          size={props.size ?? "sm"}
+          variant={props.isMain ? "filled" : "default"}
+          rightSection={<IconChevronDown size={14} />}
+          data-testid={props.id}
+        >
           {props.label}
         </SecondaryButton>
       </Menu.Target>
@@ -187,35 +198,74 @@ function OutdatedPassports() {
   );
 }
 
-function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
+/** Holders are told first. While they are at work and after the end, the report is what is asked for. */
+function nextStep({ summary, holdings: { customers } }: RecallPage): "letters" | "mailing" | "close" | "report" {
+  if (summary.status !== "open") return "report";
+  const awaited = customers.filter((one) => one.answer === "awaited");
+  if (awaited.length > 0) return awaited.every((one) => one.is_shop) ? "mailing" : "letters";
+  return customers.length > 0 && customers.every((one) => one.answer === "done") ? "close" : "report";
+}
+
+function RecallButtons(props: {
+  page: RecallPage;
+  papers: ReturnType<typeof usePapers>;
+  onEnd(withdrawn: boolean): void;
+}) {
   const { t } = useLocale();
-  const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
-  const { made, save, inLanguages } = usePapers(id);
-  const [chosen, setHolder] = useState<RecallHolding | null>(null);
-  const holder = [own, ...customers].find((current) => current.id === chosen?.id) ?? chosen;
-  const [withdrawn, setWithdrawn] = useState<boolean | null>(null);
-  const isWithdrawn = stage === "withdrawn";
-  const ends: Array<[string, string, () => void]> = [
-    ["close", t("recall.close"), () => setWithdrawn(false)],
-    ["withdraw", t("recall.withdraw"), () => setWithdrawn(true)],
-  ];
-  const buttons = (
+  const { page, papers, onEnd } = props;
+  const [{ status }, next] = [page.summary, nextStep(page)];
+  const count = page.holdings.customers.filter((one) => !one.is_shop).length;
+  const ends: Array<[string, string, () => void]> = [["withdraw", t("recall.withdraw"), () => onEnd(true)]];
+  if (status === "open" && next !== "close") ends.unshift(["close", t("recall.close"), () => onEnd(false)]);
+  return (
     <>
-      {customers.some((one) => !one.is_shop) && stage === "open" && (
-        <Button size="sm" onClick={() => save("letters")} loading={made.isPending} data-testid="recall-letters">
-          {t("recall.letters", { count: customers.length })}
+      {next === "close" && (
+        <WhenUnlocked>
+          <Button size="sm" onClick={() => onEnd(false)} data-testid="recall-close">
+            {t("recall.close")}
+          </Button>
+        </WhenUnlocked>
+      )}
+      {count > 0 && status === "open" && (
+        <Button
+          size="sm"
+          variant={next === "letters" ? "filled" : "default"}
+          onClick={() => papers.save("letters")}
+          loading={papers.made.isPending}
+          data-testid="recall-letters"
+        >
+          {t("recall.letters", { count })}
         </Button>
       )}
       <SpreadsheetButton scope={page.scope} />
-      {!isWithdrawn && <MenuButton label={t("recall.notice")} id="recall-notice" items={inLanguages("notice")} />}
-      <MenuButton label={t("recall.report")} id="recall-report" items={inLanguages("report")} />
-      {!isWithdrawn && (
+      {status !== "withdrawn" && (
+        <MenuButton label={t("recall.notice")} id="recall-notice" items={papers.inLanguages("notice")} />
+      )}
+      <MenuButton
+        label={t("recall.report")}
+        id="recall-report"
+        isMain={next === "report"}
+        items={papers.inLanguages("report")}
+      />
+      {status !== "withdrawn" && (
         <WhenUnlocked>
-          <MenuButton label={t("common.more")} id="recall-end" items={ends.slice(stage === "open" ? 0 : 1)} />
+          <MenuButton label={t("common.more")} id="recall-end" items={ends} />
         </WhenUnlocked>
       )}
     </>
   );
+}
+
+function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
+  const { t } = useLocale();
+  const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
+  const papers = usePapers(id);
+  const { made, inLanguages } = papers;
+  const [chosen, setHolder] = useState<RecallHolding | null>(null);
+  const holder = [own, ...customers].find((current) => current.id === chosen?.id) ?? chosen;
+  const [withdrawn, setWithdrawn] = useState<boolean | null>(null);
+  const isWithdrawn = stage === "withdrawn";
+  const buttons = <RecallButtons page={page} papers={papers} onEnd={setWithdrawn} />;
   const actions = (one: RecallHolding) =>
     !isWithdrawn && (
       <>
@@ -237,7 +287,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const status = (
     <>
       <OutdatedPassports />
-      {!isWithdrawn && <Consumers id={id} />}
+      {!isWithdrawn && <Consumers id={id} isMain={nextStep(page) === "mailing"} />}
       {stage === "open" && (
         <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
       )}

@@ -133,6 +133,19 @@ it("offers to update published passports that lack the recall", async () => {
   await expect.poll(() => requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true }]);
 });
 
+it("suggests closing a recall that all have finished, and shows returns in our stock", async () => {
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
+  const amounts = [{ ...holdings.own.amounts[0], taken_back: pieces(15) }];
+  const own = { ...holdings.own, amounts, lines: [{ goods: lot.goods, stage: "returned", quantity: pieces(15) }] };
+  const customers = [{ ...holding("c", "Hansa"), answer: "done" }];
+  renderApp(READY_SESSION, "#/recall/1", {
+    "recall-case": () => ({ summary, scope: {}, holdings: { ...holdings, own, customers } }),
+  });
+  expect((await screen.findAllByTestId("recall-holder"))[1]).toHaveTextContent(/returns of 15 pcs.*335 pcs/);
+  expect(screen.getByTestId("recall-close")).toBeVisible();
+  expect(screen.getByTestId("recall-letters")).toHaveAttribute("data-variant", "default");
+});
+
 it("shows a recall once on a lot that it names and that inherits it", async () => {
   const recall = { ...terms, record: "a".repeat(64), since: "2026-11-03T08:00:00.000Z" };
   const detail = lotDetail(LOT);
