@@ -5,6 +5,7 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { SecondaryButton } from "../components/Blocks";
 import { openForm } from "./form/open";
+import { useRoute } from "./route";
 import { WhenUnlocked } from "./Unlock";
 
 export function OpenFormButton({ kind, ...rest }: ButtonProps & { kind: string }) {
@@ -16,13 +17,16 @@ export function OpenFormButton({ kind, ...rest }: ButtonProps & { kind: string }
   );
 }
 
-/** The main action of a list page. */
-export const CreateButton = (props: { kind: string }) => <OpenFormButton size="sm" data-testid="new" {...props} />;
+/** The main action of a list page, unless a row is open beside the list with its own. */
+export function CreateButton(props: { kind: string }) {
+  const variant = useRoute().query.has("open") ? "default" : "filled";
+  return <OpenFormButton size="sm" variant={variant} data-testid="new" {...props} />;
+}
 
-/** The action of an empty list. */
+/** The action of an empty list. The head of the page has it as the main button. */
 export const CreateFirstButton = (props: { kind: string }) => (
   <WhenUnlocked>
-    <OpenFormButton {...props} />
+    <OpenFormButton variant="default" {...props} />
   </WhenUnlocked>
 );
 

@@ -202,6 +202,7 @@ export function EntryItem({ entry }: { entry: HomeEntry }) {
             component="a"
             href={formPageUrl(ORDER_KIND, entry.subject)}
             size="compact-sm"
+            variant="default"
             data-testid="home-order"
           >
             {t("joining.review-order")}
