@@ -3,23 +3,14 @@
 import { ActionIcon, Checkbox, Popover } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconColumns3 } from "@tabler/icons-react";
 import { useVirtualizer, type VirtualItem } from "@tanstack/react-virtual";
-import {
-  type CSSProperties,
-  type MouseEvent,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useRef,
-  useState,
-} from "react";
+import { type MouseEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
+import { useColumnWidths } from "./columnWidths";
 import { isFocusFree } from "./focus";
 import { useShortcuts } from "./shortcuts";
 
 export interface Column<R> {
   key: string;
   label: string;
-  /** CSS grid track: `2fr`, `minmax(120px, 1fr)`. */
-  width: string;
   right?: boolean;
   sortable?: boolean;
   /** Cannot be hidden. */
@@ -58,34 +49,15 @@ export interface TableProps<R> {
   /** An extra cell at the end of a row, for a button. */
   rowAction?(row: R): ReactNode;
   ticks?: Ticks;
-  /** In pixels, for rows with a picture. */
+  /** The least height in pixels, for rows with a picture. A row grows if its cells wrap. */
   rowHeight?: number;
-  /** Cells may take two lines. */
-  wraps?: boolean;
+  /** For many columns: smaller type, and rows of two lines. */
+  dense?: boolean;
 }
 
 const ROW_HEIGHT = 28;
-const WRAPPED_ROW_HEIGHT = 38;
+const DENSE_ROW_HEIGHT = 38;
 const HEADER_HEIGHT = 32;
-/** Column gap and total outer margin; must match `components.css`. */
-const COLUMN_GAP_PX = 8;
-const OUTER_MARGINS_PX = 48;
-const TICK_PX = 22;
-
-/** The minimum width in pixels at which no column is cut. In a narrower container the table scrolls sideways. */
-function minTableWidth(tracks: string[]): number {
-  const minWidths = tracks.map((track) => Number(/^(?:minmax\()?(\d+)px/.exec(track)?.[1] ?? 0));
-  return minWidths.reduce(
-    (sum, width) => sum + width,
-    OUTER_MARGINS_PX + COLUMN_GAP_PX * Math.max(0, tracks.length - 1),
-  );
-}
-
-/** The column tracks; the first has room for a tick box if there is one. */
-function columnTracks<R>(columns: Column<R>[], hasTicks: boolean): string[] {
-  const widen = (width: string) => width.replace(/\d+(?=px)/, (px) => String(Number(px) + TICK_PX));
-  return columns.map((column, n) => (hasTicks && n === 0 ? widen(column.width) : column.width));
-}
 
 /** Stores the keys of the columns that a table shows from its next mount on; none restores the default. */
 export function saveColumnChoice(id: string, keys: string[] | null | undefined): void {
@@ -207,7 +179,7 @@ function HeaderCell<R>({
       role="columnheader"
       tabIndex={-1}
       aria-sort={column.sortable ? direction : undefined}
-      className={column.right ? "sr-right" : undefined}
+      className={column.right ? "sr-cell sr-right" : "sr-cell"}
     >
       {children}
       {column.sortable && onSort ? (
@@ -241,7 +213,11 @@ function useKeyboardNavigation<R>(
     else props.onRange?.(index, index);
   };
   useEffect(() => {
-    if (pendingIndex.current !== null && props.rowAt(pendingIndex.current)) choose(pendingIndex.current);
+    const index = pendingIndex.current;
+    if (index === null || !props.rowAt(index)) return;
+    choose(index);
+    // Loaded rows may be taller than their placeholders.
+    requestAnimationFrame(() => reveal(index));
   });
   const at = () => {
     const row = props.rowAt(cursor.current);
@@ -287,19 +263,22 @@ function useKeyboardNavigation<R>(
     },
     props.count > 0,
   );
-  // The first selection opens the side panel, which may shrink the list, so scroll again.
-  const chosen = props.selected !== null;
-  const again = useRef(reveal);
-  again.current = reveal;
-  useEffect(() => {
-    if (!chosen) return;
-    const soon = requestAnimationFrame(() => again.current(cursor.current));
-    return () => cancelAnimationFrame(soon);
-  }, [chosen]);
+  useRevealAgain(props.selected !== null, () => reveal(cursor.current));
   return (index: number) => {
     cursor.current = index;
     pendingIndex.current = null;
   };
+}
+
+/** The first selection opens the side panel, which may shrink the list, so scroll again. */
+function useRevealAgain(chosen: boolean, reveal: () => void) {
+  const again = useRef(reveal);
+  again.current = reveal;
+  useEffect(() => {
+    if (!chosen) return;
+    const soon = requestAnimationFrame(() => again.current());
+    return () => cancelAnimationFrame(soon);
+  }, [chosen]);
 }
 
 /** Returns focus to the table when the side panel closes. */
@@ -316,7 +295,8 @@ const rowElementId = (table: string, index: number) => `${table}-${index}`;
 interface TableRowProps<R> extends TableProps<R> {
   line: VirtualItem;
   shown: Column<R>[];
-  tracks: CSSProperties;
+  minHeight: number;
+  measure(row: HTMLElement | null): void;
   onPick(index: number): void;
   onTick(index: number, extend: boolean): void;
 }
@@ -344,7 +324,9 @@ function TableRow<R>(props: TableRowProps<R>) {
       aria-rowindex={line.index + 2}
       aria-selected={row !== undefined && key === props.selected}
       className={props.ticks?.ticked.has(key) ? "sr-row sr-row-ticked" : "sr-row"}
-      style={{ ...props.tracks, height: line.size, transform: `translateY(${line.start - HEADER_HEIGHT}px)` }}
+      ref={props.measure}
+      data-index={line.index}
+      style={{ minHeight: props.minHeight, transform: `translateY(${line.start - HEADER_HEIGHT}px)` }}
       onClick={pick}
       // Shift would otherwise select the text between two rows.
       onMouseDown={(event) => props.ticks && event.shiftKey && event.preventDefault()}
@@ -367,7 +349,7 @@ function TableRow<R>(props: TableRowProps<R>) {
               data-testid={`tick-${key}`}
             />
           )}
-          {row ? c.cell(row) : <span className="sr-cell-wait" />}
+          {row ? <div>{c.cell(row)}</div> : <span className="sr-cell-wait" />}
         </div>
       ))}
       {row && props.rowAction?.(row)}
@@ -378,21 +360,19 @@ function TableRow<R>(props: TableRowProps<R>) {
 export function Table<R>(props: TableProps<R>) {
   const box = useRef<HTMLDivElement>(null);
   const { shown, toggle } = useColumns(props.id, props.columns);
+  const minHeight = props.rowHeight ?? (props.dense ? DENSE_ROW_HEIGHT : ROW_HEIGHT);
   const lines = useVirtualizer({
     count: props.count,
     getScrollElement: () => box.current,
-    estimateSize: () => props.rowHeight ?? (props.wraps ? WRAPPED_ROW_HEIGHT : ROW_HEIGHT),
+    estimateSize: () => minHeight,
+    measureElement: (row: HTMLElement) => Math.max(minHeight, row.offsetHeight),
     overscan: 12,
     initialRect: { width: 800, height: 640 },
     // The header is in the same scroll container, so its columns align with the rows whatever the scrollbar's width.
     scrollMargin: HEADER_HEIGHT,
     scrollPaddingStart: HEADER_HEIGHT,
   });
-  const reveal = (index: number) => {
-    // The list ends one header height below its last row.
-    if (index === props.count - 1 && box.current) box.current.scrollTop = box.current.scrollHeight;
-    else lines.scrollToIndex(index);
-  };
+  const reveal = (index: number) => lines.scrollToIndex(index);
   const pick = useKeyboardNavigation(props, box, reveal);
   useRestoreFocus(box, props.selected !== null);
   const visibleRows = lines.getVirtualItems();
@@ -402,13 +382,12 @@ export function Table<R>(props: TableProps<R>) {
   const last = visibleRows[visibleRows.length - 1]?.index ?? 0;
   const { onRange } = props;
   useEffect(() => onRange?.(first, last), [onRange, first, last]);
-  const widths = columnTracks(shown, props.ticks !== undefined);
-  const [tracks, minWidth] = [{ gridTemplateColumns: widths.join(" ") }, minTableWidth(widths)];
+  useColumnWidths(box, [props.id, ...shown.map((column) => column.label)].join());
   const onTick = useTicking(props);
   const tickChosen = (event: KeyboardEvent) => chosen && onTick(chosen.index, event.shiftKey);
   useShortcuts({ x: tickChosen, X: tickChosen }, props.ticks !== undefined);
   return (
-    <div className={props.wraps ? "sr-table sr-table-wraps" : "sr-table"}>
+    <div className={props.dense ? "sr-table sr-table-dense" : "sr-table"}>
       <ColumnPicker label={props.columnsLabel} columns={props.columns} shown={shown} toggle={toggle} />
       <div
         className="sr-table-grid"
@@ -420,8 +399,8 @@ export function Table<R>(props: TableProps<R>) {
         aria-activedescendant={chosen && rowElementId(props.id, chosen.index)}
         data-testid={`table-${props.id}`}
       >
-        <div role="rowgroup" className="sr-table-top" style={{ minWidth }}>
-          <div className="sr-table-head" role="row" tabIndex={-1} style={{ ...tracks, height: HEADER_HEIGHT }}>
+        <div role="rowgroup" className="sr-table-top">
+          <div className="sr-table-head" role="row" tabIndex={-1} style={{ minHeight: HEADER_HEIGHT }}>
             {shown.map((c, n) => (
               <HeaderCell key={c.key} column={c} sort={props.sort} onSort={props.onSort}>
                 {n === 0 && props.ticks && <TickAll ticks={props.ticks} count={props.count} />}
@@ -429,9 +408,15 @@ export function Table<R>(props: TableProps<R>) {
             ))}
           </div>
         </div>
-        <div role="rowgroup" style={{ height: lines.getTotalSize(), minWidth, position: "relative" }}>
+        <div role="rowgroup" style={{ height: lines.getTotalSize(), position: "relative" }}>
           {visibleRows.map((line) => (
-            <TableRow key={line.index} {...props} {...{ line, shown, tracks, onTick }} onPick={pick} />
+            <TableRow
+              key={line.index}
+              {...props}
+              {...{ line, shown, minHeight, onTick }}
+              measure={lines.measureElement}
+              onPick={pick}
+            />
           ))}
         </div>
       </div>

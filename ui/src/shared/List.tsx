@@ -183,7 +183,7 @@ export function SubjectList(props: SubjectListProps) {
             columnsLabel={t("lists.columns")}
             columns={columns}
             rowHeight={props.rowHeight}
-            wraps={props.table === "shipments"}
+            dense={props.table === "shipments"}
             count={result.total}
             rowAt={rowAt}
             keyOf={(row) => row.subject}

@@ -1,4 +1,4 @@
-// The columns of the lists: their cells, widths and default visibility.
+// The columns of the lists: their cells and default visibility.
 
 import type { ReactNode } from "react";
 import { errorMessage } from "../api/errors";
@@ -206,112 +206,7 @@ function renderRowCell(name: Exclude<ColumnName, FreightColumn>, row: ListRow, f
   }
 }
 
-/** Per-table column widths, for example for long serial numbers or a shipment with three status chips. */
-const WIDTH_OVERRIDES: Partial<Record<TableName, Partial<Record<ColumnName, string>>>> = {
-  products: { status: "minmax(160px, 1.2fr)" },
-  listings: { name: "minmax(200px, 2.4fr)", owner: "minmax(120px, 1.8fr)", status: "minmax(200px, 1.4fr)" },
-  items: { number: "minmax(190px, 1.3fr)" },
-  shipments: {
-    number: "minmax(84px, 1fr)",
-    name: "minmax(164px, 1.6fr)",
-    status: "minmax(156px, 1.6fr)",
-    other: "minmax(72px, 1.4fr)",
-    consignor: "minmax(64px, 1.4fr)",
-    bill_of_lading: "minmax(80px, 1fr)",
-    reference: "minmax(72px, 0.8fr)",
-    date: "minmax(76px, 1fr)",
-    code: "minmax(100px, 1fr)",
-    place: "minmax(84px, 1fr)",
-    due: "minmax(144px, 0.9fr)",
-    expected: "minmax(76px, 1fr)",
-    quantity: "minmax(60px, 0.5fr)",
-  },
-  orders: {
-    number: "minmax(108px, 0.8fr)",
-    status: "minmax(216px, 1.6fr)",
-    other: "minmax(108px, 1.6fr)",
-    place: "minmax(92px, 1fr)",
-    due: "minmax(112px, 0.9fr)",
-  },
-  invoices: { number: "minmax(108px, 0.8fr)", status: "minmax(120px, 1.3fr)", due: "minmax(112px, 0.9fr)" },
-  contracts: { number: "minmax(88px, 0.8fr)" },
-  filings: { name: "minmax(120px, 1.4fr)", code: "minmax(140px, 1.2fr)", status: "minmax(176px, 1.3fr)" },
-};
-
-/** Widths of the three columns that fit beside an open detail panel. */
-const NARROW_WIDTHS = ["minmax(84px, 1fr)", "minmax(80px, 1.2fr)", "minmax(124px, 2fr)"] as const;
-/** A listing's name shares its column with a picture. */
-const NARROW_LISTING_WIDTHS = ["minmax(140px, 2fr)", "minmax(80px, 1.4fr)", "minmax(100px, 1fr)"] as const;
-
-/** Credit has short statuses, and its rows are told apart by the other company. */
-const NARROW_CREDIT_WIDTHS = ["minmax(84px, 0.7fr)", "minmax(80px, 1.8fr)", "minmax(124px, 1.4fr)"] as const;
-const NARROW_OVERRIDES: Partial<Record<TableName, readonly string[]>> = {
-  listings: NARROW_LISTING_WIDTHS,
-  inquiries: NARROW_CREDIT_WIDTHS,
-  guarantees: NARROW_CREDIT_WIDTHS,
-  finance: NARROW_CREDIT_WIDTHS,
-  loans: NARROW_CREDIT_WIDTHS,
-};
-
-const DEFAULT_WIDTHS: Record<ColumnName, string> = {
-  number: "minmax(110px, 1fr)",
-  name: "minmax(150px, 2fr)",
-  code: "minmax(130px, 1fr)",
-  quantity: "minmax(100px, 0.8fr)",
-  status: "minmax(136px, 1.2fr)",
-  place: "minmax(110px, 1.1fr)",
-  country: "minmax(110px, 1fr)",
-  at: "minmax(120px, 0.9fr)",
-  due: "minmax(120px, 0.9fr)",
-  expected: "minmax(120px, 0.9fr)",
-  owner: "minmax(120px, 1fr)",
-  other: "minmax(120px, 1.6fr)",
-  bill_of_lading: "minmax(124px, 1.2fr)",
-  reference: "minmax(88px, 1fr)",
-  hs: "minmax(110px, 0.6fr)",
-  price: "minmax(150px, 1.2fr)",
-  date: "minmax(112px, 0.8fr)",
-  amount: "minmax(112px, 1fr)",
-  balance: "minmax(112px, 1fr)",
-  days_late: "minmax(64px, 0.6fr)",
-  order: "minmax(100px, 0.8fr)",
-  container: "minmax(104px, 1fr)",
-  consignor: "minmax(96px, 1.4fr)",
-  consignee: "minmax(96px, 1.4fr)",
-  conveyance: "minmax(62px, 0.8fr)",
-  carrier: "minmax(96px, 1fr)",
-  last_free_day: "minmax(84px, 1fr)",
-  demurrage: "minmax(140px, 1fr)",
-  return_by: "minmax(92px, 1fr)",
-  detention: "minmax(140px, 1fr)",
-  master_bill: "minmax(132px, 1fr)",
-  booking: "minmax(110px, 1fr)",
-  load: "minmax(56px, 1fr)",
-};
-
-/** A vessel and voyage need more room than a train. */
-const VESSEL_WIDTH = "minmax(96px, 1.4fr)";
-
-/** The most that a column grows for its content, in pixels: any number of a row, and other firms' usual references. */
-const FITTED_PX = { number: 640, bill_of_lading: 160, reference: 120 };
-
-/** An upper estimate of the width of a text in a cell, in pixels. */
-function textWidth(text: string, isBold: boolean): number {
-  const widthOf = (letter: string) => (/[MWmw]|[^ -~]/.test(letter) ? 13.5 : /[A-Z]/.test(letter) ? 9.8 : 8.6);
-  return Math.ceil([...text].reduce((sum, letter) => sum + widthOf(letter), 0) * (isBold ? 1 : 0.95));
-}
-
-/** Widens the track of a column of identifiers, which differ at their end and so must not be cut. */
-function fitted(track: string, name: ColumnName, rows: readonly Row[]): string {
-  if (name !== "number" && name !== "bill_of_lading" && name !== "reference") return track;
-  const widths = rows.map((row) =>
-    name === "number" ? textWidth(displayNumber(row), true) : textWidth(row[name] ?? "", false),
-  );
-  const needed = Math.min(FITTED_PX[name], Math.max(0, ...widths));
-  return track.replace(/\d+(?=px)/, (px) => String(Math.max(Number(px), needed)));
-}
-
-/** The columns of a table, wide enough for the identifiers of `rows`. */
+/** The columns of a table; three of them beside an open detail panel. */
 export function useColumns(
   names: readonly ColumnName[],
   table: TableName,
@@ -324,14 +219,9 @@ export function useColumns(
   const { party, sample } = useSession();
   const isGoods = table === "products" || table === "lots" || table === "items";
   const showsOwner = isGoods && !sample && rows.some((row) => !row.subject.includes(party ?? ""));
-  const narrowWidths = NARROW_OVERRIDES[table] ?? NARROW_WIDTHS;
-  const track = (name: ColumnName, n: number) =>
-    narrow ? (narrowWidths[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]);
   return visible.map((name, n) => ({
     key: name,
     label: t([`columns.${table}.${name}`, `columns.${name}`]),
-    width:
-      name === "conveyance" && isHiddenOnBoard("date", rows, chip) ? VESSEL_WIDTH : fitted(track(name, n), name, rows),
     right: NUMERIC_COLUMNS.includes(name),
     sortable: name !== "country" && name !== "price",
     always: n === 0,

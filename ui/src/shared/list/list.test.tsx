@@ -110,7 +110,7 @@ it("previews one change for the selected products and signs that review", async 
   expect(requestsOf(transport, "sign")[0]?.review).toBe("r7");
 });
 
-it("makes room for a shipment's whole number, and shows its hold before its place", async () => {
+it("shows a shipment's hold before its place", async () => {
   const [origin, destination] = [{ name: "Xi'an" }, { name: "Duisburg" }];
   const transport = { consignor: {}, consignee: {}, origin, destination, held: true } as RowTransport;
   const facts = { number: "XCA2612-041/02", place: { en: "Alashankou" }, exceptions: 1, pending: true, transport };
@@ -127,6 +127,4 @@ it("makes room for a shipment's whole number, and shows its hold before its plac
   const line = await screen.findByTestId(`row-${row.subject}`);
   const chips = [...line.querySelectorAll(".sr-chip")].map((chip) => chip.textContent);
   expect(chips).toEqual(["Held", "At Alashankou", "Not yet recorded"]);
-  // The tick box, and 14 bold characters.
-  expect(Number(/\d+/.exec(line.style.gridTemplateColumns)?.[0])).toBeGreaterThanOrEqual(22 + 14 * 8.5);
 });

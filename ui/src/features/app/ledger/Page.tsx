@@ -32,7 +32,6 @@ function useBlockColumns(): Column<BlockRow>[] {
     {
       key: "height",
       label: t("ledger.height"),
-      width: "90px",
       right: true,
       always: true,
       cell: (b) => f.number(b.height),
@@ -40,20 +39,17 @@ function useBlockColumns(): Column<BlockRow>[] {
     {
       key: "time",
       label: t("ledger.time"),
-      width: "minmax(130px, 1fr)",
       cell: (b) => <time title={f.stamp(b.time)}>{f.time(b.time)}</time>,
     },
-    { key: "records", label: t("ledger.records"), width: "90px", right: true, cell: (b) => f.number(b.records) },
+    { key: "records", label: t("ledger.records"), right: true, cell: (b) => f.number(b.records) },
     {
       key: "signers",
       label: t("ledger.signers"),
-      width: "minmax(110px, 1fr)",
       cell: (b) => t("ledger.of", { signed: b.signers[0], all: b.signers[1] }),
     },
     {
       key: "id",
       label: t("ledger.id"),
-      width: "minmax(120px, 1fr)",
       extra: true,
       cell: (b) => <Mono title={b.id}>{b.id.slice(0, 16)}…</Mono>,
     },

@@ -29,20 +29,19 @@ const openLine = ({ grant, row }: GrantLine) =>
 
 function useColumns(tab: Tab): Column<GrantLine>[] {
   const { t, f } = useLocale();
-  const column = (key: string, width: string, cell: Column<GrantLine>["cell"]) => ({
+  const column = (key: string, cell: Column<GrantLine>["cell"]) => ({
     key,
-    width,
     cell,
     label: t(`grants.columns.${key}`),
     always: true,
   });
   return [
-    column("subject", "minmax(180px, 2fr)", (line) => <GrantedSubject value={line.grant.subject} />),
-    column(tab, "minmax(160px, 2fr)", (line) => f.local(line.other)),
-    column("status", "minmax(170px, 1fr)", (line) => <GrantStatusChip line={line} />),
-    column("since", "minmax(110px, 1fr)", (line) => f.day(line.grant.given)),
-    column("end", "minmax(170px, 1fr)", (line) => <GrantEnd line={line} />),
-    ...(tab === "given" ? [column("action", "minmax(130px, 1fr)", (line) => <EndGrantButton line={line} />)] : []),
+    column("subject", (line) => <GrantedSubject value={line.grant.subject} />),
+    column(tab, (line) => f.local(line.other)),
+    column("status", (line) => <GrantStatusChip line={line} />),
+    column("since", (line) => f.day(line.grant.given)),
+    column("end", (line) => <GrantEnd line={line} />),
+    ...(tab === "given" ? [column("action", (line) => <EndGrantButton line={line} />)] : []),
   ];
 }
 

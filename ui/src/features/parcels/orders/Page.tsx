@@ -19,34 +19,41 @@ import { ParcelDetail } from "./Detail";
 import { Chips, Controls } from "./Filters";
 import { useParcelFilter, useParcelRows, useParcelSelection } from "./list";
 
+/** More lines would make a row tall; the order's page has all. */
+const LISTED_LINES = 2;
+
+function goodsText({ goods }: ParcelRow): string {
+  const listed = goods.slice(0, LISTED_LINES).map((line) => `${line.quantity} × ${line.sku || line.title}`);
+  return listed.join(", ") + (goods.length > LISTED_LINES ? ` +${goods.length - LISTED_LINES}` : "");
+}
+
 function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
   const { t, f } = useLocale();
-  const column = (key: string, least: number, cell: Column<ParcelRow>["cell"]) => ({
+  const column = (key: string, cell: Column<ParcelRow>["cell"]) => ({
     key,
     label: t(`parcels.field.${key}`),
-    width: `minmax(${least}px, ${least}fr)`,
     cell,
   });
-  const sealed = (key: string, least: number, text: (order: ConsumerOrder) => string | null) =>
-    column(key, least, ({ order }) => order && text(order));
+  const sealed = (key: string, text: (order: ConsumerOrder) => string | null) =>
+    column(key, ({ order }) => order && text(order));
   const number = (row: ParcelRow) =>
     joinParts(row.order?.sale.number ?? row.number, row.role && t(`parcel-batch.role.${row.role}`));
   const columns: Column<ParcelRow>[] = [
-    { ...column("number", 180, number), always: true, sortable: true },
-    sealed("name", 100, ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
-    column("stage", 104, (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
-    { ...sealed("date", 70, ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
-    sealed("country", 56, ({ sale }) => sale.country),
-    column("goods", 90, ({ goods }) => goods.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", ")),
+    { ...column("number", number), always: true, sortable: true },
+    sealed("name", ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
+    column("stage", (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
+    { ...sealed("date", ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
+    sealed("country", ({ sale }) => sale.country),
+    column("goods", goodsText),
     {
-      ...sealed("total", 90, ({ sale }) => f.money({ amount: sale.amounts.total, currency: sale.currency })),
+      ...sealed("total", ({ sale }) => f.money({ amount: sale.amounts.total, currency: sale.currency })),
       key: "amount",
       right: true,
       sortable: true,
     },
-    sealed("tracking", 165, ({ numbers }) => numbers.tracking),
-    column("status", 96, ({ status }) => status && t(`parcels.status.${status}`)),
-    column("shop", 66, (row) => row.shop),
+    sealed("tracking", ({ numbers }) => numbers.tracking),
+    column("status", ({ status }) => status && t(`parcels.status.${status}`)),
+    column("shop", (row) => row.shop),
   ];
   return isNarrow ? columns.slice(0, 3) : columns;
 }
