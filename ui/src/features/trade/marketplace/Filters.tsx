@@ -21,21 +21,24 @@ interface FilterSelectProps {
 }
 
 function FilterSelect(props: FilterSelectProps) {
+  const chosen = props.data.find(({ value }) => value === props.value);
   return (
-    <Select
-      size="xs"
-      aria-label={props.label}
-      placeholder={props.label}
-      data={props.data}
-      value={props.value ?? null}
-      onChange={(value) => props.set(value ?? undefined)}
-      searchable
-      clearable
-      onSearchChange={props.onSearch}
-      filter={props.onSearch && (({ options }) => options)}
-      comboboxProps={{ width: "max-content", position: "bottom-start" }}
-      data-testid={`filter-${props.id}`}
-    />
+    <div data-text={chosen?.label ?? props.label}>
+      <Select
+        size="xs"
+        aria-label={props.label}
+        placeholder={props.label}
+        data={props.data}
+        value={props.value ?? null}
+        onChange={(value) => props.set(value ?? undefined)}
+        searchable
+        clearable
+        onSearchChange={props.onSearch}
+        filter={props.onSearch && (({ options }) => options)}
+        comboboxProps={{ width: "max-content", position: "bottom-start" }}
+        data-testid={`filter-${props.id}`}
+      />
+    </div>
   );
 }
 
