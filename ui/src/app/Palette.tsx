@@ -220,7 +220,7 @@ function PaletteFeedback({ commands, readAs }: { commands: ReturnType<typeof use
 /** How each arrow key moves the highlight. */
 const ARROW_STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 
-export type PaletteProps = Omit<CommandsProps, "onLeave"> & { open: boolean; onClose(): void };
+type PaletteProps = Omit<CommandsProps, "onLeave"> & { open: boolean; onClose(): void };
 
 export function Palette(props: PaletteProps) {
   const { t } = useLocale();

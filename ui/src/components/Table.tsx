@@ -21,7 +21,7 @@ export interface Column<R> {
 }
 
 /** The tick boxes with which several rows are selected. */
-export interface Ticks {
+interface Ticks {
   ticked: ReadonlySet<string>;
   rowLabel: string;
   allLabel: string;
@@ -32,7 +32,7 @@ export interface Ticks {
   clear(): void;
 }
 
-export interface TableProps<R> {
+interface TableProps<R> {
   id: string;
   label: string;
   columnsLabel: string;

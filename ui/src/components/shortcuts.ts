@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "react";
 import { isCharacter, MAX_SCAN_GAP_MS, runUnlessScan, watchKeys } from "./scannerInput";
 
-export type ShortcutMap = Record<string, (event: KeyboardEvent) => void>;
+type ShortcutMap = Record<string, (event: KeyboardEvent) => void>;
 
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;

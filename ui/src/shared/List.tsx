@@ -26,7 +26,7 @@ export type { ColumnName, RowFilter, Selected };
 
 const PAGE_SIZE = 100;
 
-export interface SubjectListProps extends ListScope {
+interface SubjectListProps extends ListScope {
   /** Further chips, which are shown while they have matching rows. */
   occasionalChips?: readonly string[];
   tools?: ReactNode | ((query: ListQuery) => ReactNode);

@@ -30,7 +30,7 @@ import { awaitedShipments, SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } fr
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
-export interface ReviewProps {
+interface ReviewProps {
   review: Review;
   names: SubjectNames;
   kind: string;

@@ -8,7 +8,7 @@ import type { Form } from "./form/spec";
 import type { Route, RouteTarget } from "./route";
 import type { DetailProps } from "./SubjectLoader";
 
-export interface PageContext {
+interface PageContext {
   /** The second part of the path: a tab, or the id of what the page shows. */
   id: string;
   query: URLSearchParams;

@@ -19,7 +19,7 @@ export function syncStatus(session: Session): "lost" | "old" | "fresh" {
   return age > STALE_AFTER_MS ? "old" : "fresh";
 }
 
-export interface QuorumMargin {
+interface QuorumMargin {
   agree: number;
   all: number;
   needed: number;

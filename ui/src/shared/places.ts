@@ -3,7 +3,7 @@
 
 import list from "../../../assets/reference/trade-places.tsv?raw";
 
-export interface TradePlace {
+interface TradePlace {
   name: { en: string; zh: string; de: string };
   aliases: string[];
 }

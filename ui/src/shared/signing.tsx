@@ -39,7 +39,7 @@ export function hasWarnings(review: Review): boolean {
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");
 }
 
-export interface SignRequest {
+interface SignRequest {
   review: string;
   draft: string | null;
   kind: string;

@@ -25,7 +25,7 @@ export type VerifyOptions = {
 };
 
 /** A check of the parsed file. Throws a `Refusal` on failure. */
-export type EvidenceCheck = (evidence: Evidence, options: VerifyOptions) => void;
+type EvidenceCheck = (evidence: Evidence, options: VerifyOptions) => void;
 
 /** Checks 2 to 12 of section 10, in order. Check 7 runs only where an anchor is expected. */
 export const CHECKS: readonly (readonly [string, EvidenceCheck])[] = [

@@ -64,7 +64,7 @@ export function readHeader(value: Json, where: string): Header {
 }
 
 /** One validator of the set. */
-export type Validator = { readonly key: string; readonly party: string; readonly weight: number };
+type Validator = { readonly key: string; readonly party: string; readonly weight: number };
 
 /** A validator set with its hash. */
 export type ValidatorSet = {

@@ -26,7 +26,7 @@ export const MAX_EVIDENCE_BYTES = 16_777_216;
 const MAX_STATE_BYTES = 16_384;
 
 /** A block other than the head, with its audit path in the history tree. */
-export type EvidenceBlock = { readonly header: Header; readonly path: readonly Uint8Array[] };
+type EvidenceBlock = { readonly header: Header; readonly path: readonly Uint8Array[] };
 
 /** A record with its inclusion proof in its block. */
 export type EvidenceRecord = {

@@ -20,7 +20,7 @@ export type ProofLimitation =
   | "attested-by-one";
 
 /** One check that was run. */
-export type CheckReport = {
+type CheckReport = {
   readonly name: string;
   readonly passed: boolean;
   /** The error and its location; null if the check passed. */
@@ -141,7 +141,7 @@ function headPosition({ head }: Evidence): { height: number; time: string } {
 }
 
 /** How the head of a file that passed `quorum` was certified, and how many set changes led to its validators. */
-export type Certification = {
+type Certification = {
   /** Validators of the head's set whose votes are in the certificate. */
   readonly votes: number;
   /** Validators of the head's set. */

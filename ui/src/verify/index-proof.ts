@@ -9,7 +9,7 @@ const LEAF_DOMAIN = utf8("JMT::LeafNode");
 const PLACEHOLDER_HASH = utf8("SPARSE_MERKLE_PLACEHOLDER_HASH__");
 
 /** Another subject's leaf at the position where the queried one would be. */
-export type OtherLeaf = { readonly key: Uint8Array; readonly value: Uint8Array };
+type OtherLeaf = { readonly key: Uint8Array; readonly value: Uint8Array };
 
 /** Proof that a subject has a value in the index, or none: protocol, section 7. */
 export type IndexProof = { readonly leaf: OtherLeaf | null; readonly siblings: readonly Uint8Array[] };

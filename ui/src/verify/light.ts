@@ -37,7 +37,7 @@ export type TrustedState = {
 };
 
 /** One light client step: a validator-set change if `next` is set, otherwise the newest header. */
-export type LightStep = {
+type LightStep = {
   readonly header: Header;
   readonly commit: CommitCertificate;
   /** The set that the header's `next_validators` names. */

@@ -7,7 +7,7 @@ const LEAF_PREFIX = Uint8Array.of(0);
 const NODE_PREFIX = Uint8Array.of(1);
 
 /** Proof of a record's position in its block: protocol, section 4. */
-export type InclusionProof = {
+type InclusionProof = {
   readonly index: number;
   readonly count: number;
   readonly path: readonly Uint8Array[];

@@ -12,7 +12,7 @@ const VOTE_MEMBERS = ["block", "height", "key", "round", "signature"];
 const VOTE_KINDS = ["precommit", "prevote"] as const;
 
 /** A vote or proposal with the bytes its key signed: protocol, section 6. */
-export type SignedVote = {
+type SignedVote = {
   readonly kind: (typeof VOTE_KINDS)[number] | "proposal";
   readonly height: number;
   readonly key: string;

@@ -3,7 +3,7 @@
 import { type PointerEvent, useCallback, useEffect, useRef, useState } from "react";
 
 /** A point `p` of the fitted map is drawn at `p * k + (x, y)`. */
-export interface Zoom {
+interface Zoom {
   k: number;
   x: number;
   y: number;

@@ -30,7 +30,7 @@ function useFacts({ kind, detail }: FieldsProps): (field: Field, value: JsonValu
   return facts;
 }
 
-export interface FoldingState {
+interface FoldingState {
   facts: Fact[];
   /** The fields shown as inputs. */
   open: Field[];

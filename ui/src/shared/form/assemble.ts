@@ -10,7 +10,7 @@ import { ambiguousNumberError, parseAmount, parseDecimal, parseWholeNumber } fro
 import { parsePrices, pricedLines } from "./prices";
 import type { Field, FormValues, ParsedField } from "./spec";
 
-export interface AssembledBody {
+interface AssembledBody {
   body: Body;
   problems: UserError[];
 }

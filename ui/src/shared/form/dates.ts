@@ -3,7 +3,7 @@
 
 import i18next from "i18next";
 
-export interface ParsedDate {
+interface ParsedDate {
   /** `2026-11-03` */
   day: string;
   /** `14:02`; null when only a day was typed. */

@@ -8,7 +8,7 @@ import { formatTimeInput, parseInstant } from "./assemble";
 import { parseDate } from "./dates";
 import type { FieldControl } from "./pickers";
 
-export interface TimeInputState {
+interface TimeInputState {
   text: string;
   zone: string;
   setText(text: string): void;

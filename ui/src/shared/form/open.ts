@@ -32,7 +32,7 @@ export const openTourStep = (step: HomeEntry): void =>
     confided: step.values.private,
   });
 
-export interface PrefillOptions {
+interface PrefillOptions {
   /** The subject that the form is about. */
   about?: string;
   /** Prefilled private fields. */

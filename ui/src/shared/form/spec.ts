@@ -7,7 +7,7 @@ import type { Body } from "../payload";
 import type { RouteTarget } from "../route";
 import type { Conflict } from "./merge";
 
-export type FieldType =
+type FieldType =
   | "text"
   | "long"
   | "local"

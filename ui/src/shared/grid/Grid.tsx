@@ -27,7 +27,7 @@ export interface GridColumn {
   show?(row: GridRow): ReactNode;
 }
 
-export interface GridProps {
+interface GridProps {
   /** Errors are those of `path.ROW.KEY` and `path.ROW`; test ids are `field-path.ROW.KEY`. */
   path: string;
   label: string;

@@ -65,7 +65,7 @@ export type EvidenceSummary = {
 };
 
 /** What evidence for an audience states in place of the records that it withholds. */
-export type AttestedExtras = {
+type AttestedExtras = {
   readonly audience: "public" | "party";
   readonly materials: readonly Material[];
   /** Several companies claim the code on the label. */

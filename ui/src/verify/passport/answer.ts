@@ -4,7 +4,7 @@ import type { FetchFile, PageData } from "./data";
 import { decoded, listAt, lotNumber, VerifiedGoods } from "./goods";
 import { findUnit } from "./serials";
 
-export type LabelVerdict = "genuine" | "copied" | "recalled" | "destroyed" | "unknown";
+type LabelVerdict = "genuine" | "copied" | "recalled" | "destroyed" | "unknown";
 
 export type Answer = {
   readonly verdict: LabelVerdict;

@@ -6,7 +6,7 @@ import type { LocalText } from "../page/values";
 /** A leaf of a list of serial numbers with its audit path, in hex. */
 export type LeafProof = { readonly id: string; readonly index: number; readonly path: readonly string[] };
 
-export type PagePlace = {
+type PagePlace = {
   readonly name: LocalText;
   readonly point: { readonly lat_e6: number; readonly lon_e6: number } | null;
 };

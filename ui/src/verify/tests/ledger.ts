@@ -150,7 +150,7 @@ export function validatorSetJson(members: readonly TestValidator[]): PlainJson {
 }
 
 /** Overrides for producing an invalid or unusual certificate. */
-export type VoteOverrides = { readonly round?: number; readonly domain?: string; readonly network?: string };
+type VoteOverrides = { readonly round?: number; readonly domain?: string; readonly network?: string };
 
 /** A certificate of these signers for a header. */
 export function certificateOf(

@@ -43,7 +43,7 @@ export function useEnterLedger(page = "#/") {
 }
 
 /** What the form sets up: a solo ledger, a new network, or an application to an existing one. */
-export type SetUpMode = "solo" | "found" | { join: Invitation };
+type SetUpMode = "solo" | "found" | { join: Invitation };
 
 /** The inputs beside the profile, each by the field that the core's errors name. */
 const EXTRA_INPUTS = {

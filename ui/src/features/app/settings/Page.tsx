@@ -35,7 +35,7 @@ import { LetterheadSection } from "./Letterhead";
 import { ProtectionSection } from "./Protection";
 import { UpdatesSection } from "./Updates";
 
-export interface SettingsProps {
+interface SettingsProps {
   settings: Settings;
   onChange(settings: Settings): void;
 }

@@ -4,7 +4,7 @@ import { useCallback } from "react";
 import type { TraceNode } from "../../../api/generated";
 import { useLocale } from "../../../shared/format";
 
-export interface TraceFacts {
+interface TraceFacts {
   /** The maker of goods, or to whom a shipment goes. */
   firm: string;
   /** Like `firm`, with the sender of a shipment. */

@@ -5,7 +5,7 @@ import type { MapLine, MapPoint } from "../../../components/WorldMap";
 import { disclosedPlace } from "../../../shared/DisclosedGoods";
 import { lastReachedIndex, pointOf, shipmentStops } from "../../../shared/stops";
 
-export interface TraceGeometry {
+interface TraceGeometry {
   points: MapPoint[];
   lines: MapLine[];
   /** The number of lots and items whose place has no coordinates. */

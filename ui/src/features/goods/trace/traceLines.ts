@@ -2,7 +2,7 @@
 
 import type { Quantity, Trace, TraceEdge, TraceNode } from "../../../api/generated";
 
-export interface TraceLine {
+interface TraceLine {
   row: TraceNode["row"];
   depth: number;
   edge: TraceEdge;

@@ -20,7 +20,7 @@ import { Preview } from "./Preview";
 import "./bulk.css";
 
 /** Whom an action is for. */
-export type BulkTarget = { shipments: string[] } | { train: TrainRun };
+type BulkTarget = { shipments: string[] } | { train: TrainRun };
 
 interface DialogProps {
   name: ActionName;

@@ -52,7 +52,7 @@ function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: nu
   );
 }
 
-export interface ClauseProps {
+interface ClauseProps {
   index: number;
   clause: ClauseView;
   /** The contract's subject, and whether it binds both parties. */

@@ -193,7 +193,7 @@ function readPallets(values: FormValues, problems: UserError[]): Pallets {
   };
 }
 
-export interface Assembled {
+interface Assembled {
   /** Without the rows that cannot be read, and without a route if it is incomplete. */
   input: PackingInput;
   problems: UserError[];

@@ -30,7 +30,7 @@ import { PasteReport } from "./PasteReport";
 /** More suggestions would slow the window; any product can still be typed. */
 const MAX_SUGGESTIONS = 2_000;
 
-export interface LinesGridProps {
+interface LinesGridProps {
   path: string;
   /** An enquiry has no prices; a price list has least quantities and no amounts. */
   layout: "priced" | "unpriced" | "price-list";

@@ -15,7 +15,7 @@ import {
 } from "./lines";
 
 /** A fee as typed. Without a kind it is for a mould. */
-export type FeeRow = Partial<Record<"kind" | "text" | "amount" | "vat_rate", string>>;
+type FeeRow = Partial<Record<"kind" | "text" | "amount" | "vat_rate", string>>;
 
 export interface ChargeValues {
   discount?: string;

@@ -219,7 +219,7 @@ const addressField = (path: string): Field => ({
   fields: ADDRESS_FIELDS,
 });
 
-export type OrderFields = Record<"head" | "delivery" | "payment" | "more", Field[]>;
+type OrderFields = Record<"head" | "delivery" | "payment" | "more", Field[]>;
 
 /** The fields around the grid. A firm with a key answers one change at a time, so its delivery terms have their own form. */
 export function orderFields(
