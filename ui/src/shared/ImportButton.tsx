@@ -2,10 +2,12 @@
 
 import { Button } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
+import { useTranslation } from "react-i18next";
 import { routeUrl } from "./route";
 
 /** Links to the import page, which detects the file's content by itself unless `as` names it. */
-export function ImportButton(props: { label: string; id?: string; as?: string }) {
+export function ImportButton(props: { label?: string; id?: string; as?: string }) {
+  const { t } = useTranslation();
   return (
     <Button
       component="a"
@@ -15,7 +17,7 @@ export function ImportButton(props: { label: string; id?: string; as?: string })
       leftSection={<IconFileImport size={16} />}
       data-testid={props.id ?? "import"}
     >
-      {props.label}
+      {props.label ?? t("search.import")}
     </Button>
   );
 }

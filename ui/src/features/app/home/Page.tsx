@@ -77,7 +77,7 @@ export function HomePage() {
     <div className="sr-page">
       <PageHead title={t("home.title")} subtitle={f.local(session.party_view?.profile.name)}>
         {!session.locked && <UsualTasks />}
-        {!session.locked && <ImportButton label={t("import.title")} id="home-import" />}
+        {!session.locked && <ImportButton id="home-import" />}
       </PageHead>
       <QueryStatus query={home} />
       <LossesNotice />

@@ -59,7 +59,7 @@ export function GoodsPage(props: { tab: string }) {
     <PageFrame layout="list">
       <PageHead title={t("goods.title")}>
         <WhenUnlocked>
-          <ImportButton label={t("goods.import")} />
+          <ImportButton />
           <CreateButton kind={CREATE_KINDS[tab]} />
           <CreateMenu kinds={["supply-chain.processed", "supply-chain.inspected", "supply-chain.recalled"]} />
         </WhenUnlocked>

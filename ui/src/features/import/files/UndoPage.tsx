@@ -78,7 +78,7 @@ function Report({ report, busy, onStart }: { report: UndoReport; busy: boolean; 
             {t(state === "failed" ? "import.undo.rest" : "import.undo.confirm")}
           </Button>
         )}
-        {state !== "running" && <ImportButton label={t("import.title")} />}
+        {state !== "running" && <ImportButton />}
       </ButtonRow>
     </>
   );

@@ -52,7 +52,7 @@ export function PartiesPage() {
           {t("erasure.title")}
         </SecondaryButton>
         <WhenUnlocked>
-          <ImportButton label={t("import.title")} as="partners" />
+          <ImportButton as="partners" />
           <CreateButton kind={ADD_PARTNER_KIND} />
         </WhenUnlocked>
       </PageHead>

@@ -56,7 +56,7 @@ export function ShipmentsPage() {
         <MapLink />
         <StatusReportButton />
         <WhenUnlocked>
-          <ImportButton label={t("shipments.import")} />
+          <ImportButton />
           <CreateButton kind={PLAN_KIND} />
         </WhenUnlocked>
       </PageHead>

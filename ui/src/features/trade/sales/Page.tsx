@@ -63,7 +63,7 @@ export function OrdersPage(props: { tab: string }) {
     <PageFrame layout="list">
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
-          <ImportButton label={t("import.title")} as={tab} />
+          <ImportButton as={tab} />
           <CreateButton kind={primary} />
           {tab === "invoices" && (
             <OpenFormButton kind="marketplace.invoiced" size="sm" variant="default" data-testid="new-invoice" />
