@@ -27,6 +27,14 @@ export interface GridColumn {
   show?(row: GridRow): ReactNode;
 }
 
+/** The least width of a column that shares the rest, and the width of both `.sr-cells-edge`. */
+const SHARED_COLUMN_PX = 130;
+const EDGES_PX = 68;
+
+/** In less room, the grid scrolls sideways. */
+const leastWidth = (columns: readonly GridColumn[]) =>
+  columns.reduce((sum, { width = SHARED_COLUMN_PX }) => sum + width, EDGES_PX);
+
 interface GridProps {
   /** Errors are those of `path.ROW.KEY` and `path.ROW`; test ids are `field-path.ROW.KEY`. */
   path: string;
@@ -98,6 +106,7 @@ const Row = memo(function Row(props: RowProps) {
   const { columns, row, index, actions } = props;
   const errors = JSON.parse(props.errors) as Record<string, string>;
   const messages = [...new Set(Object.values(errors))];
+  const labelsOf = (message: string) => columns.filter(({ key }) => errors[key] === message).map(({ label }) => label);
   const note = props.note?.(row, (next) => actions.replace(index, next));
   return (
     <>
@@ -118,6 +127,7 @@ const Row = memo(function Row(props: RowProps) {
           <td colSpan={columns.length + 1}>
             {messages.map((message) => (
               <p key={message} className="sr-field-error">
+                {labelsOf(message).length > 0 && <strong>{labelsOf(message).join(", ")} · </strong>}
                 {message}
               </p>
             ))}
@@ -196,7 +206,13 @@ export function Grid(props: GridProps) {
   };
   return (
     <div className="sr-cells">
-      <table aria-label={props.label} onKeyDown={moveFocus} onPaste={paste} data-testid={`grid-${path}`}>
+      <table
+        style={{ minWidth: leastWidth(columns) }}
+        aria-label={props.label}
+        onKeyDown={moveFocus}
+        onPaste={paste}
+        data-testid={`grid-${path}`}
+      >
         <thead>
           <tr>
             <td className="sr-cells-edge" />
