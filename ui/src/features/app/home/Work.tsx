@@ -6,11 +6,11 @@ import { errorMessage } from "../../../api/errors";
 import { useCall } from "../../../api/hooks";
 import { Banner, Link, PlainList, SecondaryButton, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { useMainPages } from "../../../shared/authority";
+import { CargoStates } from "../../../shared/FreightCells";
 import { joinParts, useLocale } from "../../../shared/format";
 import { LossesBanner } from "../../../shared/Losses";
 import { RepairButton } from "../../../shared/Repair";
 import { routeUrl, subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 
 const RECENT_ROWS = 8;
@@ -112,7 +112,9 @@ export function RecentWork() {
             <Link href={subjectUrl(row.subject)}>{row.number}</Link>
             <span>{joinParts(f.local(row.other ?? row.name), data.marks?.[at]?.other)}</span>
             <Soft>{joinParts(row.code, row.due && f.day(row.due))}</Soft>
-            <StateChip state={row.status} subjectType={row.type} />
+            <span className="sr-cell-chips">
+              <CargoStates row={row} lines={data.trade?.[at]?.freight?.lines} brief />
+            </span>
           </li>
         ))}
       </PlainList>
