@@ -87,7 +87,9 @@ export function useEntryText(): (entry: HomeEntry) => string {
   const { t, f } = useLocale();
   return (entry) => {
     const kind = entry.values.kind?.replace(/\.\d+$/, "");
-    const what = kind ? t([`kinds.${kind}`, `actions.${kind}`], kind) : "";
+    const keys = [`kinds.${kind}`, `actions.${kind}`];
+    // The name of a kind says that it has happened.
+    const what = kind ? t(entry.code === "draft" ? keys.reverse() : keys, kind) : "";
     const values = f.values(entry);
     const name = entry.row ? f.local(entry.row.name) || entry.row.number : (values.name ?? "");
     const hasArrived = entry.code === "late" && entry.row?.transport?.at_destination;
