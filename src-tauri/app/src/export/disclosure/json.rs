@@ -140,7 +140,9 @@ impl DisclosureScan {
             }
         }
         if let Some(description) = text("description") {
-            self.add_number("product", text("item").unwrap_or(description)).name =
+            let item = text("item").unwrap_or(description);
+            let article = item.parse().ok().map(|product| Row::from_subject(&product).number);
+            self.add_number("product", article.as_deref().unwrap_or(item)).name =
                 Some(LocalText::in_all_languages(description));
         }
         for (name, r#type) in [("order", "order"), ("transport_document", "shipment")] {
