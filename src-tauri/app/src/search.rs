@@ -18,6 +18,7 @@ use std::collections::BTreeSet;
 use systems::supply_chain::records::MAX_SERIAL_LENGTH;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
+use trade::consumers::is_shop_subject;
 use ts_rs::TS;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -156,6 +157,19 @@ fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>,
     }
 }
 
+/// Exact numbers first. A parcel's shipment comes after the consumer's order, whose page is the one to work on.
+fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>> {
+    let (pending, mut keyed) = (PendingView::new(workspace), Vec::new());
+    let has_order = rows.iter().any(|row| row.r#type == "order");
+    for row in rows {
+        let is_parcel =
+            has_order && row.r#type == "shipment" && is_shop_subject(&pending, &parse_subject(&row.subject)?)?;
+        keyed.push(((!row.number.eq_ignore_ascii_case(text), is_parcel), row));
+    }
+    keyed.sort_by_key(|(key, _)| *key);
+    Ok(keyed.into_iter().map(|(_, row)| row).collect())
+}
+
 /// Searches by free text, number, code, scanned label or record id.
 pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
     let limit = check_limit(limit, 100)?;
@@ -194,8 +208,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
             .collect::<Vec<Row>>())
     })?;
     twins::remove(workspace, &mut found, |row| row)?;
-    found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
-    rows.extend(found);
+    rows.extend(ranked(workspace, text, found)?);
     add_filings(workspace, text, limit, &mut rows)?;
     add_shipments(workspace, text, limit, &mut rows)?;
     let is_serial = exact.is_none() && add_series(workspace, text, limit, &mut rows)?;

@@ -46,6 +46,9 @@ fn oldest_orders_get_oldest_lots_and_no_lot_is_made_unasked() {
     assert_eq!(left_out(&preview), ["#11", "#12"]);
     assert_eq!(packed(&firm, &orders[1]), ["2 OLD"]);
     assert_eq!(packed(&firm, &orders[0]), ["1 OLD", "1 LAMP-1"]);
+    let number = systems::view::Row::from_subject(&orders[0]).number;
+    let found = firm.call(json!({ "call": "search", "text": number.to_lowercase(), "limit": 20 }));
+    assert_eq!(found["rows"][0]["subject"], json!(orders[0]));
 
     assert_eq!(ship(&firm, &orders, true)["shipped"], json!([orders[2]]));
     let lots = packed(&firm, &orders[2]);
