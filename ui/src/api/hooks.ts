@@ -85,6 +85,7 @@ const LEDGER_CALLS = [
   "lending-book",
   "billing",
   "billing-draft",
+  "returnable-lots",
   "customer-account",
   "receipt-draft",
   "sales-report",

@@ -7,6 +7,7 @@ use super::lines::{Whole, assign, fee_key};
 use super::query::book::calculations;
 use super::query::invoice::{CREDITED_FIELD, read_invoice};
 use super::query::pro_rata;
+use super::query::returned::lines_to_credit;
 use super::replaced::Replaced;
 use super::types::{
     Billed, BilledPart, BillingDraft, BillingFee, BillingInput, BillingQuantity, InvoiceBalance, InvoiceSheet,
@@ -274,6 +275,22 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
     Ok(input)
 }
 
+/// The input with what the replaced note or the returned goods add to it.
+fn completed(
+    pending: &PendingView<'_>,
+    sheet: &InvoiceSheet,
+    mut input: BillingInput,
+    replaced: Option<&Replaced>,
+) -> Result<BillingInput> {
+    if let Some(replaced) = replaced {
+        return as_before(pending.workspace, input, replaced);
+    }
+    if input.returned == Some(true) {
+        input.lines = Some(lines_to_credit(pending, sheet)?);
+    }
+    Ok(input)
+}
+
 /// The numbers of an invoice's credit notes, void ones included.
 fn used_numbers(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<String>> {
     let records = pending
@@ -316,10 +333,7 @@ pub(super) fn prepare(
     } else if sheet.void {
         return Err(UserError::relayed("marketplace.invoice-void"));
     }
-    let inherited = replaced
-        .map(|replaced| as_before(workspace, input.clone(), replaced))
-        .transpose()?;
-    let input = inherited.as_ref().unwrap_or(input);
+    let input = &completed(&pending, &sheet, input.clone(), replaced)?;
     let no_amount = || ErrorCode::BillingNoPrices.with("value", &sheet.number);
     let balance = sheet.balance.as_ref().ok_or_else(no_amount)?;
     let mut draft = BillingDraft::new(

@@ -5,6 +5,7 @@ use super::query::book::OrderBook;
 use super::query::invoice::{account_payments, build_sheet, read_invoice};
 use super::query::known_accounts;
 use super::query::order::order_balance;
+use super::query::returned::order_returns;
 use super::roles::{
     IN_CREDIT, INCOMPLETE_SALE, INVOICED_TO, ISSUED, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY, PAYABLE_BY,
     RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
@@ -26,7 +27,7 @@ use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::{InvoiceView, Row};
-use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
@@ -249,6 +250,7 @@ impl Sale<'_> {
         let balance = order_balance(derivation.pending, &book)?;
         repacked::remind(derivation, &book)?;
         repeated::remind(derivation, &book)?;
+        remind_of_credit(derivation, &book)?;
         let invoiced = book
             .invoices
             .iter()
@@ -316,6 +318,15 @@ impl Sale<'_> {
         }
         Ok(())
     }
+}
+
+fn remind_of_credit(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    let is_due = order_returns(derivation.pending, book)?.is_some_and(|returns| !returns.to_credit.is_empty());
+    // The seller may owe nothing for them, so the reminder ends.
+    if is_due && !derivation.is_dormant() {
+        derivation.add_task(HomeColumn::Now, home_entry("return-to-credit", None, None, &[]));
+    }
+    Ok(())
 }
 
 fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {

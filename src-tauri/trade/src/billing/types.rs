@@ -480,6 +480,36 @@ pub struct BillingPage {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub rejected: Option<u32>,
+    /// Of our sale to a customer without a key: what has come back, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub returns: Option<OrderReturns>,
+}
+
+/// The goods of an order that have come back.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OrderReturns {
+    /// The quantity of each line.
+    pub quantities: Vec<Quantity>,
+    /// The shipments that brought them.
+    pub shipments: Vec<ReturnShipment>,
+    /// The invoices that still bill some of them.
+    pub to_credit: Vec<String>,
+}
+
+/// A shipment that has brought goods of an order back.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ReturnShipment {
+    /// Subject.
+    pub subject: String,
+    /// Its number.
+    pub number: String,
+    /// RecordId of its plan; voiding that takes back the return.
+    pub record: String,
+    /// The day of its delivery.
+    pub day: String,
+    /// The quantity of each line of the order.
+    pub quantities: Vec<Quantity>,
 }
 
 /// A quantity to invoice or credit.
@@ -569,6 +599,8 @@ pub struct BillingInput {
     pub combine: Option<bool>,
     /// Of a replacement: propose goods and amounts anew.
     pub afresh: Option<bool>,
+    /// Of a new credit note: in place of `lines`, credit the goods that have come back, if any.
+    pub returned: Option<bool>,
     /// The fees, freight included; those that are not listed are not billed.
     pub fees: Option<Vec<BillingFee>>,
     /// Of an invoice: the discount on all goods.

@@ -1,7 +1,9 @@
 //! Finds goods that the buyer has and that no invoice bills, unless the seller has decided not to bill them.
 
 use crate::billing::query::book::OrderBook;
+use crate::billing::query::returned::unbilled_returns;
 use crate::packing::query::shipped_of;
+use crate::packing::types::Shipped;
 use crate::sales::order::load_order;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -89,7 +91,7 @@ pub(super) fn awaits_invoice(
         PartyRef::Partner(_) => Ok(false),
         _ if !has_goods(view) => Ok(false),
         PartyRef::Party(seller) if seller != pending.workspace.party() => Ok(view.invoices.is_empty()),
-        _ if !view.invoices.is_empty() && !has_unbilled_goods(pending, &book()?, is_dormant)? => Ok(false),
+        _ if !has_unbilled_goods(pending, &book()?, is_dormant)? => Ok(false),
         PartyRef::Party(_) => {
             let dismissal =
                 if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&parse_subject(&view.subject)?))?;
@@ -109,9 +111,40 @@ pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
     Ok(())
 }
 
+/// Whether more is delivered than is invoiced or has come back.
+fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
+    let (view, mut settled) = (&book.view, unbilled_returns(book));
+    for (sign, part) in book.parts() {
+        for (product, quantity) in part.goods() {
+            let sum = settled.entry(product).or_default();
+            *sum = sum.saturating_add(sign * quantity);
+        }
+    }
+    view.lines.iter().enumerate().any(|(at, line)| {
+        let parts = view.shipments.iter().zip(&shipped.shipments);
+        let delivered = parts
+            .filter(|(shipment, _)| is_delivered_uncounted(view, shipment))
+            .filter_map(|(_, part)| part.quantities.get(at).map(millionths))
+            .fold(
+                millionths(&line.received) - millionths(&line.rejected),
+                i64::saturating_add,
+            );
+        delivered > settled.get(&line.product).copied().unwrap_or_default()
+    })
+}
+
 /// Whether the invoices of an order leave out delivered goods. One that states no lines may cover anything.
 fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: impl FnOnce() -> bool) -> Result<bool> {
     let view = &book.view;
+    if book
+        .back
+        .as_ref()
+        .is_some_and(|back| !keeps_unbilled_goods(book, &back.shipped))
+    {
+        return Ok(false);
+    } else if view.invoices.is_empty() {
+        return Ok(true);
+    }
     let (mut named, mut quantities) = (BTreeSet::new(), BTreeMap::<String, i64>::new());
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };

@@ -4,8 +4,11 @@
 use super::change::{add_step, has_set_3};
 use super::order::{load_order, missing};
 use super::types::{OrderStep, ReturnableLot};
+use crate::billing::query::book::OrderBook;
+use crate::billing::query::return_shipments::kept_goods;
 use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
+use crate::packing::query::shipped_of;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
@@ -36,12 +39,14 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<R
         return Err(ErrorCode::BillingNotSeller.with("value", &view.number));
     }
     let (pending, mut catalogue, mut found) = (PendingView::new(workspace), Catalogue::default(), Vec::new());
+    let (back, shipped) = (OrderBook::read(&pending, order)?.back, shipped_of(workspace, &view)?);
     for tracked in &view.shipments {
         let shipment = parse_subject(&tracked.subject)?;
         let sent = shipment_view(&pending, &shipment)?;
         if matches!(sent.consignee, PartyRef::Party(_)) || matches!(sent.stage, Stage::Planned | Stage::Packed) {
             continue;
         }
+        let kept = kept_goods(&shipped, back.as_ref(), &shipment);
         catalogue.add_packages(&pending, &sent.packages)?;
         let contents = sent.packages.iter().flat_map(|package| &package.contents);
         let lots = contents.filter(|content| content.subject.type_name() == "lot");
@@ -53,7 +58,9 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<R
                 })
             })?;
             let (left, _) = held.ok_or(ErrorCode::DetailsNotHere)?;
-            if left > 0 && view.lines.iter().any(|line| line.product == product.as_str()) {
+            // The rest of the lot may belong to another order in the shipment.
+            let left = left.min(kept.get(product.as_str()).copied().unwrap_or_default());
+            if left > 0 {
                 found.push(ReturnableLot {
                     product: product.to_string(),
                     number: number_of(lot),

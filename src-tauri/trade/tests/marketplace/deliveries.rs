@@ -220,3 +220,52 @@ fn returned_goods_leave_the_customer_and_are_shipped_again() {
     });
     assert_equals_rebuilt(firm.app());
 }
+
+#[test]
+fn returned_goods_are_left_off_the_invoice_or_credited() {
+    let factory = &Factory::solo(2);
+    let (firm, order) = (&factory.firm, sell(factory, "A", 20));
+    let shipments = [0, 1].map(|lot| {
+        let (shipment, _) = deliver(factory, lot, &[&order]);
+        let delivery =
+            json!({ "shipment": shipment, "place": place("Wien", "ATVIE"), "at": factory.at, "packages": 1 });
+        firm.sign("logistics.delivered.1", delivery, json!({}));
+        shipment
+    });
+    let sign = |call: Value| firm.call(json!({ "call": "sign", "review": firm.call(call)["review"], "draft": null }));
+    let take_back = |at: usize, count| {
+        let goods = json!([{ "subject": factory.lots[at], "quantity": pieces(count), "received_in": shipments[at] }]);
+        sign(json!({ "call": "return-review", "order": order, "goods": goods }));
+    };
+    let page = || firm.call(json!({ "call": "billing", "subject": order }));
+    let total = |input: &Value| firm.call(json!({ "call": "billing-draft", "input": input }))["total"].take();
+    let asks_for_credit = || {
+        firm.call(json!({ "call": "home" }))
+            .to_string()
+            .contains("return-to-credit")
+    };
+
+    take_back(0, 7);
+    assert_eq!(page()["order"]["uninvoiced"], 1_300);
+    sign(json!({ "call": "review-void", "record": page()["returns"]["shipments"][0]["record"] }));
+    assert_eq!(page()["order"]["uninvoiced"], 2_000);
+    take_back(0, 2);
+    let first = json!({ "about": shipments[0], "number": "I" });
+    assert_eq!(total(&first), 800);
+    sign_reviewed(factory, "billing-review", &first);
+    assert!(!asks_for_credit());
+
+    take_back(0, 3);
+    let credit = json!({ "about": firm.subject("invoice", "I"), "returned": true, "reason": "Returned" });
+    assert_eq!(page()["returns"]["quantities"], json!([pieces(5)]));
+    assert_eq!(page()["returns"]["to_credit"], json!([credit["about"]]));
+    assert!(asks_for_credit());
+    assert_eq!(total(&json!({ "about": shipments[1] })), 1_000);
+    assert_eq!(total(&credit), 300);
+    sign_reviewed(factory, "billing-review", &credit);
+    assert!(!asks_for_credit());
+    assert_progress(factory, &[], 1);
+    take_back(1, 10);
+    assert_eq!(page()["order"]["uninvoiced"], 0);
+    assert_progress(factory, &[], 0);
+}

@@ -6,6 +6,7 @@ use crate::billing::line_error;
 use crate::billing::lines::Whole;
 use crate::billing::query::book::{OrderBook, calculations};
 use crate::billing::query::order::order_balance;
+use crate::billing::query::return_shipments::kept_goods;
 use crate::billing::query::returned::unbilled_returns;
 use crate::billing::types::{BilledPart, OrderBalance};
 use crate::packing::query::shipped_of;
@@ -74,14 +75,22 @@ impl Basis {
         }
     }
 
-    /// What a shipment carries and no invoice bills; `None` if its contents are not recorded.
+    /// What a shipment carries that is neither billed nor back; `None` if its contents are not recorded.
     pub(super) fn left_in(&self, shipment: &Subject) -> Option<Goods> {
-        let mut left = Some(packed_goods(&self.shipped, shipment.as_str())).filter(|packed| !packed.is_empty())?;
+        if packed_goods(&self.shipped, shipment.as_str()).is_empty() {
+            return None;
+        }
+        let mut left = kept_goods(&self.shipped, self.book.back.as_ref(), shipment);
         for (sign, part) in &self.earlier {
             add_goods(&mut left, -sign, part.goods_in(shipment.as_str()));
         }
         left.retain(|_, quantity| *quantity > 0);
         Some(left)
+    }
+
+    /// Whether a shipment has no invoice, and has not come back in full.
+    pub(super) fn awaits_invoice(&self, shipment: &Subject) -> bool {
+        !self.book.has_invoice_for(shipment) && self.left_in(shipment).is_none_or(|left| !left.is_empty())
     }
 
     /// Whether no more goods will leave.
@@ -170,7 +179,7 @@ impl Basis {
             self.book.view.closed || lines().all(|line| millionths(&line.shipped) >= millionths(&line.ordered));
         let others_invoiced = self
             .all_shipments()
-            .all(|shipment| self.shipments.contains(shipment) || self.book.has_invoice_for(shipment));
+            .all(|shipment| self.shipments.contains(shipment) || !self.awaits_invoice(shipment));
         let takes_all = lines().all(|line| quantity_of(&now, &line.product) >= quantity_of(&open, &line.product));
         completes || (has_left && others_invoiced && takes_all)
     }

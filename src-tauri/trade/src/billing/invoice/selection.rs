@@ -111,9 +111,7 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
     }
     let shared =
         those(&|shipment| shipment == request.about || before.iter().any(|other| other.shipments.contains(shipment)));
-    let uninvoiced = basis
-        .all_shipments()
-        .filter(|shipment| !basis.book.has_invoice_for(shipment));
+    let uninvoiced = basis.all_shipments().filter(|shipment| basis.awaits_invoice(shipment));
     Ok(if shared.is_empty() {
         uninvoiced.take(1).cloned().collect()
     } else {

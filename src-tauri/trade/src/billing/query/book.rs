@@ -1,6 +1,7 @@
 //! Reads an order with all its invoices in one pass over its records.
 
 use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
+use super::return_shipments::GoodsBack;
 use super::view_and_records;
 use crate::billing::types::{BilledPart, InvoiceSheet};
 use crate::pricing::Calculation;
@@ -22,6 +23,7 @@ pub struct OrderBook {
     pub view: OrderView,
     /// Oldest first, without bank accounts.
     pub invoices: Vec<InvoiceSheet>,
+    pub(crate) back: Option<GoodsBack>,
 }
 
 impl OrderBook {
@@ -46,6 +48,7 @@ impl OrderBook {
         Ok(Self {
             subject: order.clone(),
             invoices: invoices.collect::<Result<_>>()?,
+            back: GoodsBack::find(pending, &view)?,
             view,
         })
     }

@@ -9,6 +9,7 @@ pub(super) mod known_accounts;
 pub mod order;
 pub mod payable;
 pub(crate) mod rejected;
+pub(crate) mod return_shipments;
 pub(crate) mod returned;
 
 pub(super) use bank::bank_accounts;

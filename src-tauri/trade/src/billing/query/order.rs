@@ -3,7 +3,7 @@
 use super::bank::bank_of_order;
 use super::book::{OrderBook, calculations, deposits_of, signed_parts};
 use super::invoice::MAX_BILLED;
-use super::returned::{unbilled_returns, value_of};
+use super::returned::{order_returns, unbilled_returns, value_of};
 use super::{invoice_sheet, pro_rata, rejected};
 use crate::billing::billed::{Goods, add_goods, millionths};
 use crate::billing::roles::{FINANCING_ASKED, REPLACES};
@@ -222,6 +222,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
     let subject = &parse_subject(subject)?;
     let pending = PendingView::new(workspace);
     let (mut order, mut bank, mut split, mut invoices) = (None, None, None, Vec::new());
+    let mut returns = None;
     match type_of(subject) {
         "invoice" => {
             let sheet = invoice_sheet(workspace, subject)?;
@@ -232,6 +233,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         "order" => {
             let book = OrderBook::read(&pending, subject)?;
             (order, bank) = (order_balance(&pending, &book)?, bank_of_order(workspace, subject)?);
+            returns = order_returns(&pending, &book)?;
             invoices.extend(book.invoices.into_iter().map(without_lines));
         }
         "shipment" => {
@@ -257,6 +259,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         order,
         invoices,
         split,
+        returns,
         financing_request: financing_request(&pending, subject)?,
         bank,
     })

@@ -1,14 +1,171 @@
-//! Finds the returned goods of an order that are not to be invoiced.
+//! Divides the returned goods of an order into those not to be invoiced and those to be credited.
 
-use super::book::{OrderBook, calculations};
-use crate::billing::billed::{Goods, add_goods, millionths};
+use super::book::{OrderBook, calculations, signed_parts};
+use super::return_shipments::{GoodsBack, kept_goods};
+use crate::billing::billed::{Goods, add_goods, millionths, packed_goods};
+use crate::billing::types::{BillingQuantity, InvoiceSheet, OrderReturns, ReturnShipment};
 use crate::pricing::{Calculation, Part};
-use base::error::Result;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use systems::Payload;
+use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::ReturnStatus;
+use systems::shared::goods::Quantity;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
 
-/// The goods of approved or refunded returns that are credited or were never billed. Those that still await their credit
-/// note must not shorten the next invoice, and rejected ones are deducted already.
+/// The returned goods that are credited or were never billed. Those that still await their credit note must not shorten
+/// the next invoice, and rejected ones are deducted already.
 pub(crate) fn unbilled_returns(book: &OrderBook) -> Goods {
+    let mut found = unbilled_requests(book);
+    // A request and a return shipment mean the same goods.
+    for (product, quantity) in book.back.iter().flat_map(|back| divide(book, back).0) {
+        let known = found.entry(product).or_default();
+        *known = quantity.max(*known);
+    }
+    found
+}
+
+/// The goods of return shipments that no invoice bills, and those that one does.
+fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
+    let [mut invoiced, mut credited, mut counted, mut concerned]: [Goods; 4] = Default::default();
+    for sheet in book.invoices.iter().filter(|sheet| !sheet.cancelled) {
+        for (sign, part) in signed_parts(sheet, book.subject.as_str()) {
+            add_goods(&mut invoiced, sign, part.goods());
+            add_goods(&mut credited, i64::from(sign < 0), part.goods());
+        }
+    }
+    for (tracked, part) in book.view.shipments.iter().zip(&back.shipped.shipments) {
+        let packed = packed_goods(&back.shipped, &tracked.subject);
+        // Any other delivery gets an invoice of its own.
+        if back.by_delivery.contains_key(&part.shipment) || book.has_invoice_for(&part.shipment) {
+            add_goods(&mut concerned, 1, packed.clone());
+        }
+        add_goods(&mut counted, i64::from(tracked.counted), packed);
+    }
+    let has_ended = book.view.closed || book.view.stage != OrderStage::Agreed;
+    let (total, mut unbilled, mut billed) = (back.total(), Goods::new(), Goods::new());
+    for (line, sent) in book.view.lines.iter().zip(&back.shipped.lines) {
+        let among = |goods: &Goods| goods.get(&line.product).copied().unwrap_or_default();
+        let (ordered, rejected) = (millionths(&line.ordered), millionths(&line.rejected));
+        let unaccepted = (among(&counted) - millionths(&line.received)).max(0) + rejected;
+        let replaced = millionths(&sent.shipped) - ordered.max(among(&invoiced));
+        // An invoice in advance bills more than has left, so only its credit notes tell.
+        let in_advance = if has_ended {
+            0
+        } else {
+            among(&credited).min(ordered - among(&invoiced))
+        };
+        let left_off = (among(&concerned) - among(&invoiced)).max(replaced).max(in_advance) - unaccepted;
+        let free = left_off.min(among(&total) - rejected).max(0);
+        let owed = (among(&total) - rejected - left_off)
+            .min(among(&total))
+            .min(among(&invoiced));
+        add_goods(&mut unbilled, 1, [(line.product.clone(), free)]);
+        add_goods(&mut billed, 1, [(line.product.clone(), owed.max(0))]);
+    }
+    (unbilled, billed)
+}
+
+/// The invoices that still bill goods which have come back, with those goods.
+fn billed_returns(book: &OrderBook) -> Vec<(&InvoiceSheet, Goods)> {
+    let Some(back) = &book.back else { return Vec::new() };
+    let (_, mut left) = divide(book, back);
+    let sheets = Vec::from_iter(book.invoices.iter().rev().filter(|sheet| !sheet.cancelled));
+    // First what each bills beyond the goods that are left of its own shipments, then any rest.
+    let mut shares = vec![Goods::new(); sheets.len()];
+    for is_rest in [false, true] {
+        for (sheet, share) in sheets.iter().zip(&mut shares) {
+            let mut room = Goods::new();
+            for (sign, part) in signed_parts(sheet, book.subject.as_str()) {
+                add_goods(&mut room, sign, part.goods());
+                for sent in &back.shipped.shipments {
+                    if !is_rest && sign > 0 && part.names(sent.shipment.as_str()) {
+                        add_goods(&mut room, -1, kept_goods(&back.shipped, Some(back), &sent.shipment));
+                    }
+                }
+            }
+            add_goods(&mut room, -1, share.clone());
+            for (product, quantity) in &mut room {
+                *quantity = left.get(product).map_or(0, |left| (*left).min(*quantity).max(0));
+            }
+            add_goods(&mut left, -1, room.clone());
+            add_goods(share, 1, room);
+        }
+    }
+    sheets
+        .into_iter()
+        .zip(shares)
+        .filter(|(_, share)| !share.is_empty())
+        .collect()
+}
+
+/// The lines of a credit note for the goods of an invoice that have come back.
+pub(crate) fn lines_to_credit(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Vec<BillingQuantity>> {
+    let mut lines = Vec::new();
+    for order in invoice.orders() {
+        let book = OrderBook::read(pending, &parse_subject(order)?)?;
+        let is_due = order_returns(pending, &book)?.is_some_and(|returns| returns.to_credit.contains(&invoice.subject));
+        for (_, goods) in billed_returns(&book)
+            .iter()
+            .filter(|(sheet, _)| is_due && sheet.subject == invoice.subject)
+        {
+            lines.extend(book.view.lines.iter().filter_map(|line| {
+                Some(BillingQuantity {
+                    product: line.product.clone(),
+                    quantity: Quantity::from_millionths(*goods.get(&line.product)?, line.ordered.unit),
+                    key: None,
+                    order: Some(order.to_owned()),
+                    price: None,
+                    discount: None,
+                })
+            }));
+        }
+    }
+    Ok(lines)
+}
+
+/// An order's return shipments, and the invoices that await a credit note for them.
+pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Result<Option<OrderReturns>> {
+    let Some(back) = &book.back else { return Ok(None) };
+    let by_line = |goods: &Goods| -> Vec<Quantity> {
+        let lines = book.view.lines.iter();
+        lines
+            .map(|line| Quantity::from_millionths(goods.get(&line.product).copied().unwrap_or(0), line.ordered.unit))
+            .collect()
+    };
+    let mut shipments = Vec::new();
+    for (shipment, goods) in &back.by_return {
+        let history = pending.history(shipment)?;
+        let delivered = history.iter().find_map(|decoded| match &decoded.payload {
+            Payload::Delivered(delivered) => Some(delivered.at.time),
+            _ => None,
+        });
+        let (plan, delivered) = history.first().zip(delivered).ok_or(ErrorCode::BadRecord)?;
+        shipments.push(ReturnShipment {
+            subject: shipment.to_string(),
+            number: names::number_of(shipment),
+            record: plan.stored.record.id().to_string(),
+            day: days::day_of(delivered).to_string(),
+            quantities: by_line(goods),
+        });
+    }
+    // A later credit of a plain amount is how a part refund is made.
+    let last_day = shipments.iter().map(|shipment| &shipment.day).max();
+    let invoices = billed_returns(book).into_iter().filter(|(sheet, _)| {
+        let mut notes = sheet.credit_notes.iter().map(|note| &note.credited);
+        sheet.is_incomplete.is_none() && !notes.any(|note| note.adjustment > 0 && Some(&note.day) >= last_day)
+    });
+    let to_credit = invoices.map(|(sheet, _)| sheet.subject.clone()).collect();
+    Ok(Some(OrderReturns {
+        quantities: by_line(&back.total()),
+        shipments,
+        to_credit,
+    }))
+}
+
+/// [`unbilled_returns`] of approved or refunded requests.
+fn unbilled_requests(book: &OrderBook) -> Goods {
     let [mut found, mut unanswered, mut invoiced, mut credited]: [Goods; 4] = Default::default();
     if book.view.returns.is_empty() {
         return found;

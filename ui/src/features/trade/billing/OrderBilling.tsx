@@ -31,8 +31,13 @@ export function useAwaitsDeposit(view: OrderView): boolean {
 /** Whether the order has ended with nothing left to invoice. A shipment's contents may be unrecorded. */
 export function useIsBilledOut(view: OrderView): boolean {
   const { page, isLive } = useOrderBilling(view);
-  return !isLive && page?.order?.uninvoiced === 0 && (view.invoices.length > 0 || !view.shipments.length);
+  return (
+    !isLive && page?.order?.uninvoiced === 0 && (view.invoices.length > 0 || !view.shipments.length || !!page.returns)
+  );
 }
+
+/** What a customer without a key has sent back. */
+export const useReturns = (view: OrderView) => useOrderBilling(view).page?.returns;
 
 export function OrderRejectedNotice({ view }: { view: OrderView }) {
   return <RejectedNotice count={useOrderBilling(view).page?.rejected} />;

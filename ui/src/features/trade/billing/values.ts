@@ -189,6 +189,7 @@ export function assemble(
   const start = {
     about,
     lines: credits && !replaces && !typed.cancels ? [] : undefined,
+    returned: (credits && !replaces && !typed.cancels && !typed.rows) || undefined,
     combine: !credits || undefined,
     require_due: !credits || undefined,
   };

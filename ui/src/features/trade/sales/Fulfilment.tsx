@@ -1,18 +1,20 @@
 // The fulfilment sections of an order: its shipments, contract and returns.
 
 import { Button } from "@mantine/core";
-import type { Detail, OrderShipmentView, OrderView, ReturnView } from "../../../api/generated";
+import type { Detail, OrderShipmentView, OrderView, ReturnShipment, ReturnView } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
-import { Digits, Hint, Section, Soft } from "../../../components/Blocks";
+import { Digits, Hint, Link, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
 import { openPrefilled } from "../../../shared/form/open";
 import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { applyBasisPoints } from "../../../shared/money";
 import { orderValue } from "../../../shared/orderValue";
 import { SubjectLink } from "../../../shared/RecordBody";
+import { navigate, subjectUrl } from "../../../shared/route";
 import { latenessOf, RowStates, StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { useReturns } from "../billing/OrderBilling";
 import { AfterRefund, BookReturn } from "./AfterRefund";
 import { isMoving } from "./Lines";
 
@@ -132,17 +134,43 @@ function ReturnItem({ detail, goodsReturn }: { detail: Detail; goodsReturn: Retu
   );
 }
 
+function ReturnShipmentItem({ detail, view, back }: { detail: Detail; view: OrderView; back: ReturnShipment }) {
+  const { t, f } = useLocale();
+  const takeBack = () => navigate(["correct", back.record], { void: "1", back: window.location.hash });
+  return (
+    <li data-testid={`returned-${back.number}`}>
+      <Link href={subjectUrl(back.subject)}>{back.number}</Link>
+      {view.lines.map(
+        ({ product }, n) =>
+          !!back.quantities[n]?.value && (
+            <span key={product}>
+              {f.quantity(back.quantities[n])} <SubjectLink id={product} names={detail.names} />
+            </span>
+          ),
+      )}
+      <Soft>{f.date(back.day)}</Soft>
+      <WhenUnlocked>
+        <SecondaryButton onClick={takeBack}>{t("sales.return-void")}</SecondaryButton>
+      </WhenUnlocked>
+    </li>
+  );
+}
+
 export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
   const hasArrived = detail.row.status === "delivered" || view.shipments.some((sent) => sent.arrived || sent.counted);
   const mayBook = useSession().party === idOf(view.seller) && hasArrived;
-  if (!view.returns.length && !view.withdrawal_until && !mayBook) return null;
+  const shipments = useReturns(view)?.shipments ?? [];
+  if (!view.returns.length && !shipments.length && !view.withdrawal_until && !mayBook) return null;
   return (
     <Section title={t("orders.returns")} id="order-returns">
       {view.withdrawal_until && <Hint>{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</Hint>}
       <ul className="sr-plain sr-trade-list">
         {view.returns.map((one) => (
           <ReturnItem key={one.record} detail={detail} goodsReturn={one} />
+        ))}
+        {shipments.map((back) => (
+          <ReturnShipmentItem key={back.subject} {...{ detail, view, back }} />
         ))}
       </ul>
       <AfterRefund detail={detail} view={view} />

@@ -6,7 +6,8 @@ import { totalPrice } from "../../../shared/PrivateFields";
 import { SubjectLink } from "../../../shared/RecordBody";
 import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
 import { shownPrice } from "../../../shared/sales/terms";
-import { pricesOf, termsOf } from "./prefill";
+import { useReturns } from "../billing/OrderBilling";
+import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 
 type LineView = OrderView["lines"][number];
 
@@ -31,7 +32,7 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-function quantityColumns(detail: Detail, view: OrderView): QuantityColumn[] {
+function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = []): QuantityColumn[] {
   // A buyer without a key counts nothing, so the arrival ends the transit.
   const uncounted = (isDelivered: boolean, index: number) => {
     const shipments = view.shipments.filter(
@@ -39,13 +40,18 @@ function quantityColumns(detail: Detail, view: OrderView): QuantityColumn[] {
     );
     return quantityInTransit({ ...view, shipments }, index);
   };
+  // A request and its return shipment mean the same goods.
+  const returned = ({ returned: requested }: LineView, index: number) => {
+    const booked = back[index] ?? requested;
+    return quantityToNumber(booked) > quantityToNumber(requested) ? booked : requested;
+  };
   const all: QuantityColumn[] = [
     { name: "ordered", quantity: (line) => line.ordered, always: true },
     { name: "on-the-way", quantity: (_, index) => uncounted(false, index) },
     { name: "delivered", quantity: (_, index) => uncounted(true, index) },
     { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
     { name: "rejected", quantity: (line) => line.rejected },
-    { name: "returned", quantity: (line) => line.returned },
+    { name: "returned", quantity: returned },
   ];
   return all.filter(
     ({ always, quantity: quantityOf }) => always || view.lines.some((line, index) => quantityOf(line, index)?.value),
@@ -68,7 +74,7 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
 function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderView; prices?: Prices }) {
   const { t, f } = useLocale();
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
-  const columns = quantityColumns(detail, view);
+  const columns = quantityColumns(detail, view, useReturns(view)?.quantities);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {

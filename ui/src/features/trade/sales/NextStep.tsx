@@ -1,4 +1,4 @@
-// The seller's steps between order and shipment: the pro forma invoice, then the deposit.
+// The seller's next steps that are no records of the order: pro forma invoice, deposit, and credit note after a return.
 
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
@@ -6,14 +6,14 @@ import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ExportResult } from "../../../shared/ExportDialog";
 import { openForm } from "../../../shared/form/open";
-import { idOf, useLocale } from "../../../shared/format";
+import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { useExport } from "../../../shared/useExport";
 import { DEPOSIT_KIND } from "../billing/kinds";
-import { useAwaitsDeposit } from "../billing/OrderBilling";
+import { useAwaitsDeposit, useReturns } from "../billing/OrderBilling";
 
 /** The buttons of these steps, and whether one of them is the page's main button. */
-export function useFirstSteps(view: OrderView): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {
+export function useSellerSteps(view: OrderView): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {
   const { t } = useLocale();
   const { party, locked } = useSession();
   const { subject, prices, stage } = view;
@@ -22,6 +22,16 @@ export function useFirstSteps(view: OrderView): { before?: ReactNode; hasMain?: 
   const { language, issued = [] } = useCall({ call: "paper-options", subject }, { enabled: applies }).data ?? {};
   const awaitsDeposit = useAwaitsDeposit(view) && !locked;
   const exporter = useExport();
+  const toCredit = useReturns(view)?.to_credit;
+  const invoice = view.invoices.find((one) => toCredit?.includes(one.subject));
+  if (invoice && !locked) {
+    const before = (
+      <Button size="sm" onClick={() => openForm("marketplace.credited", invoice.subject)} data-testid="next-credit">
+        {joinParts(t("actions.marketplace.credited"), invoice.number)}
+      </Button>
+    );
+    return { before, hasMain: true };
+  }
   if (!applies || !language) return {};
   const isIssued = issued.some(({ paper }) => paper === "pro-forma");
   const isFirst = stage === "agreed" && !view.invoices.length && !isIssued;

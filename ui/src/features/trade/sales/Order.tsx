@@ -18,7 +18,7 @@ import { OrderBankNotice, OrderBilling, OrderRejectedNotice, useIsBilledOut } fr
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { InvoiceReminder } from "./InvoiceReminder";
 import { OrderLines, quantityInTransit } from "./Lines";
-import { useFirstSteps } from "./NextStep";
+import { useSellerSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
 import { OrderSteps } from "./OrderSteps";
 import { placingEntry } from "./orderCorrection";
@@ -63,7 +63,7 @@ function suggestedActions(
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
   const later = [
     (packed || "partner" in view.seller) && "logistics.shipment-planned",
-    (view.complete || detail.row.status === "delivered") && "marketplace.received",
+    (view.complete || view.closed || detail.row.status === "delivered") && "marketplace.received",
     view.shipments.length > 0 && "contracts.offered",
   ];
   return {
@@ -130,7 +130,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
   const { detail, view } = props;
-  const firstSteps = useFirstSteps(view);
+  const sellerSteps = useSellerSteps(view);
   const isBilledOut = useIsBilledOut(view);
   const actions = detail.actions.filter(({ kind }) => !isBilledOut || kind !== "marketplace.invoiced");
   const sides = [view.buyer, view.seller].map(idOf);
@@ -158,7 +158,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <AwaitingAction detail={detail} />
       <Actions
         detail={{ ...detail, actions }}
-        {...firstSteps}
+        {...sellerSteps}
         {...suggestedActions(view, detail, party)}
         pdfs={availablePdfs(view, quoted)}
       />

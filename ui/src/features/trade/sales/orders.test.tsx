@@ -100,6 +100,23 @@ describe("order page", () => {
     expect(screen.getByRole("link", { name: /Count stock/ }).getAttribute("href")).toContain("supply-chain.adjusted");
   });
 
+  it("shows what came back, and leads to its credit note", async () => {
+    const detail = M.orderDetail({ buyer: { partner: "partner:C-1" }, seller: { party: ME } });
+    const quantities = [M.pieces(2), M.pieces(0)];
+    const back = { subject: M.SECOND, number: "R-1", record: M.recordId(9), day: "2026-12-01", quantities };
+    const returns = {
+      quantities,
+      shipments: [back],
+      to_credit: (detail.view as OrderView).invoices.map((one) => one.subject),
+    };
+    const billing = () => ({ order: null, invoices: [], bank: null, returns });
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing });
+    expect(await screen.findByTestId("returned-R-1")).toHaveTextContent(/2 pcs Duvet cover.*Void return/);
+    expect(screen.getByTestId("order-lines")).toHaveTextContent("Returned");
+    fireEvent.click(await screen.findByTestId("next-credit"));
+    expect(window.location.hash).toContain("marketplace.credited");
+  });
+
   it("books the returned quantity of a lot, but no number that reads in two ways", async () => {
     const goods = { subject: "lot:L-1", quantity: M.pieces(10), received_in: M.FIRST };
     const transport = renderApp(READY_SESSION, `#/orders/return?order=${encodeURIComponent(M.ORDER)}`, {
