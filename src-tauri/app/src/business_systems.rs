@@ -41,6 +41,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &crate::export::partner_file::Advices,
     &import::exchange::renumbering::Renumbering,
     &import::exchange::members::derive::Twins,
+    &import::exchange::payables::Payables,
     &crate::home::answers::Answers,
     &crate::moving::root_key::KeptWhileMoving,
 ];

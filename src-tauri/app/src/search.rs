@@ -11,6 +11,7 @@ use goods::labels::former::recalls_of_unit;
 use goods::sightings::types::LabelAnswer;
 use goods::trace::types::UnknownGoods;
 use goods::{serials, sightings};
+use import::exchange::payables::purchases_by_invoice;
 use ledger::{Hash, Subject};
 use node::{NodeError, Tables};
 use serde::Serialize;
@@ -136,6 +137,20 @@ fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>
     Ok(true)
 }
 
+/// Adds the purchases with a supplier's invoice of this number, which is sealed. It waits as [`add_shipments`] does.
+fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
+    let may_be_number = text.contains(char::is_numeric) && text.len() > 2 && !text.contains(':');
+    // A supplier may number its invoices as we do.
+    let is_named = |row: &Row| row.r#type != "invoice" && (row.number == text || row.code.as_deref() == Some(text));
+    let has_room = rows.len() < limit as usize && !rows.iter().any(is_named);
+    if may_be_number && has_room && (rows.is_empty() || !read_model::is_far_behind(workspace, &["order"])?) {
+        for purchase in purchases_by_invoice(workspace, text, limit as usize)? {
+            rows.push(names::row(workspace, &purchase)?);
+        }
+    }
+    Ok(())
+}
+
 fn has_page(row: &Row) -> bool {
     !matches!(
         row.r#type.as_str(),
@@ -212,6 +227,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     add_filings(workspace, text, limit, &mut rows)?;
     add_shipments(workspace, text, limit, &mut rows)?;
     let is_serial = exact.is_none() && add_series(workspace, text, limit, &mut rows)?;
+    add_purchases(workspace, text, limit, &mut rows)?;
     let mut seen = BTreeSet::new();
     rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {

@@ -36,7 +36,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \
     pin-network unpin-network pinned import-preview import-template \
     import-history import-undo-preview import-undo import-undo-progress similar-partners \
-    partner-file partner-file-preview partner-file-import sender-code \
+    partner-file partner-file-preview partner-file-import sender-code supplier-invoice-mark \
     import-answers import-answer-forget feed-file \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     partner-mail-answer \
@@ -247,6 +247,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "paper-options", "subject": subject }),
             json!({ "call": "parcel", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
+            json!({ "call": "supplier-invoices", "order": subject, "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "returnable-lots", "order": subject }),
             json!({ "call": "return-review", "order": subject, "goods": [] }),
             json!({ "call": "invoice-reminder-dismiss", "order": subject }),

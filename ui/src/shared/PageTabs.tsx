@@ -45,7 +45,15 @@ export function PageTabs({
   );
 }
 
-const ORDER_TABS = ["orders", "contracts", "disputes", "invoices", "sales", "price-lists"] as const;
+const ORDER_TABS = [
+  "orders",
+  "contracts",
+  "disputes",
+  "invoices",
+  "supplier-invoices",
+  "sales",
+  "price-lists",
+] as const;
 
 /** The tabs for orders, contracts, invoices and price lists, shared by two features. */
 export function OrderTabs(props: { tab: (typeof ORDER_TABS)[number] }) {

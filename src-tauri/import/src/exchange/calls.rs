@@ -1,10 +1,11 @@
 //! The calls of `exchange`.
 
-use super::types::{PartnerFileChoices, PartnerFileReport};
+use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
 
 calls!(
     /// Verify the file of a firm on another ledger, and say what it would change.
@@ -36,6 +37,38 @@ calls!(
             decode_base64(&file, "file")?,
             &choices.unwrap_or_default(),
         )
+    }
+
+    /// The invoices that came in suppliers' files, the newest first.
+    fn supplier_invoices(
+        workspace: &Workspace,
+        /// Only those of this purchase, in the order of its file.
+        #[ts(optional, type = "string")]
+        order: Option<ledger::Subject>,
+        /// Only those to pay, the earliest due first.
+        unpaid: bool,
+        /// Part of the invoice's or the purchase's number, or of the supplier's name.
+        text: String,
+        /// First row, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    ) -> Result<SupplierInvoicePage> {
+        super::payables::page(workspace, order.as_ref(), (unpaid, &text), (offset, limit))
+    }
+
+    /// Mark such an invoice as paid or unpaid, for our firm only; signs at once.
+    fn supplier_invoice_mark(
+        workspace: &Workspace,
+        /// Its purchase.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// Whether we have paid what is open.
+        paid: bool,
+    ) -> Result<SignResult> {
+        super::payables::mark(workspace, &order, &number, paid)
     }
 
     /// The code by which partners confirm that a file is from our firm.

@@ -17,6 +17,7 @@ mod notices;
 mod numbers;
 mod order_threads;
 mod orders;
+pub mod payables;
 mod plans;
 mod products;
 mod receipts;

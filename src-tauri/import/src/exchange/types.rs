@@ -152,6 +152,34 @@ pub struct StatedInvoice {
     pub open: i64,
 }
 
+/// An invoice that we have from a supplier's file.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct SupplierInvoice {
+    /// As the newest file states it.
+    pub invoice: StatedInvoice,
+    /// The purchase of that file.
+    pub order: String,
+    /// Our number of that purchase.
+    pub order_number: String,
+    /// Our partner's subject.
+    pub partner: String,
+    /// Its name.
+    pub supplier: LocalText,
+    /// We have paid what the supplier still states as open.
+    pub is_marked_paid: bool,
+}
+
+/// A page of suppliers' invoices.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SupplierInvoicePage {
+    /// The invoices.
+    pub rows: Vec<SupplierInvoice>,
+    /// How many there are on all pages.
+    pub total: u32,
+    /// What is to be paid of all those, by currency.
+    pub open: Vec<Money>,
+}
+
 /// A lot that a shipment brings from a supplier on another ledger.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct BoughtInLot {

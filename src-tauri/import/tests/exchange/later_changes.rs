@@ -315,6 +315,24 @@ fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
     assert_eq!(page["summary"]["supplier"]["unlocated"], json!(["N3"]));
 }
 
+fn supplier_invoices(buyer: &Machine, text: &str) -> Value {
+    buyer.call(json!({ "call": "supplier-invoices", "unpaid": true, "text": text, "offset": 0, "limit": 9 }))
+}
+
+/// Invoice I-1 is found, and is to be paid unless it is marked as paid.
+fn assert_payable(buyer: &Machine, purchase: &Value) {
+    let found = buyer.call(json!({ "call": "search", "text": "i-1", "limit": 9 }));
+    assert_eq!(found["rows"][0]["subject"], *purchase);
+    for paid in [true, false] {
+        buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "I-1", "paid": paid }));
+        assert_eq!(supplier_invoices(buyer, "ningbo")["total"], u32::from(!paid));
+        let home = buyer.call(json!({ "call": "home" })).to_string();
+        assert_eq!(home.contains("supplier-invoice"), !paid);
+    }
+    assert_eq!(supplier_invoices(buyer, "nobody")["total"], 0);
+    crate::testing::read_model::assert_equals_rebuilt(buyer.app());
+}
+
 #[test]
 fn an_invoice_and_its_void_reach_the_purchase() {
     let Sale {
@@ -340,11 +358,35 @@ fn an_invoice_and_its_void_reach_the_purchase() {
         json!([first["number"], first["due"], first["open"]]),
         json!(["I-1", "2099-01-01", 126_250])
     );
+    assert_payable(buyer, &taken["entries"][0]["id"]);
 
     super::trade::void(seller, open(seller, &invoice)["timeline"][0]["id"].as_str().unwrap());
     let taken = take(buyer, &send(seller, &invoice, to_buyer));
     assert_eq!(outcomes(&taken), "purchase same, invoice cancelled");
     assert_eq!(listed(), Value::Null);
+    assert_eq!(supplier_invoices(buyer, "")["total"], 0);
+
+    // An invoice for two orders is owed once, and either order's file ends it.
+    let mut input = super::trade::order_input(seller, "sale", "LAMP", 100);
+    (input["number"], input["party"]) = (json!("O-2"), json!({ "partner": to_buyer }));
+    sign(seller, &seller.call(json!({ "call": "order-review", "input": input })));
+    let orders = ["O-1", "O-2"].map(|number| json!(seller.subject("order", number)));
+    let input = json!({ "about": orders[0], "orders": orders, "number": "I-2", "due": "2099-01-01" });
+    sign(
+        seller,
+        &seller.call(json!({ "call": "billing-review", "input": input })),
+    );
+    for order in &orders {
+        take(buyer, &send(seller, order, to_buyer));
+        assert_eq!(
+            supplier_invoices(buyer, "")["open"],
+            json!([{ "amount": 252_500, "currency": "USD" }])
+        );
+    }
+    let joint = open(seller, &json!(seller.subject("invoice", "I-2")));
+    super::trade::void(seller, joint["timeline"][0]["id"].as_str().unwrap());
+    take(buyer, &send(seller, &orders[0], to_buyer));
+    assert_eq!(supplier_invoices(buyer, "")["total"], 0);
 }
 
 #[test]

@@ -163,6 +163,8 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     move_into(network, &seller);
     accept(&seller, "partner-mail-link");
     listed(buyer, "invoices", |page| page["trade"][0]["balance"]["amount"] == 5_000);
+    let stated = json!({ "call": "supplier-invoices", "unpaid": false, "text": "", "offset": 0, "limit": 9 });
+    buyer.wait_until(&stated, "the invoice only once", |page| page["total"] == 0);
     assert_eq!(acknowledge(buyer, 1, &seller, &early), 40);
     amend(&seller, &first, "eta", "2099-02-20T00:00:00.000Z");
     let board = listed(buyer, "shipments", |page| {

@@ -119,6 +119,13 @@ fn newest_first(day: &str, millis: i64) -> i64 {
     -((day.clamp(0, (1 << DAY_BITS) - 1) << TIME_BITS) + millis.clamp(0, (1 << TIME_BITS) - 1))
 }
 
+/// An entry of Home that names a row's other party and an amount.
+pub fn money_reminder(code: &str, row: &Row, time: Option<String>, amount: &Money) -> HomeEntry {
+    let mut entry = entry_with_party(code, row, time, row.other.clone().unwrap_or_default());
+    entry.names.insert("amount".to_owned(), values::money(amount));
+    entry
+}
+
 /// An order or invoice of ours that is being derived.
 struct Sale<'a> {
     derivation: &'a Derivation<'a>,
@@ -192,10 +199,7 @@ impl Sale<'_> {
     }
 
     fn reminder(&self, code: &str, time: Option<String>, amount: &Money) -> HomeEntry {
-        let row = self.derivation.row;
-        let mut entry = entry_with_party(code, row, time, row.other.clone().unwrap_or_default());
-        entry.names.insert("amount".to_owned(), values::money(amount));
-        entry
+        money_reminder(code, self.derivation.row, time, amount)
     }
 
     fn add_invoice(&self, view: &InvoiceView, sheet: &InvoiceSheet) {

@@ -21,7 +21,7 @@ pub mod roles;
 pub mod types;
 
 pub use corrections::InvoiceCorrections;
-pub use derive::Billing;
+pub use derive::{Billing, money_reminder};
 pub use home::add_home_entries;
 pub use payment::review_payment;
 

@@ -74,6 +74,7 @@ const SCREENS: Record<string, Screens> = {
   finance: { routes: ["credit"], subjects: ["credit", "inquiry", "guarantee", "finance"], forms: ["credit."] },
   lending: { routes: ["credit/loans", "credit/book"], subjects: ["loan"], forms: ["credit.loan"] },
   import: { routes: ["import"] },
+  "partner-files": { routes: ["orders/supplier-invoices"] },
   status: { routes: ["status"] },
   feeds: { routes: ["feeds"] },
   network: { routes: ["network"], forms: ["alliance."] },

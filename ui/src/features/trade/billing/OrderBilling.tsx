@@ -13,7 +13,7 @@ import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { DEPOSIT_KIND } from "./kinds";
-import { StatedInvoices } from "./StatedInvoices";
+import { SupplierInvoices } from "./SupplierInvoices";
 
 function useOrderBilling(view: OrderView) {
   const page = useCall({ call: "billing", subject: view.subject }).data;
@@ -104,7 +104,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
             [t("billing.uninvoiced"), !stated.length && money(order?.uninvoiced)],
           ]}
         />
-        <StatedInvoices invoices={stated} />
+        {stated.length > 0 && <SupplierInvoices order={view.subject} />}
         {order && order.deposits.length > 0 && (
           <PaymentTable
             label={t("billing.deposits")}

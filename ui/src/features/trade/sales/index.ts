@@ -14,6 +14,9 @@ const OrdersDetail = lazyComponent(async () => (await import("./Detail")).Orders
 
 const OrderStepPage = lazyComponent(async () => (await import("./OrderSteps")).OrderStepPage);
 const ReturnedGoodsPage = lazyComponent(async () => (await import("./ReturnedGoods")).ReturnedGoodsPage);
+const SupplierInvoicesPage = lazyComponent(
+  async () => (await import("../billing/SupplierInvoices")).SupplierInvoicesPage,
+);
 const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
 
 export const orders = {
@@ -22,6 +25,7 @@ export const orders = {
     "orders/step": ({ query }) =>
       createElement(OrderStepPage, { step: query.get("step") as OrderStep, orders: query.get("orders") ?? "" }),
     "orders/return": ({ query }) => createElement(ReturnedGoodsPage, { order: query.get("order") ?? "" }),
+    "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
     "orders/price-lists": () => createElement(PriceListsPage),
   },
   details: { order: OrdersDetail, invoice: OrdersDetail },
@@ -30,6 +34,7 @@ export const orders = {
   nav: { name: "orders", path: ["orders"], icon: IconFileText },
   tabs: [
     { key: "invoices", labelKey: "tables.invoices", href: routeUrl(["orders", "invoices"]) },
+    { key: "supplier-invoices", labelKey: "tables.supplier-invoices", href: routeUrl(["orders", "supplier-invoices"]) },
     { key: "price-lists", labelKey: "tables.price-lists", href: routeUrl(["orders", "price-lists"]) },
   ],
 } satisfies Feature;

@@ -1,0 +1,204 @@
+//! Lists the invoices that suppliers have stated in their files, and reminds of those to pay.
+
+use super::invoices::{key_of, newest_statement};
+use super::links::Links;
+use super::types::{StatedInvoice, SupplierInvoice, SupplierInvoicePage};
+use base::convert::{check_limit, parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result, UserError};
+use chrono::{Datelike as _, Days};
+use formats::spelling::spelling_key;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::shared::annotation::Annotation;
+use systems::shared::entitlement::PRICES_SCOPE;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
+use systems::{Payload, State};
+use trade::billing::money_reminder;
+use workspace::device;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::open_ledger::Workspace;
+use workspace::query::{days, names};
+use workspace::read_model::{Derivation, Role};
+use workspace::records::details::{self, Details};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Purchases, once for each invoice, which is the data: under `ALL` the newest first, under `UNPAID` by due day.
+const LISTED: Role = Role::new("supplier-invoice", &["order"]);
+const ALL: &str = "all";
+const UNPAID: &str = "unpaid";
+/// Purchases by the spelling key of each invoice's number.
+const NUMBERED: Role = Role::new("supplier-invoice-number", &["order"]);
+/// How long before its due day an invoice requires action.
+const NOTICE: Days = Days::new(7);
+
+/// What was open when we marked an invoice as paid. It is unpaid again if the supplier asks for more.
+#[derive(Serialize, Deserialize)]
+struct PaidMark {
+    amount: i64,
+}
+
+impl Details for PaidMark {
+    const NAME: &'static str = "supplier_invoice_paid";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+/// The invoices of suppliers on other ledgers.
+pub struct Payables;
+
+impl BusinessSystem for Payables {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let state = derivation.pending.try_state(derivation.subject)?;
+        if derivation.is_ours()
+            && matches!(state.as_deref(), Some(State::Order(order)) if matches!(order.seller, PartyRef::Partner(_)))
+        {
+            for listed in of_purchase(derivation.workspace, derivation.subject)? {
+                if listed.order == derivation.subject.as_str() {
+                    derive_invoice(derivation, &listed)?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn derive_invoice(derivation: &Derivation<'_>, listed: &SupplierInvoice) -> Result<()> {
+    let (invoice, data) = (&listed.invoice, Some(json!(listed).to_string()));
+    let (day, due) = (
+        days::parse_day(&invoice.day, "day")?,
+        days::parse_day(&invoice.due, "due")?,
+    );
+    derivation.relate_ranked(LISTED, ALL, -i64::from(day.num_days_from_ce()), data.clone());
+    derivation.relate(NUMBERED, &spelling_key(&invoice.number));
+    if !is_unpaid(listed) {
+        return Ok(());
+    }
+    derivation.relate_ranked(LISTED, UNPAID, due.num_days_from_ce().into(), data);
+    let open = Money {
+        amount: invoice.open,
+        currency: invoice.currency.clone(),
+    };
+    let time = days::end_of(due).ok().map(|time| time.to_string());
+    let code = if derivation.is_day_past(due) {
+        "supplier-invoice-overdue"
+    } else {
+        "supplier-invoice"
+    };
+    let mut entry = money_reminder(code, derivation.row, time, &open);
+    entry.names.insert("party".to_owned(), listed.supplier.clone());
+    entry.values.insert("invoice".to_owned(), invoice.number.clone());
+    let is_near = derivation.is_day_past(due.checked_sub_days(NOTICE).unwrap_or(due));
+    derivation.add_task(if is_near { HomeColumn::Now } else { HomeColumn::Watch }, entry);
+    Ok(())
+}
+
+const fn is_unpaid(listed: &SupplierInvoice) -> bool {
+    listed.invoice.open > 0 && !listed.is_marked_paid
+}
+
+/// Whether the supplier has become a member and we read the invoice itself.
+fn is_on_ledger(workspace: &Workspace, supplier: &PartyRef, invoice: &StatedInvoice) -> Result<bool> {
+    if let PartyRef::Party(member) = names::resolve(workspace, supplier)?
+        && let Ok(subject) = Subject::owned("invoice", &member, &invoice.number)
+    {
+        return Ok(workspace.try_state(&subject)?.is_some());
+    }
+    Ok(false)
+}
+
+/// A purchase's invoices, each as the newest file of any of its orders states it.
+fn of_purchase(workspace: &Workspace, purchase: &Subject) -> Result<Vec<SupplierInvoice>> {
+    let mut found = Vec::new();
+    // A warehouse's computer is not meant to know the amounts.
+    if !device::may_read(workspace, PRICES_SCOPE)? {
+        return Ok(found);
+    }
+    for (id, link) in Links::read(workspace, purchase)?.by {
+        let partner = parse_subject(&id)?;
+        let supplier = PartyRef::Partner(partner.clone());
+        for number in link.invoices.iter().map(|invoice| &invoice.number) {
+            let newest = newest_statement(workspace, &partner, number)?;
+            let (order, newest) = newest.unwrap_or_else(|| (purchase.clone(), link.clone()));
+            if let Some(invoice) = newest.invoices.into_iter().find(|invoice| invoice.number == *number)
+                && !is_on_ledger(workspace, &supplier, &invoice)?
+            {
+                let mark = details::read::<PaidMark>(workspace, &key_of(workspace, &partner, number)?)?;
+                found.push(SupplierInvoice {
+                    order: order.to_string(),
+                    order_number: names::number_of(&order),
+                    partner: id.clone(),
+                    supplier: names::display_name(workspace, &supplier)?,
+                    is_marked_paid: mark.is_some_and(|mark| (1..=mark.amount).contains(&invoice.open)),
+                    invoice,
+                });
+            }
+        }
+    }
+    Ok(found)
+}
+
+pub(super) fn page(
+    workspace: &Workspace,
+    order: Option<&Subject>,
+    (unpaid, text): (bool, &str),
+    (offset, limit): (u32, u32),
+) -> Result<SupplierInvoicePage> {
+    let (limit, wanted) = (check_limit(limit, 500)?, spelling_key(text));
+    let mut rows: Vec<SupplierInvoice> = match order {
+        Some(order) => of_purchase(workspace, order)?,
+        None => {
+            let all = LISTED
+                .page(workspace, if unpaid { UNPAID } else { ALL }, 0, u32::MAX)?
+                .rows
+                .into_iter();
+            all.map(|related| serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply))
+                .collect::<Result<_>>()?
+        }
+    };
+    let has_text = |text: &str| spelling_key(text).contains(&wanted);
+    rows.retain(|row| is_unpaid(row) || !unpaid);
+    rows.retain(|row| {
+        has_text(&row.invoice.number) || has_text(&row.order_number) || row.supplier.texts().any(has_text)
+    });
+    let mut open = BTreeMap::<String, i64>::new();
+    for row in rows.iter().filter(|row| is_unpaid(row)) {
+        let sum = open.entry(row.invoice.currency.clone()).or_default();
+        *sum = sum.saturating_add(row.invoice.open);
+    }
+    Ok(SupplierInvoicePage {
+        total: saturating_u32(rows.len() as u64),
+        open: open
+            .into_iter()
+            .map(|(currency, amount)| Money { amount, currency })
+            .collect(),
+        rows: rows.into_iter().skip(offset as usize).take(limit as usize).collect(),
+    })
+}
+
+pub(super) fn mark(workspace: &Workspace, order: &Subject, number: &str, is_paid: bool) -> Result<SignResult> {
+    let found = of_purchase(workspace, order)?
+        .into_iter()
+        .find(|listed| listed.invoice.number == number);
+    let listed = found.ok_or_else(|| ErrorCode::UnknownSubject.at("number").with("value", number))?;
+    let key = key_of(workspace, &parse_subject(&listed.partner)?, number)?;
+    let amount = if is_paid { listed.invoice.open } else { 0 };
+    sign_changes(workspace, vec![details::change(workspace, &key, &PaidMark { amount })?])
+}
+
+/// The purchases with a supplier's invoice whose number contains the text, the closest match first.
+pub fn purchases_by_invoice(workspace: &Workspace, text: &str, limit: usize) -> Result<Vec<Subject>> {
+    let (wanted, mut numbers, mut found) = (spelling_key(text), NUMBERED.targets(workspace, "")?, Vec::new());
+    numbers.retain(|(number, _)| !wanted.is_empty() && number.contains(&wanted));
+    numbers.sort_by_key(|(number, _)| number.len());
+    for (number, _) in numbers.iter().take(limit) {
+        found.extend(NUMBERED.subjects(workspace, number)?);
+    }
+    Ok(found)
+}
