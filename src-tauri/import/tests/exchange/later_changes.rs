@@ -215,6 +215,23 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
 }
 
 #[test]
+fn a_complete_count_is_the_receipt_of_the_purchase_until_it_is_corrected() {
+    let Sale { buyer, inbound, .. } = &Sale::ordered();
+    let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
+    let count = |call: &str, packages: u32| {
+        let input = json!({ "unscanned": packages, "receives_orders": true });
+        buyer.call(json!({ "call": call, "of": { "shipment": inbound }, "input": input }))
+    };
+    assert_eq!(count("count-preview", 1)["orders"], Value::Null);
+    count("count-sign", 2);
+    assert_eq!(open(buyer, &purchase)["view"]["lines"][0]["received"], pieces(100));
+    let record = buyer.call(json!({ "call": "receipts", "shipment": inbound }))["receipts"][0]["record"].take();
+    let recount = json!({ "call": "count-correct", "corrects": { "record": record }, "input": { "unscanned": 1 } });
+    sign(buyer, &buyer.call(recount));
+    assert_eq!(open(buyer, &purchase)["owed"][0]["kind"], "marketplace.received");
+}
+
+#[test]
 fn new_numbers_on_either_side_keep_the_link() {
     let mut sale = Sale::new(json!({}));
     let sold = ship(

@@ -117,7 +117,14 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
         Some(first) => Step::read(workspace, first)?.record.claimed(),
         None => original.record.claimed(),
     };
-    Ok(History::load(workspace, shipment)?.newest(|record, payload| {
+    let (history, mut found) = (History::load(workspace, shipment)?, Vec::new());
+    let orders = history.state.tells.iter().filter(|told| told.type_name() == "order");
+    for id in goods_receipts(workspace, orders, shipment)? {
+        let step = Step::read(workspace, &id)?;
+        let has_its_time = matches!(&step.payload, Payload::GoodsReceived(received) if received.at == receipt.at);
+        found.extend((has_its_time && step.record.claimed() == first).then_some(id));
+    }
+    found.extend(history.newest(|record, payload| {
         let is_dropped = !correction.is_replaced && record.claimed() == first;
         let time = match payload {
             Payload::Packed(packed) if is_dropped => Some(packed.at.time),
@@ -127,7 +134,8 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
             _ => None,
         };
         record.party() == original.record.party() && record.claimed() >= first && time == Some(receipt.at.time)
-    }))
+    }));
+    Ok(found)
 }
 
 /// Names a record with which delivered goods were processed, packed again or written off.

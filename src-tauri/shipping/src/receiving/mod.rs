@@ -4,6 +4,7 @@
 pub mod calls;
 mod count;
 mod expected;
+mod purchases;
 pub(crate) mod query;
 mod receipt;
 mod records;
@@ -119,6 +120,8 @@ pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput)
     with_count(workspace, of, true, |count, expected| {
         let receipt = receipt::build(workspace, count, expected, input)?;
         let (steps, may_deliver) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+        let purchases = purchases::receipts(workspace, expected, &receipt, &steps)?;
+        let orders = Vec::from_iter(purchases.iter().map(|received| names::number_of(&received.order)));
         let (mut records, mut exceptions) = (Vec::new(), Vec::new());
         for step in steps {
             match step {
@@ -133,6 +136,7 @@ pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput)
             records,
             exceptions,
             may_deliver,
+            orders: Some(orders).filter(|orders| !orders.is_empty()),
             readers: readers.collect::<Result<_>>()?,
         })
     })
@@ -169,7 +173,11 @@ pub(crate) fn sign(
         let mut changes: Vec<Change> = repacking(workspace, &of.shipment, count)?.into_iter().collect();
         if !count.is_repacking && (!count.entries.is_empty() || input.unscanned.is_some()) {
             let receipt = receipt::build(workspace, count, expected, input)?;
-            let (steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+            let (mut steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+            if input.receives_orders == Some(true) {
+                let received = purchases::receipts(workspace, expected, &receipt, &steps)?;
+                steps.extend(received.into_iter().map(Payload::GoodsReceived));
+            }
             changes.splice(0..0, steps.into_iter().map(|step| (step, Default::default())));
             // Last, since files are attached to the last record.
             changes.push(details::change(workspace, &of.shipment, &receipt)?);

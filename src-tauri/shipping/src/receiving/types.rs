@@ -187,6 +187,8 @@ pub struct ReceiptInput {
     pub remarks: Option<String>,
     /// Whether the receipt is the delivery to the consignee; none: yes, where it can be.
     pub delivers: Option<bool>,
+    /// Whether to sign the goods receipts of the preview's `orders` too; none: no.
+    pub receives_orders: Option<bool>,
 }
 
 /// The seals at receipt, compared with those at departure.
@@ -259,6 +261,10 @@ pub struct ReceiptPreview {
     pub exceptions: Vec<ExceptionCode>,
     /// Whether it could be the delivery.
     pub may_deliver: bool,
+    /// The numbers of our purchases that it could receive with the quantities shipped, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub orders: Option<Vec<String>>,
     /// The other firms that will read it.
     pub readers: Vec<LocalText>,
 }

@@ -151,6 +151,16 @@ function SkippedStops({ shipment, place }: { shipment: string; place: Place }) {
   );
 }
 
+function usePreview({ of, sheet }: Count, input: ReceiptInput) {
+  const [settled] = useDebouncedValue(JSON.stringify({ input, progress: sheet.progress }), 150);
+  return useQuery<ReceiptPreview, UserError>({
+    queryKey: ["count-preview", of, settled],
+    queryFn: () => call({ call: "count-preview", of, input: JSON.parse(settled).input }),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
+}
+
 export function ReceiptForm({ count }: { count: Count }) {
   const { t } = useLocale();
   const { sample } = useSession();
@@ -163,14 +173,8 @@ export function ReceiptForm({ count }: { count: Count }) {
     setRefused(null);
   };
   const { input, problems: unread } = assemble(values);
-  const [settled] = useDebouncedValue(JSON.stringify({ input, progress: sheet.progress }), 150);
-  const preview = useQuery<ReceiptPreview, UserError>({
-    queryKey: ["count-preview", of, settled],
-    queryFn: () => call({ call: "count-preview", of, input: JSON.parse(settled).input }),
-    placeholderData: keepPreviousData,
-    gcTime: 0,
-  });
-  const problem = refused ?? preview.error;
+  const preview = usePreview(count, input);
+  const [problem, orders] = [refused ?? preview.error, preview.data?.orders];
   const fields = {
     kind: "receipt",
     values,
@@ -181,7 +185,7 @@ export function ReceiptForm({ count }: { count: Count }) {
   };
   const box = (name: string, label: string, isChecked: boolean) => (
     <Checkbox
-      label={t(label)}
+      label={t(label, { orders: orders?.join(", ") })}
       checked={isChecked}
       onChange={(event) => set({ ...values, [name]: event.currentTarget.checked })}
       data-testid={`field-${name}`}
@@ -189,7 +193,8 @@ export function ReceiptForm({ count }: { count: Count }) {
   );
   const send = async () => {
     if (unread[0]) throw unread[0];
-    return call({ call: "count-sign", of, input, attached: attached.map(({ id }) => id) });
+    const signed = { ...input, receives_orders: orders && values.receives_orders !== false };
+    return call({ call: "count-sign", of, input: signed, attached: attached.map(({ id }) => id) });
   };
   // Before the first package everything would read as missing.
   const shown = (sheet.progress.entries.length > 0 || input.unscanned !== undefined) && preview.data;
@@ -199,6 +204,7 @@ export function ReceiptForm({ count }: { count: Count }) {
       <Fields {...fields} fields={[...(sheet.is_open_return ? MAIN_FIELDS.slice(0, 2) : MAIN_FIELDS), PLACE_FIELD]} />
       {box("is_seal_broken", "receiving.seal-broken", values.is_seal_broken === true)}
       {preview.data?.may_deliver && box("delivers", "receiving.delivers", values.delivers !== false)}
+      {orders && box("receives_orders", "receiving.receives-orders", values.receives_orders !== false)}
       {preview.data?.records.includes("logistics.arrived.1") && (
         <SkippedStops shipment={of.shipment} place={preview.data.receipt.place} />
       )}
