@@ -25,6 +25,8 @@ const AMOUNTS_TOPIC: &str = "marketplace.amounts";
 /// Local store namespace of the ids of the mail that is dealt with.
 const DONE_NAMESPACE: &str = "partner-mail-done";
 const MIN_PAUSE: Duration = Duration::from_millis(200);
+/// A long round has mostly waited for blocks or for the read model, which is no reason to rest.
+const MAX_PAUSE: Duration = Duration::from_secs(5);
 
 /// The mail about an order or shipment.
 #[derive(Serialize, Deserialize)]
@@ -70,7 +72,7 @@ fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress
     linked
 }
 
-/// Links the partners that have become members and exchanges changes with them, in at most a fifth of the time.
+/// Links the partners that have become members and exchanges changes with them, with a pause after each round.
 pub fn catch_up(workspace: &Workspace) -> Result<()> {
     let progress = workspace.extension::<Mutex<Progress>>();
     let (mut progress, started) = (progress.lock(), Instant::now());
@@ -79,7 +81,7 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
         return Ok(());
     };
     let result = round(workspace, network, &mut progress);
-    progress.next_round = Some(Instant::now() + MIN_PAUSE.max(started.elapsed() * 4));
+    progress.next_round = Some(Instant::now() + (started.elapsed() * 4).clamp(MIN_PAUSE, MAX_PAUSE));
     result
 }
 
