@@ -1,7 +1,7 @@
 // Labels an action by the user's role: the party that was asked declines, the party that asked withdraws.
 
 import { useTranslation } from "react-i18next";
-import type { Detail } from "../api/generated";
+import type { Detail, OrderView } from "../api/generated";
 import { idOf } from "./format";
 import { useSession } from "./session";
 
@@ -13,6 +13,10 @@ const ACCEPTING_KINDS = [
   "marketplace.confirmed",
   "contracts.accepted",
 ];
+
+/** Whether we buy and have nothing to send back, so that a shipment can only be one to us. */
+export const onlyReceives = (view: OrderView, party: string | null): boolean =>
+  idOf(view.buyer) === party && view.returns.every(({ standing }) => standing !== "asked" && standing !== "agreed");
 
 /** The stage by which actions are worded: an order's own, or `offered` once we have an offer open on a financing. */
 function stageOf({ view }: Detail, party: string | null): string {
@@ -27,6 +31,12 @@ export function useActionLabel(detail: Detail | null): (kind: string) => string 
   if (!detail) return (kind) => t(`actions.${kind}`);
   const awaitsOurAnswer = detail.owed?.some((one) => ACCEPTING_KINDS.includes(one.kind) && idOf(one.by) === party);
   const stage = stageOf(detail, party);
+  const side = detail.view.type === "order" && onlyReceives(detail.view, party) ? "buying" : stage;
   return (kind) =>
-    t([`actions.${kind}.${stage}`, `actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`, `actions.${kind}`]);
+    t([
+      `actions.${kind}.${side}`,
+      `actions.${kind}.${stage}`,
+      `actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`,
+      `actions.${kind}`,
+    ]);
 }

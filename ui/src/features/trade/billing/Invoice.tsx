@@ -31,6 +31,7 @@ import { RowStates } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
+import { useAwaitsButtons } from "../sales/NextStep";
 import { privateField } from "../sales/prefill";
 import { InvoiceOrders, UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";
 import { InvoiceMoney } from "./InvoiceMoney";
@@ -113,6 +114,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const [sheet, request] = [page?.invoices[0], !view.lender && page?.financing_request];
   const money = (amount?: number) =>
     !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
+  const isLoading = useAwaitsButtons(view.subject);
   const isOpen = view.standing !== "settled";
   const payee = view.lender ?? view.seller;
   const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
@@ -127,6 +129,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       {isOpen && <SellerKeptHint view={view} />}
       <AwaitingAction detail={detail} />
       <Actions
+        isLoading={isLoading}
         detail={detail}
         next={"partner" in view.buyer ? "marketplace.payment-confirmed" : undefined}
         later={["marketplace.credited", ...(request ? ["credit.finance-asked"] : [])]}

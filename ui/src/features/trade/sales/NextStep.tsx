@@ -1,7 +1,7 @@
 // The seller's next steps that are no records of the order: pro forma invoice, deposit, and credit note after a return.
 
 import { Button } from "@mantine/core";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ExportResult } from "../../../shared/ExportDialog";
@@ -11,6 +11,21 @@ import { useSession } from "../../../shared/session";
 import { useExport } from "../../../shared/useExport";
 import { DEPOSIT_KIND } from "../billing/kinds";
 import { useAwaitsDeposit, useReturns } from "../billing/OrderBilling";
+
+/** After this long the buttons are shown even if they may still move. */
+const MAX_BUTTON_WAIT_MS = 3000;
+
+/** Whether the replies that decide the buttons of an order or invoice are still missing, or outdated, since it was opened. */
+export function useAwaitsButtons(subject: string): boolean {
+  const queries = [useCall({ call: "billing", subject }), useCall({ call: "paper-options", subject })];
+  const [shown, show] = useState<string>();
+  if (shown !== subject && queries.every((query) => query.isFetchedAfterMount || !query.isFetching)) show(subject);
+  useEffect(() => {
+    const timer = setTimeout(() => show(subject), MAX_BUTTON_WAIT_MS);
+    return () => clearTimeout(timer);
+  }, [subject]);
+  return shown !== subject;
+}
 
 /** The buttons of these steps, and whether one of them is the page's main button. */
 export function useSellerSteps(view: OrderView): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {

@@ -4,6 +4,7 @@ import type { OrderView, PartyRef, PdfKind } from "../../../api/generated";
 import { Banner, DetailPage, DetailTop, Facts, Hint, PageHead, Section, StateRow } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { onlyReceives } from "../../../shared/actionLabel";
 import { ConversationSection } from "../../../shared/Conversation";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
 import { daysFromToday, idOf, nameOf, useLocale } from "../../../shared/format";
@@ -18,7 +19,7 @@ import { OrderBankNotice, OrderBilling, OrderRejectedNotice, useIsBilledOut } fr
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { InvoiceReminder } from "./InvoiceReminder";
 import { OrderLines, quantityInTransit } from "./Lines";
-import { useSellerSteps } from "./NextStep";
+import { useAwaitsButtons, useSellerSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
 import { OrderSteps } from "./OrderSteps";
 import { placingEntry } from "./orderCorrection";
@@ -62,7 +63,7 @@ function suggestedActions(
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
   const later = [
-    (packed || "partner" in view.seller) && "logistics.shipment-planned",
+    (packed || onlyReceives(view, party)) && "logistics.shipment-planned",
     (view.complete || view.closed || detail.row.status === "delivered") && "marketplace.received",
     view.shipments.length > 0 && "contracts.offered",
   ];
@@ -131,6 +132,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { party } = useSession();
   const { detail, view } = props;
   const sellerSteps = useSellerSteps(view);
+  const isLoading = useAwaitsButtons(view.subject);
   const isBilledOut = useIsBilledOut(view);
   const actions = detail.actions.filter(({ kind }) => !isBilledOut || kind !== "marketplace.invoiced");
   const sides = [view.buyer, view.seller].map(idOf);
@@ -158,6 +160,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <AwaitingAction detail={detail} />
       <Actions
         detail={{ ...detail, actions }}
+        isLoading={isLoading}
         {...sellerSteps}
         {...suggestedActions(view, detail, party)}
         pdfs={availablePdfs(view, quoted)}

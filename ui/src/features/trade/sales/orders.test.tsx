@@ -40,7 +40,7 @@ describe("order page", () => {
     const turn = await screen.findByTestId("turn");
     expect(turn.children[0]).toHaveTextContent("Action required: Record goods receipt");
     expect(turn.children[1]).toHaveTextContent("Waiting for Rhine Home: Confirm payment received");
-    expect(screen.getByTestId("action-marketplace.received")).toHaveAttribute("data-variant", "filled");
+    expect(await screen.findByTestId("action-marketplace.received")).toHaveAttribute("data-variant", "filled");
     expect(await axeViolations()).toEqual([]);
   });
 
@@ -144,6 +144,19 @@ describe("order page", () => {
     await waitFor(() =>
       expect(requestsOf(transport, "supplier-invoice-mark")).toMatchObject([{ number: "I-7", paid: true }]),
     );
+  });
+
+  it("shows no button before it knows them all, and none to ship a purchase", async () => {
+    let answer = () => {};
+    const loaded = new Promise((resolve) => {
+      answer = () => resolve({ order: null, invoices: [], bank: null });
+    });
+    const detail = M.orderDetail({ returns: [] }, { actions: allowedActions("logistics.shipment-planned") });
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing: () => loaded });
+    await screen.findByTestId("order-lines");
+    expect(screen.queryByTestId("export")).toBeNull();
+    answer();
+    expect(await screen.findByTestId("action-logistics.shipment-planned")).toHaveTextContent("Enter incoming shipment");
   });
 
   it("books the returned quantity of a lot, but no number that reads in two ways", async () => {
