@@ -1,11 +1,13 @@
 // The orders page, with tabs that list orders and invoices by status.
 
 import { useTranslation } from "react-i18next";
+import { useCall } from "../../../api/hooks";
 import { Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../../shared/CreateButton";
 import { ImportButton } from "../../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../../shared/List";
 import { OrderTabs } from "../../../shared/PageTabs";
+import { useRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { useHasShops } from "../../../shared/shops";
 import { WhenUnlocked } from "../../../shared/Unlock";
@@ -52,6 +54,34 @@ const PURCHASE_KIND = "marketplace.ordered";
 const CREATE_KINDS = ["marketplace.order-entered", "marketplace.enquired", PURCHASE_KIND];
 const SELLING_ROLES = ["manufacturer", "exporter"];
 
+const UNPAID = {
+  table: "invoices",
+  text: "",
+  chip: "unpaid",
+  sort: "at",
+  descending: true,
+  offset: 0,
+  limit: 1,
+} as const;
+
+/** Most invoices are issued from their orders, so while any is unpaid its payment is the likely step here. */
+function InvoiceButtons() {
+  const by = useSession().party ?? undefined;
+  const awaitsMoney = !!useCall({ call: "list", ...UNPAID, by }).data?.total;
+  const main = useRoute().query.has("open") ? "default" : "filled";
+  return (
+    <>
+      <OpenFormButton
+        kind="marketplace.invoiced"
+        size="sm"
+        variant={awaitsMoney ? "default" : main}
+        data-testid="new-invoice"
+      />
+      <OpenFormButton kind="billing.receipt" size="sm" variant={awaitsMoney ? main : "default"} />
+    </>
+  );
+}
+
 export function OrdersPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = props.tab === "invoices" ? "invoices" : "orders";
@@ -64,13 +94,15 @@ export function OrdersPage(props: { tab: string }) {
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
           <ImportButton as={tab} />
-          <CreateButton kind={primary} />
-          {tab === "invoices" && (
-            <OpenFormButton kind="marketplace.invoiced" size="sm" variant="default" data-testid="new-invoice" />
+          {tab === "invoices" ? (
+            <InvoiceButtons />
+          ) : (
+            <>
+              <CreateButton kind={primary} />
+              <OpenFormButton kind={QUOTATION_KIND} size="sm" variant="default" data-testid="new-quotation" />
+              <CreateMenu kinds={CREATE_KINDS.filter((kind) => kind !== primary)} />
+            </>
           )}
-          <OpenFormButton kind={QUOTATION_KIND} size="sm" variant="default" data-testid="new-quotation" />
-          {tab === "invoices" && <OpenFormButton kind="billing.receipt" size="sm" variant="default" />}
-          <CreateMenu kinds={CREATE_KINDS.filter((kind) => kind !== primary)} />
         </WhenUnlocked>
       </PageHead>
       <OrderTabs tab={tab} />
