@@ -33,7 +33,12 @@ function ClaimFacts({ claim, inInquiry, own }: { claim: CreditProofClaim; inInqu
           [t("credit-proof.challenge"), !inInquiry && claim.challenge],
           [
             t("credit-proof.as-of"),
-            t("credit-proof.block", { height: f.number(claim.height), time: f.stamp(claim.time) }),
+            <span
+              key="time"
+              title={t("credit-proof.block", { height: f.number(claim.height), time: f.stamp(claim.time) })}
+            >
+              {f.stamp(claim.time)}
+            </span>,
           ],
           [t("credit-proof.until"), f.stamp(claim.until)],
           [t("credit-proof.network"), !inInquiry && claim.network],

@@ -158,11 +158,8 @@ export function CreditReportView({ report, own = false }: { report: CreditReport
         <RoleScore name="buyer" role={report.buyer} own={own} />
       </div>
       <SoftParagraph data-testid="score-scale">{t("report.scale")}</SoftParagraph>
-      <SoftParagraph>
-        {f.text([
-          t("report.as-of", { height: f.number(report.height), time: f.stamp(report.time) }),
-          t("report.model", { model: report.merchant.score.model }),
-        ])}
+      <SoftParagraph title={t("report.basis", { height: f.number(report.height), model: report.merchant.score.model })}>
+        {f.text([t("report.as-of", { time: f.stamp(report.time) }), t("report.model")])}
       </SoftParagraph>
     </div>
   );

@@ -232,7 +232,7 @@ describe("credit inquiry", () => {
   it.each([
     ["same", "The report matches our own records."],
     ["differs", "The report does not match our own records."],
-    ["other-block", "not as of the block of your inquiry"],
+    ["other-block", "not as of the time of your inquiry"],
     ["unsure", "It cannot be checked yet"],
   ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
     const view = inquiryView(ME, OTHER_PARTY, RECORD);
