@@ -110,8 +110,14 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         let cell = |(field, _): &(&str, String)| line.get(*field).map_or(Ok(Cell::Empty), |value| reader.cell(value));
         columns.iter().map(cell).collect()
     };
+    // Scripts know the sheet of orders by the name that it was released with.
+    let title = if name == "orders" {
+        "orders.sheet".to_owned()
+    } else {
+        format!("tables.{name}")
+    };
     Ok(Sheet {
-        title: i18n::translate(language, &format!("tables.{name}"), &[]),
+        title: i18n::translate(language, &title, &[]),
         rows: lines.iter().map(cells).collect::<Result<_>>()?,
         headers: columns.into_iter().map(|(_, header)| header).collect(),
     })

@@ -39,12 +39,14 @@ function addresses(list: Array<NamedAddress | undefined>): ReactNode {
 }
 
 /** An order's terms as rows for `Facts`. */
-export function useTermsFacts(): (terms: OrderTerms, total?: Money | null) => Array<[string, ReactNode]> {
+export function useTermsFacts(
+  isPurchase = false,
+): (terms: OrderTerms, total?: Money | null) => Array<[string, ReactNode]> {
   const { t } = useLocale();
   return (terms, total) => [
     [t("sales.schedule"), terms.schedule && <Schedule key="s" schedule={terms.schedule} total={total} />],
     [t("sales.payment-text"), terms.payment_text],
-    [t("sales.reference"), terms.reference],
+    [t(isPurchase ? "sales.supplier-reference" : "sales.reference"), terms.reference],
     [t("sales.ship_to"), addresses([terms.ship_to])],
     [t("sales.letter-of-credit"), terms.letter_of_credit],
     [t("sales.consignee"), terms.consignee],

@@ -145,7 +145,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   return (
     <DetailPage subject={detail.row.subject}>
       <PageHead
-        title={`${t(view.stage === "quoted" ? "papers.quotation" : "types.order")} ${view.number}`}
+        title={`${t(view.stage === "quoted" ? "papers.quotation" : role === "buying" ? "papers.purchase-order" : "types.order")} ${view.number}`}
         subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
       >
         {placed && <CorrectEntry entry={placed} size="sm" />}

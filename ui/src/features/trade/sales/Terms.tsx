@@ -31,7 +31,7 @@ export function useOrderTermsFacts(detail: Detail | null): Array<[string, ReactN
       t("orders.payment-term"),
       periods && !terms.schedule && !terms.payment_text && t("orders.days", { count: periods.payment }),
     ],
-    ...useTermsFacts()(terms, orderValue(detail)),
+    ...useTermsFacts(!!view && "partner" in view.seller)(terms, orderValue(detail)),
     [t("orders.return-term"), !!periods?.withdrawal && t("orders.days", { count: periods.withdrawal })],
   ];
 }
