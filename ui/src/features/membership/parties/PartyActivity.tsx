@@ -23,9 +23,8 @@ function ShortList({ id, ...query }: { id: string; table: Table; by?: string; te
   const found = useCall({ call: "list", ...NEWEST_FIRST, ...query, offset }, { keepPrevious: offset > 0 });
   const { rows, total } = found.data ?? { rows: [], total: 0 };
   if (!total) return null;
-  const count = <span className="sr-count">{f.number(total)}</span>;
   return (
-    <Section title={t(`tables.${query.table}`)} actions={count} id={id}>
+    <Section title={t([`parties.created.${query.table}`, `tables.${query.table}`])} id={id}>
       <PlainList>
         {rows.map((row) => (
           <li key={row.subject} className="sr-line">
