@@ -2,6 +2,7 @@
 //! changed.
 
 use super::actual_dates;
+use super::check::violation_problem;
 use super::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
 use super::field_values::{self, FieldValues};
 use super::history::FieldHistory;
@@ -19,6 +20,7 @@ use ledger::Subject;
 use parking_lot::Mutex;
 use serde_json::Value;
 use shipping::containers::split::without_split_off;
+use shipping::logistics::former_readers;
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
@@ -44,6 +46,27 @@ pub(super) struct ExistingRow {
     pub(super) is_active: bool,
     /// The fields in which it differs.
     pub(super) changes: Vec<ImportChange>,
+}
+
+/// For scripts, the first ETA is the date promised to the customer; later ones do not change it.
+fn promise_first_eta(file: &ImportFile, payload: &mut Payload) {
+    if let Payload::ShipmentPlanned(plan) = payload
+        && file.options.eta_only != Some(true)
+        && lacks_agreed_date(&file.mapping)
+    {
+        plan.due = plan.due.or(plan.eta);
+    }
+}
+
+/// Reports the remarks on a row that is not signed.
+fn report_dropped(row: &ValidRow, language: Language, report: &mut ImportReport) {
+    for remark in &row.warnings {
+        let list = match remark.code == COUNTRY_NEEDED {
+            true => &mut report.refused,
+            false => &mut report.doubtful,
+        };
+        list.push(row_problem(row.row, &row.id, remark, language));
+    }
 }
 
 /// Drops unchanged rows and, under rule set 1, rows whose new partner has no country. A changed row becomes an
@@ -87,21 +110,22 @@ pub(super) fn reconcile(
         }
         let stored = current.as_ref().filter(|_| !is_new).and_then(plan_of);
         let doubts = shipment_firms::resolve(workspace, &mut directory.lock(), &mut row, stored)?;
-        let doubts = doubts
-            .iter()
-            .map(|doubt| row_problem(row.row, &row.id, doubt, language));
-        report.doubtful.extend(doubts);
-        // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
-        if let Payload::ShipmentPlanned(plan) = &mut row.payload
-            && file.options.eta_only != Some(true)
-            && lacks_agreed_date(&file.mapping)
-            && (is_new || !reconciler.can_amend)
-        {
-            plan.due = plan.due.or(plan.eta);
+        for doubt in &doubts {
+            report.doubtful.push(row_problem(row.row, &row.id, doubt, language));
+        }
+        if is_new || !reconciler.can_amend {
+            promise_first_eta(file, &mut row.payload);
         }
         reconciler.summary.reduced |= !reconciler.can_amend && amend::reduce_to_set_1(&mut row.payload);
         let is_signed = match found.zip(current) {
-            Some((found, _)) if found.entry.state.is_vacant() => true,
+            Some((found, _)) if found.entry.state.is_vacant() => {
+                if let Some(error) = former_readers::find_conflict(workspace, &row.payload)? {
+                    let problem = violation_problem((row.row, &row.id, &row.payload), &error, language);
+                    report.refused.push(problem);
+                    continue;
+                }
+                true
+            }
             Some((_, current)) if is_new => marks::revive(current, &mut row.payload),
             Some((found, current)) => reconciler.convert_to_amendment(&found, current, &mut row)?,
             None => true,
@@ -111,14 +135,7 @@ pub(super) fn reconcile(
             remaining.push(row);
             continue;
         }
-        for remark in &row.warnings {
-            let list = if remark.code == COUNTRY_NEEDED {
-                &mut report.refused
-            } else {
-                &mut report.doubtful
-            };
-            list.push(row_problem(row.row, &row.id, remark, language));
-        }
+        report_dropped(&row, language, report);
     }
     let has_cargo = |row: &ValidRow| plan_of(&row.payload).is_some_and(|plan| plan.cargo.is_some());
     reconciler.summary.cargo_is_public = workspace.is_alliance() && remaining.iter().any(has_cargo);

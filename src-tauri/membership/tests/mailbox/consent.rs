@@ -27,6 +27,24 @@ mod network {
         });
     }
 
+    /// The buyer reads the shipment only through its order.
+    fn assert_number_stays_with_its_order(seller: &Machine, order: &str) {
+        let warehouse = json!({ "number": "W", "profile": crate::testing::test_profile() });
+        seller.sign("parties.partner-named.1", warehouse, json!({}));
+        let alone = json!({ "number": "S-9", "consignor": { "party": seller.party },
+            "consignee": { "partner": seller.subject("partner", "W") },
+            "legs": [{ "from": place("Shanghai", "CNSHA"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
+        let (kind, mut ordered) = ("logistics.shipment-planned.1", alone.clone());
+        ordered["orders"] = json!([order]);
+        let record = seller.sign(kind, ordered.clone(), json!({}));
+        seller.wait_until_sent();
+        sign(seller, json!({ "call": "review-void", "record": record }));
+        for (body, code) in [(alone, json!("shared.sides-kept")), (ordered, Value::Null)] {
+            let review = seller.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }));
+            assert_eq!(review["problems"][0]["code"], code);
+        }
+    }
+
     #[test]
     fn paid_invoice_is_voided_once_the_buyer_agrees() {
         let network = TestNetwork::new(1);
@@ -72,5 +90,6 @@ mod network {
         }
         assert_eq!(seller.state(&invoice), buyer.state(&invoice));
         assert_equals_rebuilt(seller.app());
+        assert_number_stays_with_its_order(&seller, &buyer.subject("order", "O-1"));
     }
 }

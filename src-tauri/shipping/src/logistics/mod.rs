@@ -3,6 +3,7 @@
 mod actions;
 mod derive;
 mod facts;
+pub mod former_readers;
 mod home;
 mod outlook;
 mod package_marks;
@@ -48,7 +49,7 @@ impl BusinessSystem for Logistics {
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         match payload {
             Payload::Packed(packed) => package_marks::find_conflict(workspace, packed, earlier),
-            _ => Ok(None),
+            _ => former_readers::find_conflict(workspace, payload),
         }
     }
 

@@ -1,0 +1,63 @@
+//! Keeps the number of a void shipment from firms that could read it and have no part in its successor.
+//!
+//! The rules compare only consignor and consignee: a void plan's state has neither its orders nor the carriers that
+//! left before rule set 3.
+
+use base::error::{Result, UserError};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::logistics::plan::plan_of;
+use systems::shared::goods::PartyRef;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::subject_of;
+use workspace::query::pending::PendingView;
+
+/// Refuses a plan whose number would let such a firm read it.
+pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
+    let shipment = match payload {
+        Payload::ShipmentPlanned(plan) if workspace.is_alliance() => {
+            Subject::owned("shipment", &workspace.party(), &plan.number).ok()
+        }
+        _ => None,
+    };
+    let Some(shipment) = shipment else { return Ok(None) };
+    if !workspace
+        .pending_state(&shipment)?
+        .is_some_and(|state| state.is_vacant())
+    {
+        return Ok(None);
+    }
+    let mut entitled = readers(workspace, payload)?;
+    entitled.insert(PartyRef::Party(workspace.party()));
+    for earlier in PendingView::new(workspace).signed_history(&shipment)? {
+        if !readers(workspace, &earlier.payload)?.is_subset(&entitled) {
+            return Ok(Some(UserError::relayed("shared.sides-kept").at("number")));
+        }
+    }
+    Ok(None)
+}
+
+/// The firms to which a record opens its shipment. A partner counts, since it may be linked later.
+fn readers(workspace: &Workspace, payload: &Payload) -> Result<BTreeSet<PartyRef>> {
+    let mut firms = match payload {
+        Payload::HandoverOffered(offered) => vec![offered.to.clone()],
+        Payload::CustodyStated(stated) => vec![stated.to.clone()],
+        _ => Vec::new(),
+    };
+    if let Some(plan) = plan_of(payload) {
+        firms.extend([plan.consignor.clone(), plan.consignee.clone()]);
+        for order in plan.orders.iter().flatten() {
+            if let Some(order) = workspace.pending_state(order)?.as_deref().and_then(State::order) {
+                firms.extend([order.buyer.clone(), order.seller.clone()]);
+            }
+        }
+    }
+    let resolve = |firm: PartyRef| -> Result<PartyRef> {
+        let linked = workspace
+            .try_state(&subject_of(&firm))?
+            .and_then(|state| state.linked_party());
+        Ok(linked.map_or(firm, PartyRef::Party))
+    };
+    firms.into_iter().map(resolve).collect()
+}
