@@ -1,6 +1,6 @@
 //! Tests that a package mark is unique within a shipment, across all packing records.
 
-use crate::testing::trade::{pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign, test_profile};
 use serde_json::{Value, json};
 
@@ -59,4 +59,43 @@ fn rejects_duplicate_mark_and_names_it() {
     sign(&app, pack("S2", &["C-1"]));
     let page = call_ok(&app, json!({ "call": "open", "subject": own("shipment", "S1") }));
     assert_eq!(page["view"]["packages"].as_array().unwrap().len(), 3);
+}
+
+#[test]
+fn void_of_an_arrival_warns_that_another_firms_report_does_not_replace_it() {
+    let trade = TradeFixture::new();
+    let (seller, carrier) = (&trade.seller, &trade.buyer);
+    let order = entered_order_body(&trade, &create_goods(&trade).0);
+    let (start, port, end) = (
+        place("Changchun", "CNCGC"),
+        place("Duisburg", "DEDUI"),
+        place("Wien", "ATVIE"),
+    );
+    let plan = json!({ "number": "T-S", "consignor": order["seller"], "consignee": order["buyer"],
+        "orders": [TradeFixture::subject("order", seller, "T-E")], "cargo": { "description": "Covers", "packages": 1 },
+        "legs": [{ "from": start, "to": end, "mode": "rail" }] });
+    trade.submit(seller, "marketplace.order-entered", order, json!({}));
+    trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
+    let report = |who: &Value, kind: &str, mut body: Value| {
+        body["shipment"] = json!(TradeFixture::subject("shipment", seller, "T-S"));
+        body["at"] = trade.now();
+        trade.submit(who, &format!("logistics.{kind}"), body, json!({}))
+    };
+    let [movements, _] =
+        [(seller, &start, &port, carrier), (carrier, &port, &end, seller)].map(|(who, from, to, next)| {
+            let departed = report(who, "departed", json!({ "place": from, "mode": "rail" }));
+            let arrived = report(who, "arrived", json!({ "place": to, "mode": "rail" }));
+            let offer = report(
+                who,
+                "handover-offered",
+                json!({ "to": { "party": next }, "place": to, "packages": 1 }),
+            );
+            report(next, "handover-accepted", json!({ "offer": offer, "packages": 1 }));
+            [departed, arrived]
+        });
+    let warns = |record: Value| {
+        let review = call_ok(&trade.app, json!({ "call": "review-void", "record": record }));
+        review["correction"].to_string().contains("shipment-arrival-lost")
+    };
+    assert_eq!(movements.map(warns), [false, true]);
 }
