@@ -313,7 +313,13 @@ fn a_replaced_lot_keeps_its_supplier_and_recall() {
     sign(&factory, void(&movements(&factory, lot)[1]["record"]));
     assert_eq!(evidence(&factory, lot, "public")["statement"], before);
     recall(&factory, lot);
-    sign(&factory, correct(lot, json!({ "number": "NEW" })));
+    let renumber = correct(lot, json!({ "number": "NEW" }));
+    let warns = |call: Value| factory.firm.call(call).to_string().contains("stock-recall-left");
+    assert_eq!(
+        [void(&founded(&factory, lot)), renumber.clone()].map(warns),
+        [true, false]
+    );
+    sign(&factory, renumber);
     for number in ["L-000", "NEW"] {
         let view = &factory.open(&factory.firm.subject("lot", number))["view"];
         assert_eq!(

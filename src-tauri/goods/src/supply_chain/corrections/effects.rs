@@ -15,6 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
 use workspace::query::names::{display_name, number_of};
 use workspace::query::pending::PendingView;
+use workspace::query::recalls::direct_recalls;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
@@ -142,8 +143,24 @@ fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<
     Ok(warnings)
 }
 
+/// Only a replacement carries a recall to another number.
+fn recall_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    let mut warnings = Vec::new();
+    for goods in correction
+        .voided
+        .iter()
+        .filter(|_| !correction.is_replaced)
+        .flat_map(goods_of)
+    {
+        if !direct_recalls(workspace, &goods)?.is_empty() {
+            warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number_of(&goods)));
+        }
+    }
+    Ok(warnings)
+}
+
 pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let (mut effects, mut stocks) = (Vec::new(), BTreeSet::new());
+    let (mut effects, mut stocks) = (recall_warnings(workspace, correction)?, BTreeSet::new());
     for step in &correction.added {
         if let Payload::GoodsCorrected(corrected) = &step.payload {
             effects.extend(detail_changes(workspace, corrected)?);
