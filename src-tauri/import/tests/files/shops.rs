@@ -145,6 +145,10 @@ fn marketplaces_exports_are_read_in_german_and_chinese() {
         assert_eq!(amounts(&app, "01-1"), [120_000, 490, 0, 120_490]);
     }
     assert_eq!(order(&app, "01-1").sale.refunded(), 490);
+    for (last_headers, notes) in [("Zahlungsdatum;Versanddatum", 0), ("Beglichen;Versanddatum", 1)] {
+        let preview = look(&app, "orders", &ebay.replace("Zahlungsdatum", last_headers), json!({}));
+        assert_eq!(note_values(&preview["report"], "import.shop.no-status").len(), notes);
+    }
 
     let row = "等待您发货,2025-03-01 01:17,$30.00,$2.00,$32.00,【1】 灯 (大) (商家编码:007) (产品数量:3 piece),Ana Gil,C/ Sol 3,08001,Barcelona,西班牙";
     let text = format!(

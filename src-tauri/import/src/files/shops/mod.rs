@@ -101,6 +101,11 @@ pub(super) fn plan(
     let unused =
         unused_defaults(&file.mapping).map(|field| notes::import_note("import.shop.default-unused", field, language));
     report.notes.extend(unused);
+    if export.lacks_status() {
+        report
+            .notes
+            .push(notes::import_note("import.shop.no-status", "", language));
+    }
     let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
     let ready = documents::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
     let (mut values, mut outcomes) = (ImportValues::default(), Outcomes::new());

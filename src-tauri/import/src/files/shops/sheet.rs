@@ -130,6 +130,12 @@ impl<'a> Export<'a> {
         !self.columns(field).is_empty()
     }
 
+    /// Whether a column is missing by which its layout tells the orders that are not to be shipped.
+    pub(super) fn lacks_status(&self) -> bool {
+        let is_missing = |field: &str| self.columns.get(field).is_some_and(Vec::is_empty);
+        !self.has("status") && ["status", "paid_at", "shipped_at"].into_iter().any(is_missing)
+    }
+
     fn header(&self, field: &str) -> &str {
         self.columns(field)
             .first()
