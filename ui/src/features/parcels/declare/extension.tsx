@@ -71,6 +71,7 @@ function OrderSection({ order }: { order: string }) {
             [t("parcel-customs.groups.import"), data.import && describe("import", data.import)],
           ]}
         />
+        {(data.export?.stated || data.import?.stated) && <Hint>{t("parcel-customs.reopen-why")}</Hint>}
         <ErrorBanner error={mark.error} />
       </Section>
       {data.export && <FilingReceipts key={order} filing={order} />}
