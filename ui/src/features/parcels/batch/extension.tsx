@@ -7,7 +7,7 @@ import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import type { ParcelExtension } from "../extensions";
+import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 import { Confirmation } from "./Confirmation";
 import { FurtherParcels, Resend, Split } from "./Further";
 import { EditNumbers, Numbers } from "./Numbers";
@@ -23,12 +23,29 @@ const BODIES = {
   confirm: Confirmation,
 };
 
+export function BatchDialog(props: { name: keyof typeof BODIES; orders: string[]; onClose(): void }) {
+  const { t } = useLocale();
+  const Body = BODIES[props.name];
+  return (
+    <Dialog
+      opened
+      onClose={props.onClose}
+      title={t(`parcel-batch.${props.name}`)}
+      size="lg"
+      closeOnClickOutside={false}
+    >
+      <HelpTopic page="parcel-batch" />
+      <div className="sr-stack">
+        <Body orders={props.orders} />
+      </div>
+    </Dialog>
+  );
+}
+
 /** An open dialog keeps its orders, and stays when its button no longer applies. */
 function Action(props: { name: keyof typeof BODIES; orders: string[]; hidden?: boolean }) {
   const { t } = useLocale();
   const [orders, setOrders] = useState<string[] | null>(null);
-  const Body = BODIES[props.name];
-  const title = t(`parcel-batch.${props.name}`);
   return (
     <>
       {!props.hidden && (
@@ -38,40 +55,29 @@ function Action(props: { name: keyof typeof BODIES; orders: string[]; hidden?: b
           onClick={() => setOrders(props.orders)}
           data-testid={`batch-${props.name}`}
         >
-          {title}
+          {t(`parcel-batch.${props.name}`)}
         </SecondaryButton>
       )}
-      {orders && (
-        <Dialog opened onClose={() => setOrders(null)} title={title} size="lg" closeOnClickOutside={false}>
-          <HelpTopic page="parcel-batch" />
-          <div className="sr-stack">
-            <Body orders={orders} />
-          </div>
-        </Dialog>
-      )}
+      {orders && <BatchDialog name={props.name} orders={orders} onClose={() => setOrders(null)} />}
     </>
   );
 }
 
 /** The selection stays, since printing and declaring follow. */
-function SelectionActions(props: { orders: string[] }) {
+function SelectionActions({ mayBe, ...props }: SelectionProps) {
   const isOne = props.orders.length === 1;
   const one = useCall({ call: "parcel", order: props.orders[0] ?? "" }, { enabled: isOne }).data?.order;
   const pieces = one?.sale.lines.reduce((sum, line) => sum + (line.product ? line.quantity : 0), 0) ?? 0;
   return (
     <>
       <WhenUnlocked>
-        <Action name="ship" hidden={isOne && one?.stage !== "to-ship"} {...props} />
+        <Action name="ship" hidden={!mayBe("to-ship")} {...props} />
         <Action name="split" hidden={!isOne || one?.stage !== "to-ship" || pieces < 2} {...props} />
-        <Action
-          name="resend"
-          hidden={isOne && !(one?.consumer && (one.shipment || one.sale.is_shipped_elsewhere))}
-          {...props}
-        />
+        <Action name="resend" hidden={!mayBe(...SENT, "shipped-elsewhere") || (isOne && !one?.consumer)} {...props} />
         <Action name="edit" hidden={!isOne || !one?.consumer} {...props} />
-        <Action name="unship" hidden={isOne && one?.stage !== "shipped"} {...props} />
+        <Action name="unship" hidden={!mayBe("shipped")} {...props} />
       </WhenUnlocked>
-      <Action name="confirm" hidden={isOne && !one?.shipment} {...props} />
+      <Action name="confirm" hidden={isOne ? !one?.shipment : !mayBe(...SENT)} {...props} />
     </>
   );
 }

@@ -124,7 +124,11 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
             </Button>
           )}
           {MENDED_BY_SHIPPING.includes(cause) && batch.SelectionActions && (
-            <batch.SelectionActions orders={orders} onDone={onMended} />
+            <batch.SelectionActions
+              orders={orders}
+              mayBe={(...stages) => stages.includes(cause === "not-shipped" ? "to-ship" : "shipped")}
+              onDone={onMended}
+            />
           )}
           {MENDED_BY_NUMBERS.includes(cause) && <NumbersButton orders={orders} onMended={onMended} />}
           {cause === "rejected" && (

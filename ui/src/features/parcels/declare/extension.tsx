@@ -9,18 +9,27 @@ import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../share
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
 import { FilingReceipts } from "../../customs/filings/Receipts";
-import type { ParcelExtension } from "../extensions";
+import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 
 const DeclareDialog = lazy(() => import("./DeclareDialog"));
 
-function SelectionActions({ orders }: { orders: string[] }) {
+function SelectionActions({ orders, mayBe }: SelectionProps) {
   const { t } = useLocale();
   const [isOpen, setOpen] = useState(false);
+  const isOne = orders.length === 1;
+  const declared = useCall({ call: "parcel-declared", order: orders[0] ?? "" }, { enabled: isOne }).data;
+  const isNext = mayBe("shipped") && !mayBe("to-ship") && !(isOne && (declared?.export || declared?.import));
   return (
     <>
-      <SecondaryButton size="compact-sm" onClick={() => setOpen(true)} data-testid="parcels-declare">
-        {t("parcel-customs.open")}
-      </SecondaryButton>
+      {mayBe(...SENT) && (
+        <SecondaryButton
+          variant={isNext ? "filled" : "default"}
+          onClick={() => setOpen(true)}
+          data-testid="parcels-declare"
+        >
+          {t("parcel-customs.open")}
+        </SecondaryButton>
+      )}
       <Suspense>{isOpen && <DeclareDialog orders={orders} onClose={() => setOpen(false)} />}</Suspense>
     </>
   );

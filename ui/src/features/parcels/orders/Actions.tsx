@@ -7,7 +7,7 @@ import { Soft } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import type { ParcelExtension } from "../extensions";
+import type { ParcelExtension, SelectionProps } from "../extensions";
 
 export const EXTENSIONS = Object.values(
   import.meta.glob<ParcelExtension>("../*/extension.{ts,tsx}", { eager: true, import: "extension" }),
@@ -15,8 +15,8 @@ export const EXTENSIONS = Object.values(
 
 const MARKS: ParcelMark[] = ["paid", "unpaid", "cancelled", "shipped-elsewhere", "reopened"];
 
-export function ParcelActions(props: { orders: string[]; onDone(): void; applies?: Record<ParcelMark, boolean> }) {
-  const { orders, onDone, applies } = props;
+export function ParcelActions(props: SelectionProps & { applies?: Record<ParcelMark, boolean> }) {
+  const { orders, mayBe, onDone, applies } = props;
   const { t } = useLocale();
   const marking = useRefreshingMutation<"parcels-mark">();
   const isCurrent = marking.variables?.orders.join() === orders.join();
@@ -25,7 +25,7 @@ export function ParcelActions(props: { orders: string[]; onDone(): void; applies
     <WhenUnlocked>
       {EXTENSIONS.map(
         ({ rank, SelectionActions }) =>
-          SelectionActions && <SelectionActions key={rank} orders={orders} onDone={onDone} />,
+          SelectionActions && <SelectionActions key={rank} orders={orders} mayBe={mayBe} onDone={onDone} />,
       )}
       <Menu>
         <Menu.Target>

@@ -113,7 +113,12 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
       </StateRow>
       <DetailTop>
         <ButtonRow>
-          <ParcelActions orders={[row.subject]} onDone={() => sheet.refetch()} applies={marksOf(order)} />
+          <ParcelActions
+            orders={[row.subject]}
+            mayBe={(...stages) => stages.includes(order.stage)}
+            onDone={() => sheet.refetch()}
+            applies={marksOf(order)}
+          />
           <WhenUnlocked>
             <SecondaryButton onClick={() => setEdited(row.subject)} data-testid="parcel-edit">
               {t("parcels.order.edit")}

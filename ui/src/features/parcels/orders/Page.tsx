@@ -1,14 +1,17 @@
 // The list of consumers' orders, with the bar of actions on the ticked ones.
 
+import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { useMemo } from "react";
-import type { ConsumerOrder, ParcelRow } from "../../../api/generated";
+import { useMemo, useState } from "react";
+import type { ConsumerOrder, ParcelFilter, ParcelRow, ParcelStage } from "../../../api/generated";
+import { useCall, useCallMutation } from "../../../api/hooks";
 import { EmptyState, PageFrame, PageHead, QuietButton, SecondaryButton, Warning } from "../../../components/Blocks";
 import { useShortcuts } from "../../../components/shortcuts";
 import { type Column, Table } from "../../../components/Table";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { ImportButton } from "../../../shared/ImportButton";
+import { BatchDialog } from "../batch/extension";
 import "../../../shared/list/list.css";
 import { navigate } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
@@ -58,7 +61,52 @@ function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
   return isNarrow ? columns.slice(0, 3) : columns;
 }
 
-function SelectionBar({ selection }: { selection: ReturnType<typeof useParcelSelection> }) {
+interface ListProps {
+  selection: ReturnType<typeof useParcelSelection>;
+  filter: ParcelFilter;
+  /** How many orders match the filter. */
+  total: number | undefined;
+}
+
+/** The ticked orders are at the list's stage until an action takes some out of the list. */
+function useSelectedStages(orders: string[], { filter: { stage }, total }: ListProps) {
+  const [totalWhenTicked] = useState(total);
+  const isOne = orders.length === 1;
+  const one = useCall({ call: "parcel", order: orders[0] ?? "" }, { enabled: isOne }).data?.order;
+  return (...stages: ParcelStage[]) => {
+    if (isOne && one) return stages.includes(one.stage);
+    if (stage && total === totalWhenTicked) return stages.includes(stage);
+    return stages.some((other) => other !== stage || total !== 0);
+  };
+}
+
+/** Shipping what waits comes first, or else importing. A selection or an open order has its own main button. */
+function NextStep({ selection, filter, total, isOrderOpen }: ListProps & { isOrderOpen: boolean }) {
+  const { t } = useLocale();
+  const all = useCallMutation<"parcels-select">((orders) => selection.tick(orders, true));
+  const isIdle = selection.ticked.size === 0 && !isOrderOpen && total !== undefined;
+  const ships = isIdle && filter.stage === "to-ship" && total !== 0;
+  return (
+    <>
+      {ships && (
+        <Button
+          size="sm"
+          loading={all.isPending}
+          onClick={() => all.mutate({ call: "parcels-select", filter })}
+          data-testid="parcels-ship-all"
+        >
+          {t("parcel-batch.ship-count", { number: total })}
+        </Button>
+      )}
+      <ImportButton label={t("parcels.list.import")} as="orders" isMain={isIdle && !ships} />
+      {all.data && <BatchDialog name="ship" orders={all.data} onClose={all.reset} />}
+      <ErrorBanner error={all.error} />
+    </>
+  );
+}
+
+function SelectionBar(props: ListProps) {
+  const { selection } = props;
   const { t } = useLocale();
   const client = useQueryClient();
   const orders = useMemo(() => [...selection.ticked], [selection.ticked]);
@@ -66,13 +114,13 @@ function SelectionBar({ selection }: { selection: ReturnType<typeof useParcelSel
     selection.markUsed();
     client.invalidateQueries({ queryKey: ["parcels-list"] });
   };
-  if (orders.length === 0) return null;
+  const mayBe = useSelectedStages(orders, props);
   return (
     <section className="sr-selection" aria-label={t("lists.selection.title")} data-testid="selection">
       <strong role="status" data-testid="selection-count">
         {t("lists.selection.count", { count: orders.length })}
       </strong>
-      <ParcelActions orders={orders} onDone={onDone} />
+      <ParcelActions orders={orders} mayBe={mayBe} onDone={onDone} />
       <QuietButton ml="auto" size="xs" onClick={selection.clear} data-testid="selection-clear">
         {t("lists.selection.clear")}
       </QuietButton>
@@ -87,12 +135,13 @@ export function ParcelsPage() {
   const { page, rowAt, onRange } = useParcelRows(filter);
   const selection = useParcelSelection(filter);
   const columns = useColumns(open !== null);
+  const list = { selection, filter, total: page.data?.total };
   useShortcuts({ Escape: () => show({}) });
   return (
     <PageFrame layout="list">
       <PageHead title={t("nav.parcels")}>
         <WhenUnlocked>
-          <ImportButton label={t("parcels.list.import")} as="orders" />
+          <NextStep {...list} isOrderOpen={open !== null} />
           {EXTENSIONS.map(({ rank, ListActions }) => ListActions && <ListActions key={rank} />)}
         </WhenUnlocked>
         <SecondaryButton size="sm" onClick={() => navigate(["parcels", "shops"])} data-testid="shops">
@@ -131,7 +180,7 @@ export function ParcelsPage() {
             />
           )}
           <ErrorBanner error={selection.error} />
-          <SelectionBar selection={selection} />
+          {selection.ticked.size > 0 && <SelectionBar {...list} />}
         </div>
         {open && (
           <aside className="sr-side-panel" aria-label={t("lists.beside")} data-testid="beside">

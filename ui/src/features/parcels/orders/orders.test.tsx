@@ -26,3 +26,29 @@ it("selects all matching orders, loaded or not, and keeps them after they have l
   fireEvent.click(screen.getByTestId("chip-shipped"));
   await waitFor(() => expect(screen.queryByTestId("selection")).toBeNull());
 });
+
+it("leads from shipping to declaring, and offers only what applies", async () => {
+  const orders = [1, 2].map((n) => `order:${ME}:LUMA-${n}`);
+  const plan = { shipped: orders, problems: [], warnings: [], shortages: [], short_parts: [] };
+  let total = orders.length;
+  renderApp(READY_SESSION, "#/parcels", {
+    "parcels-list": () => ({ rows: [], total, stages: { all: 2 }, statuses: {}, undeclared: {}, days: {} }),
+    "parcels-select": () => orders,
+    "parcels-ship-preview": () => plan,
+    "parcels-ship": () => {
+      total = 0;
+      return plan;
+    },
+    shops: () => [],
+  });
+  const offered = () => ["batch-ship", "batch-unship", "parcels-declare"].filter((id) => screen.queryByTestId(id));
+  fireEvent.click(await screen.findByTestId("parcels-ship-all"));
+  await waitFor(() => expect(screen.getByTestId("batch-sign")).toBeEnabled());
+  expect(offered()).toEqual(["batch-ship"]);
+  fireEvent.click(screen.getByTestId("batch-sign"));
+  await waitFor(() => expect(offered()).toEqual(["batch-unship", "parcels-declare"]));
+  expect(screen.getByTestId("batch-shipped")).toBeInTheDocument();
+  expect(screen.getByTestId("parcels-declare").dataset.variant).toBe("filled");
+  fireEvent.click(screen.getByTestId("selection-clear"));
+  expect(screen.getAllByTestId("import")[0]?.dataset.variant).toBe("filled");
+});

@@ -13,7 +13,7 @@ import { useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { saveFiles } from "../../../shared/saving";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import type { ParcelExtension } from "../extensions";
+import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 
 const PAPERS: ParcelPaper[] = ["pick-list", "slips", "customs", "cn23"];
 const MAX_LISTED = 20;
@@ -132,4 +132,7 @@ export function PrintButton({ orders }: { orders: string[] }) {
   );
 }
 
-export const extension: ParcelExtension = { rank: 20, SelectionActions: PrintButton };
+const SelectionActions = ({ orders, mayBe }: SelectionProps) =>
+  mayBe("to-ship", ...SENT) && <PrintButton orders={orders} />;
+
+export const extension: ParcelExtension = { rank: 20, SelectionActions };

@@ -12,7 +12,7 @@ import { HelpTopic } from "../../../shared/help";
 import { ImportButton } from "../../../shared/ImportButton";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { Problems } from "../batch/Problems";
-import type { ParcelExtension } from "../extensions";
+import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 
 const STATUSES: ParcelStatus[] = [
   "announced",
@@ -70,14 +70,16 @@ function SetStatus({ orders, onClose }: { orders: string[]; onClose(): void }) {
   );
 }
 
-function SelectionActions(props: { orders: string[] }) {
+function SelectionActions(props: SelectionProps) {
   const { t } = useLocale();
   const [orders, setOrders] = useState<string[]>();
   return (
     <WhenUnlocked>
-      <SecondaryButton onClick={() => setOrders(props.orders)} data-testid="parcel-set-status">
-        {t("parcel-tracking.set")}
-      </SecondaryButton>
+      {props.mayBe(...SENT, "shipped-elsewhere") && (
+        <SecondaryButton onClick={() => setOrders(props.orders)} data-testid="parcel-set-status">
+          {t("parcel-tracking.set")}
+        </SecondaryButton>
+      )}
       {orders && <SetStatus orders={orders} onClose={() => setOrders(undefined)} />}
     </WhenUnlocked>
   );
