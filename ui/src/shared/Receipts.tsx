@@ -80,20 +80,21 @@ export function ReceiptFacts({ receipt }: { receipt: GoodsReceipt }) {
 }
 
 /** Opens the count of a shipment that has packages, or may be a return, until we have received its delivery. */
-export function ReceiveButton({ view }: { view: ShipmentView }) {
+export function ReceiveButton({ view, isMain }: { view: ShipmentView; isMain: boolean }) {
   const { t } = useLocale();
   const { party } = useSession();
   const page = useCall({ call: "receipts", shipment: view.subject }).data;
   const isDone = view.stage === "delivered" && !page?.is_counting && page?.receipts.some((one) => one.party === party);
   const mayBeReturn = "partner" in view.consignor && idOf(view.consignee) === party;
-  const isOurOutbound = view.stage === "packed" && idOf(view.consignor) === party && idOf(view.consignee) !== party;
+  const isOfferedToUs = view.offer !== null && idOf(view.offer.to) === party;
+  const isOurOutbound = idOf(view.consignor) === party && idOf(view.consignee) !== party && !isOfferedToUs;
   if (isOurOutbound && !page?.is_counting) return null;
   if (isDone || view.stage === "cancelled" || (view.stage === "planned" && !mayBeReturn)) return null;
   const open = () => {
     window.location.hash = countUrl(view.subject);
   };
   return (
-    <SecondaryButton size="sm" onClick={open} data-testid="count-packages">
+    <SecondaryButton size="sm" variant={isMain ? "filled" : "default"} onClick={open} data-testid="count-packages">
       {t(page?.is_counting ? "receiving.continue" : "receiving.start")}
     </SecondaryButton>
   );

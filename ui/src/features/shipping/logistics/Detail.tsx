@@ -241,12 +241,12 @@ export function ShipmentDetail({ detail }: DetailProps) {
   const packing = useCall({ call: "packing-list", shipment: row.subject }, { enabled: view.type === "shipment" });
   const [{ needsInvoice, isLoading }, actions] = [useButtonFacts(detail), useOfferedActions(detail)];
   if (view.type !== "shipment") return null;
-  const first = view.legs[0];
-  const last = view.legs[view.legs.length - 1];
+  const [first, last] = [view.legs[0], view.legs.at(-1)];
   const delivered = view.movements.find((move) => move.event === "delivered");
   const recalled = row.recalled || detail.inherited_recalls.length > 0;
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
+  const isReceivingNext = isAwaited(view) && !isAtDestination(view);
   const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
     <DetailPage subject={row.subject}>
@@ -258,8 +258,8 @@ export function ShipmentDetail({ detail }: DetailProps) {
       <Actions
         detail={{ ...detail, actions }}
         isLoading={isLoading}
-        before={<ReceiveButton view={view} />}
-        hasMain={isAwaited(view) && !isAtDestination(view)}
+        before={<ReceiveButton view={view} isMain={isReceivingNext} />}
+        hasMain={isReceivingNext}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
         later={[...secondaryActions(view), INVOICE_KIND]}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}

@@ -72,6 +72,7 @@ describe("a shipment for a consignee without the app", () => {
 
   it("offers delivery first at the destination", async () => {
     expect(await buttonsAt(PLACE)).toEqual(["action-logistics.delivered", "action-logistics.exception-raised"]);
+    expect(screen.queryByTestId("count-packages")).toBeNull();
   });
 
   it("offers departure but not delivery en route", async () => {
