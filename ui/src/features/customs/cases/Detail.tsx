@@ -101,7 +101,11 @@ export function CustomsDetail({ detail }: DetailProps) {
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />
       )}
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
-      <Actions detail={others} pdfs={["customs-case"]} />
+      <Actions
+        detail={others}
+        hasMain={decides || (Boolean(one?.outdated) && may("customs.amended"))}
+        pdfs={["customs-case"]}
+      />
       <DetailTop>
         <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
         <CaseStatus view={view} />

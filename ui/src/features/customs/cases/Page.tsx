@@ -46,7 +46,6 @@ function FilingList() {
       chips={STATUS_FILTERS}
       columns={COLUMNS}
       empty={t("customs.empty")}
-      emptyAction={<NewFilingButton />}
       Detail={CustomsDetail}
     />
   );

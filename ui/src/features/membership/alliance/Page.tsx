@@ -188,7 +188,13 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
     <>
       <PageHead title={t("network.title")} subtitle={joinParts(page.name, t(`open.profile.${page.profile}`))}>
         {isAlliance && (
-          <Button size="sm" leftSection={<IconMailForward size={16} />} onClick={onInvite} data-testid="invite-open">
+          <Button
+            size="sm"
+            variant={pending.length > 0 ? "default" : "filled"}
+            leftSection={<IconMailForward size={16} />}
+            onClick={onInvite}
+            data-testid="invite-open"
+          >
             {t("network.invite")}
           </Button>
         )}

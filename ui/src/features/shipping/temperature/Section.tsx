@@ -37,7 +37,7 @@ function RaiseButton({ detail, page }: { detail: Detail; page: TemperaturePage }
   const body = { code: "temperature", note, place, at: { time, zone: utcOffset(new Date(time)) } };
   const raise = () => openPrefilled(EXCEPTION_KIND, body, { about: row.subject, back: window.location.hash });
   return (
-    <Button size="compact-sm" onClick={raise} data-testid="temperature-raise">
+    <Button size="compact-sm" onClick={raise} variant="default" data-testid="temperature-raise">
       {t("temperature.raise")}
     </Button>
   );
