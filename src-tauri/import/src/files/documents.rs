@@ -20,6 +20,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::Payload;
+use systems::supply_chain::records::ProductDefined;
 use trade::consumers;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
@@ -55,6 +56,8 @@ pub(super) struct Document {
     pub(super) partner: Option<NewPartner>,
     /// Likewise the shop of a consumer's order.
     pub(super) shop: Option<Arc<ImportShop>>,
+    /// Likewise its new products.
+    pub(super) products: Vec<(Subject, ProductDefined)>,
     pub(super) completion: Option<Completion>,
     /// None if there is nothing to sign.
     pub(super) build: Option<Build>,
@@ -328,7 +331,7 @@ pub(super) fn keep_valid(
 
 /// The records of these documents, after those of their partners that are new or incomplete.
 pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
-    let (mut changes, mut partners) = (Vec::new(), BTreeSet::new());
+    let (mut changes, mut partners, mut products) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     let mut stated = BTreeMap::<_, Vec<&Completion>>::new();
     for completion in documents.iter().filter_map(|document| document.completion.as_ref()) {
         stated.entry(&completion.partner).or_default().push(completion);
@@ -346,6 +349,11 @@ pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Resul
             && consumers::shop(workspace, &shop.partner)?.is_none()
         {
             changes.extend(shop.creation.iter().cloned());
+        }
+        for (product, defined) in &document.products {
+            if products.insert(product) && workspace.node.pending_entry(product)?.is_none() {
+                changes.push((Payload::ProductDefined(defined.clone()), PrivateValues::new()));
+            }
         }
         if let Some(Completion { partner, .. }) = &document.completion
             && let Some(all) = stated.remove(partner)

@@ -380,3 +380,16 @@ fn an_erps_export_has_sets_gross_prices_holds_and_split_orders() {
         assert_eq!((now.stage, now.sale.is_paid, &now.sale.lines), (stage, true, &lines));
     }
 }
+
+#[test]
+fn a_new_firm_makes_its_products_of_the_export() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let answers = json!({ "shop-product:007": "new-product", "shop-product:l-2": "new-product" });
+    assert_accepted(&run(&app, "orders", SHOPIFY, json!({ "answers": answers })), 3);
+    let product = call_ok(
+        &app,
+        json!({ "call": "open", "subject": order(&app, "#1").sale.lines[1].product }),
+    );
+    assert_eq!(product["row"]["name"]["en"], "Pendant");
+}

@@ -186,6 +186,7 @@ fn read_order(
         rows,
         head,
         known: known.as_ref(),
+        new_products: Default::default(),
     };
     let mut file = reader.read(&shop.details);
     vat::deduct_unstated(rows, &shop.details, packs, &mut file.sale);
@@ -196,6 +197,7 @@ fn read_order(
         id: rows.number.clone(),
         rows: vec![rows.first],
         shop: Some(Arc::clone(shop)),
+        products: reader.new_products.take(),
         ..Document::default()
     };
     let changes = if let Some(known) = &known {

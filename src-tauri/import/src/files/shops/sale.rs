@@ -9,12 +9,19 @@ use crate::files::context::Context;
 use formats::answers::{Question, question_id};
 use formats::currencies::{self, Currency};
 use formats::table::Symbol;
+use ledger::Subject;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
+use systems::shared::goods::{LocalText, Unit};
+use systems::supply_chain::records::ProductDefined;
 use trade::consumers::types::{ConsumerOrder, Shop, ShopLine, ShopSale};
 
 /// Offered for an export that names no currency. An order without amounts gets the first.
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
+/// Characters of a listing's title that become a new product's name.
+const MAX_NAME: usize = 100;
 const PRODUCT_TOPIC: &str = "shop-product";
+const NEW_PRODUCT: &str = "new-product";
 const NOT_SHIPPED: &str = "not-shipped";
 
 /// An order as the file has it.
@@ -30,6 +37,8 @@ pub(super) struct SaleReader<'a> {
     pub(super) rows: &'a OrderRows<'a>,
     pub(super) head: &'a Head,
     pub(super) known: Option<&'a ConsumerOrder>,
+    /// The products that the answers make of its lines.
+    pub(super) new_products: RefCell<Vec<(Subject, ProductDefined)>>,
 }
 
 impl SaleReader<'_> {
@@ -167,6 +176,28 @@ impl SaleReader<'_> {
             .unwrap_or_else(|| CURRENCIES[0].to_owned())
     }
 
+    /// A product in pieces, with the SKU as its number and the title as its name.
+    fn new_product(&self, sold: &ShopLine) -> Option<Subject> {
+        let subject = Subject::owned("product", &self.context.workspace.party(), &sold.sku).ok()?;
+        let title = if sold.title.is_empty() { &sold.sku } else { &sold.title };
+        let (mut name, text) = (LocalText::default(), String::from_iter(title.chars().take(MAX_NAME)));
+        let is_chinese = text.chars().any(formats::spelling::is_han);
+        *(if is_chinese { &mut name.zh } else { &mut name.en }) = Some(text.trim().to_owned());
+        let defined = ProductDefined {
+            number: sold.sku.clone(),
+            gtin: None,
+            name,
+            description: None,
+            unit: Unit::H87,
+            net_grams: None,
+            hs: None,
+            tariff: None,
+            brought: None,
+        };
+        self.new_products.borrow_mut().push((subject.clone(), defined));
+        Some(subject)
+    }
+
     /// What is shipped for a line: found by its SKU, or by its title if it has none.
     fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
         let (rows, sold) = (self.rows, &line.sold);
@@ -213,12 +244,18 @@ impl SaleReader<'_> {
                 return Some(whole(stored.product.clone()));
             }
         }
+        let choices: &[&str] = if sold.sku.is_empty() {
+            &[NOT_SHIPPED]
+        } else {
+            &[NEW_PRODUCT, NOT_SHIPPED]
+        };
         let asked = Question {
             row: Some(line.row),
-            ..question(PRODUCT_TOPIC, text, &[NOT_SHIPPED])
+            ..question(PRODUCT_TOPIC, text, choices)
         };
         rows.ask("product", asked, |answer| match find(answer) {
             _ if answer == NOT_SHIPPED => Some(whole(None)),
+            _ if answer == NEW_PRODUCT => Some(whole(Some(self.new_product(sold)?))),
             Some(product) => Some(whole(Some(product.subject.clone()))),
             None => Some(sets::divide(sold, sets::parse(answer, sold, find)?)),
         })
