@@ -66,6 +66,15 @@ fn customer(app: &App) -> Value {
     json!({ "partner": partner.unwrap()["subject"] })
 }
 
+/// The review warns, and only the next instalment counts as punctual.
+fn repay_all_early(app: &App, loan: &str) {
+    let review = call_ok(app, step(loan, "repayment-confirmed", Some(1_225_000)));
+    assert!(review.to_string().contains("consequence.loan-prepaid"));
+    sign_review(app, &review);
+    let assessment = call_ok(app, json!({ "call": "lending-assessment", "subject": loan }));
+    assert_eq!(assessment["firms"][0]["payments"]["on_time"], 1);
+}
+
 #[test]
 fn a_firm_alone_keeps_a_loan_to_a_customer() {
     let folder = TestFolder::new();
@@ -115,7 +124,7 @@ fn a_firm_alone_keeps_a_loan_to_a_customer() {
         "lending.too-much"
     );
     // A mistake that closed the loan is taken back.
-    repay(1_225_000);
+    repay_all_early(&app, loan);
     assert_eq!(call(json!({ "call": "lending-book" }))["positions"], json!([]));
     repay(-927_000);
     assert_eq!(balance(), [318_000, 0, 900_000]);

@@ -111,6 +111,7 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
         .saturating_sub(entered::<Money>(signing, AMOUNT_FIELD).map_or(0, |money| money.amount));
     let (code, amount) = match record.step {
         LoanStep::Accepted => return agreement_effects(signing, [&state.lender, &state.borrower], schedule),
+        LoanStep::PaidOut => ("consequence.loan-paid-out", schedule.amount.amount),
         LoanStep::Received => ("consequence.loan-received", schedule.amount.amount),
         LoanStep::RepaymentConfirmed => ("consequence.loan-left", left),
         LoanStep::Settled => ("consequence.loan-waived", left),
@@ -118,10 +119,18 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
         LoanStep::Contested => ("consequence.loan-contested", 0),
         _ => return Ok(Vec::new()),
     };
-    Ok(vec![effect_message(
-        code,
-        [("amount", money(amount, &schedule.amount.currency))],
-    )])
+    let effect = |code, amount| effect_message(code, [("amount", money(amount, &schedule.amount.currency))]);
+    let mut effects = vec![effect(code, amount)];
+    if record.step == LoanStep::RepaymentConfirmed {
+        let coming = schedule.lines.iter().filter(|line| line.days_late == 0);
+        let next = coming.map(|line| line.amount() - line.paid).find(|open| *open > 0);
+        let expected = sheet.overdue + next.unwrap_or_default();
+        if sheet.open.saturating_sub(left) > expected.max(sheet.reported) {
+            effects.push(effect("consequence.loan-prepaid", expected));
+        }
+        effects.extend((!state.is_one_sided()).then(|| effect_message("consequence.loan-needs-consent", [])));
+    }
+    Ok(effects)
 }
 
 fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Result<Vec<SigningEffect>> {

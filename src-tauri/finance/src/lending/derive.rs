@@ -62,8 +62,9 @@ impl BusinessSystem for Lending {
         let Some((_, borrower)) = obligors.first() else {
             return Ok(());
         };
+        let repaid = &figures.repaid[..figures.repaid.len().min(instalments_begun(derivation, &figures))];
         for (_, obligor) in &obligors {
-            relate_payments(derivation, obligor, &figures.repaid, &overdue);
+            relate_payments(derivation, obligor, repaid, &overdue);
         }
         if figures.is_open {
             add_exposure(derivation, &obligors, figures.outstanding.as_ref());
@@ -111,6 +112,15 @@ fn add_exposure(derivation: &Derivation<'_>, obligors: &[(&'static str, PartyRef
             amount: outstanding.map(|money| money.amount),
         });
     }
+}
+
+/// How many instalments have fallen due, and the next. One large repayment is not a long record of punctual ones.
+fn instalments_begun(derivation: &Derivation<'_>, figures: &Figures) -> usize {
+    let schedule = figures.loan.as_ref().and_then(|loan| loan.sheet.schedule.as_ref());
+    let lines = schedule.into_iter().flat_map(|schedule| &schedule.lines);
+    1 + lines
+        .take_while(|line| line.day.parse().is_ok_and(|due| derivation.is_day_past(due)))
+        .count()
 }
 
 fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, repaid: &[u32], overdue: &[NaiveDate]) {
