@@ -89,6 +89,10 @@ impl BusinessSystem for Credit {
             .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
     }
 
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        matches!(payload, Payload::FinanceOffered(_)).then_some("consequence.finance-offer-changeable")
+    }
+
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut effects = sign_preview::signing_effects(signing)?;
         effects.extend(lending::signing_effects(signing)?);

@@ -26,7 +26,8 @@ pub(super) fn add(derivation: &Derivation<'_>, loan: &Loan) -> Result<()> {
     let entry = |code, time| entry_with_party(code, row, time, row.other.clone().unwrap_or_default());
     if derivation.is_open() {
         for (code, column, amount) in loan_lines(derivation, loan) {
-            let mut task = entry(code, row.due.clone());
+            // A confirmation is not due with the next instalment.
+            let mut task = entry(code, row.due.clone().filter(|_| !code.starts_with("loan-confirm")));
             let currency = loan
                 .sheet
                 .schedule

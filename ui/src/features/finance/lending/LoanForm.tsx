@@ -30,11 +30,11 @@ const FIELDS: Field[] = [
 ];
 
 /** Monthly instalments for a year from today, or the terms of the proposal that is answered or signed again. */
-function initialValues(prefill: Body, me: string | null): FormValues {
+function initialValues(prefill: Body, me: string | null, usuallyLends: boolean): FormValues {
   const start = parseDate(dateInputInDays(0).text)?.day ?? "";
   const maturity = `${Number(start.slice(0, 4)) + 1}${start.slice(4).replace("02-29", "02-28")}`;
   const { lender, borrower } = prefill as { lender?: PartyRef; borrower?: PartyRef };
-  const lends = !lender || idOf(lender) === me;
+  const lends = lender ? idOf(lender) === me : usuallyLends;
   const usual = { start, maturity, method: "annuity", interval_months: 1, grace_days: 30 };
   const stated = { ...usual, ...prefill, ...(prefill.loan_terms as Body) };
   const sides = { direction: lends ? "lend" : "borrow", other: lends ? borrower : lender };
@@ -79,7 +79,9 @@ function Preview({ body }: { body: Body }) {
 
 export function LoanForm(page: FormPageProps) {
   const { t } = useLocale();
-  const { party } = useSession();
+  const { party, party_view, shared } = useSession();
+  // A firm on its own mostly records what it has lent to a customer.
+  const usuallyLends = !shared || !!party_view?.profile.roles.includes("lender");
   const prefill = prefillOf(page);
   return (
     <CallForm
@@ -88,7 +90,7 @@ export function LoanForm(page: FormPageProps) {
       subtitle={t("lending.form-why")}
       about={null}
       fields={FIELDS}
-      initial={initialValues(prefill, party)}
+      initial={initialValues(prefill, party, usuallyLends)}
       request={reviewCall}
       below={(body) => <Preview body={body} />}
     />
