@@ -1030,6 +1030,10 @@ combine?: boolean,
  */
 afresh?: boolean, 
 /**
+ * Of a new credit note: in place of `lines`, credit the goods that have come back, if any.
+ */
+returned?: boolean, 
+/**
  * The fees, freight included; those that are not listed are not billed.
  */
 fees?: Array<BillingFee>, 
@@ -1090,7 +1094,11 @@ bank: BankNotice | null,
 /**
  * How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
  */
-rejected?: number, };
+rejected?: number, 
+/**
+ * Of our sale to a customer without a key: what has come back, if anything.
+ */
+returns?: OrderReturns, };
 
 export type BillingQuantity = { 
 /**
@@ -4194,6 +4202,40 @@ file: string,
  * A new sender needs `code` or `anchor`.
  */
 choices?: PartnerFileChoices, }
+| { "call": "supplier-invoices", 
+/**
+ * Only those of this purchase, in the order of its file.
+ */
+order?: string, 
+/**
+ * Only those to pay, the earliest due first.
+ */
+unpaid: boolean, 
+/**
+ * Part of the invoice's or the purchase's number, or of the supplier's name.
+ */
+text: string, 
+/**
+ * First row, from 0.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
+| { "call": "supplier-invoice-mark", 
+/**
+ * Its purchase.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * Whether we have paid what is open.
+ */
+paid: boolean, }
 | { "call": "sender-code", }
 | { "call": "partner-mail-answer", 
 /**
@@ -14286,6 +14328,20 @@ export type OrderPartContent = { "lines": Array<Line> } | { "received": Array<Re
 
 export type OrderPurpose = "enquiry" | "quotation" | "sale" | "purchase" | "change";
 
+export type OrderReturns = { 
+/**
+ * The quantity of each line.
+ */
+quantities: Array<Quantity>, 
+/**
+ * The shipments that brought them.
+ */
+shipments: Array<ReturnShipment>, 
+/**
+ * The invoices that still bill some of them.
+ */
+to_credit: Array<string>, };
+
 export type OrderSheet = { 
 /**
  * When it was ordered, or else last quoted.
@@ -17888,7 +17944,11 @@ affected: Quantity,
 /**
  * What we have entered, and at least what recorded shipments took back.
  */
-recovered: Quantity, };
+recovered: Quantity, 
+/**
+ * What else is in our own stock: returns from customers. The other two figures count them with those customers.
+ */
+taken_back?: Quantity, };
 
 export type RecallAnswer = "awaited" | "acknowledged" | "done";
 
@@ -18282,7 +18342,11 @@ remarks?: string,
 /**
  * Whether the receipt is the delivery to the consignee; none: yes, where it can be.
  */
-delivers?: boolean, };
+delivers?: boolean, 
+/**
+ * Whether to sign the goods receipts of the preview's `orders` too; none: no.
+ */
+receives_orders?: boolean, };
 
 export type ReceiptPreview = { 
 /**
@@ -18301,6 +18365,10 @@ exceptions: Array<ExceptionCode>,
  * Whether it could be the delivery.
  */
 may_deliver: boolean, 
+/**
+ * The numbers of our purchases that it could receive with the quantities shipped, if any.
+ */
+orders?: Array<string>, 
 /**
  * The other firms that will read it.
  */
@@ -18920,6 +18988,8 @@ export type Replies = {
 "parcel-declared": ParcelDeclared,
 "partner-file-preview": PartnerFileReport,
 "partner-file-import": PartnerFileReport,
+"supplier-invoices": SupplierInvoicePage,
+"supplier-invoice-mark": SignResult,
 "sender-code": string,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
@@ -19253,6 +19323,28 @@ product: string,
 quantity: Quantity, };
 
 export type ReturnReason = "withdrawal" | "defect" | "wrong" | "description" | "recall";
+
+export type ReturnShipment = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * RecordId of its plan; voiding that takes back the return.
+ */
+record: string, 
+/**
+ * The day of its delivery.
+ */
+day: string, 
+/**
+ * The quantity of each line of the order.
+ */
+quantities: Array<Quantity>, };
 
 export type ReturnStatus = "asked" | "agreed" | "reported" | "unpaid" | "ended" | "refunded";
 
@@ -20149,7 +20241,8 @@ rows: Array<Row>,
  */
 marks?: Array<NamesakeMarks>, 
 /**
- * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
+ * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`,
+ * `serial`, `words`.
  */
 read_as: string, 
 /**
@@ -21889,6 +21982,46 @@ parts: Array<PackagingPart>,
  * As declared.
  */
 within_limits: boolean, };
+
+export type SupplierInvoice = { 
+/**
+ * As the newest file states it.
+ */
+invoice: StatedInvoice, 
+/**
+ * The purchase of that file.
+ */
+order: string, 
+/**
+ * Our number of that purchase.
+ */
+order_number: string, 
+/**
+ * Our partner's subject.
+ */
+partner: string, 
+/**
+ * Its name.
+ */
+supplier: LocalText, 
+/**
+ * We have paid what the supplier still states as open.
+ */
+is_marked_paid: boolean, };
+
+export type SupplierInvoicePage = { 
+/**
+ * The invoices.
+ */
+rows: Array<SupplierInvoice>, 
+/**
+ * How many there are on all pages.
+ */
+total: number, 
+/**
+ * What is to be paid of all those, by currency.
+ */
+open: Array<Money>, };
 
 export type SuspectSerial = { 
 /**
