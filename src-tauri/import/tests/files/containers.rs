@@ -328,6 +328,26 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
 }
 
 #[test]
+fn statuses_follow_a_corrected_container_number() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    jobs(&app, &[&format!("J,{A},,")]);
+    report(
+        &app,
+        A,
+        "Load,Ningbo,03-04,ONE 1W; Discharge,Singapore,03-12,ONE 1W; Load,Singapore,03-14,TWO 2W",
+    );
+    let seen = || shown(&app, "J", "/status /place/name /conveyance /history/2/kind");
+    let before = seen();
+    for number in [B, C, A] {
+        let mut amendment = call_ok(&app, json!({ "call": "open", "subject": subject(&app, "J") }))["amendment"].take();
+        amendment["body"]["details"]["container"] = json!(number);
+        sign_review(&app, json!({ "call": "review", "payloads": [amendment] }));
+        assert_eq!(seen(), before, "{number}");
+    }
+}
+
+#[test]
 fn a_booking_gets_its_containers_and_a_reused_one_its_job() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);

@@ -121,7 +121,40 @@ impl Journey {
                 journey.packages = count.packages.unwrap_or(state.packages);
             }
         }
+        journey.follow_container_numbers(&Vec::from_iter(
+            found.records.iter().filter_map(|one| plan_of(&one.payload)),
+        ));
         Ok((state.stage != Stage::Cancelled).then_some(journey))
+    }
+
+    /// An amendment that replaces container numbers one for one corrects them, so their reports go along.
+    fn follow_container_numbers(&mut self, plans: &[&ShipmentPlanned]) {
+        let only_in = |plan: &ShipmentPlanned, other: &ShipmentPlanned| -> Vec<String> {
+            let own = plan
+                .containers()
+                .filter(|number| other.containers().all(|known| known != *number));
+            own.cloned().collect()
+        };
+        for (before, after) in plans.iter().zip(plans.iter().skip(1)) {
+            let (gone, come) = (only_in(before, after), only_in(after, before));
+            for (old, new) in gone.iter().zip(&come) {
+                if gone.len() != come.len() || self.plan.containers().any(|known| known == old) {
+                    continue;
+                }
+                let reports = self
+                    .log
+                    .entries
+                    .iter_mut()
+                    .chain(&mut self.log.removed_entries)
+                    .chain(&mut self.shared);
+                let settled = self.log.settled_rollovers.iter_mut().map(|(container, _)| container);
+                for number in reports.map(|report| &mut report.container).chain(settled).flatten() {
+                    if *number == *old {
+                        number.clone_from(new);
+                    }
+                }
+            }
+        }
     }
 
     /// A shipment of the same planner.
