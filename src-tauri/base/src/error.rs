@@ -128,6 +128,7 @@ error_codes! {
     BulkCancelled = "bulk.cancelled",
     BulkDelivered = "bulk.delivered",
     BulkElsewhere = "bulk.elsewhere",
+    BulkEtaEarly = "bulk.eta-early",
     BulkHeld = "bulk.held",
     BulkNoCargo = "bulk.no-cargo",
     BulkNotArrived = "bulk.not-arrived",

@@ -3,6 +3,7 @@
 use super::shipment::Shipment;
 use super::types::{BulkEdit, BulkValue, FreightEdit, StopChange};
 use super::{Step, route, time_at};
+use crate::tracking::times::DAY_MILLIS;
 use base::error::{ErrorCode, Result};
 use formats::freight_words::MAX_FREE_DAYS;
 use formats::values::Decimal;
@@ -42,6 +43,16 @@ fn set_time(step: &mut Step, field: &str, old: &mut Option<Time>, new: Option<Ti
 }
 
 pub(super) fn edit(shipment: &Shipment, us: &Party, edit: &BulkEdit) -> Result<Step> {
+    let departed = shipment.last_departure().map(|movement| movement.at.time);
+    let departure = departed.or(edit.departs).or(shipment.leg.departs);
+    // A day without a time is its last moment.
+    if edit
+        .eta
+        .zip(departure)
+        .is_some_and(|(eta, departure)| eta.plus_millis(DAY_MILLIS) < departure)
+    {
+        return Err(ErrorCode::BulkEtaEarly.into());
+    }
     amend(shipment, us, |amendment, step| {
         let plan = &mut amendment.details;
         for (field, old, new) in [

@@ -115,6 +115,8 @@ fn a_train_runs_from_departure_to_delivery() {
     );
     assert_eq!(step(), "arrive");
 
+    let last_year = json!({ "edit": { "eta": hours_ago(8_000)["time"] } });
+    assert_eq!(apply(&app, train, last_year), json!({ "bulk.eta-early": 41 }));
     let eta = json!({ "edit": { "eta": "2099-01-05T22:59:59.999Z" } });
     assert_eq!(apply(&app, train, eta.clone()), all);
     assert_eq!(apply(&app, train, eta), json!({ "bulk.unchanged": 41 }));

@@ -20,7 +20,7 @@ function Change({ change, zoneOf }: { change: BulkChange; zoneOf: ZoneOf }) {
     if ("text" in value) return value.text;
     if ("stage" in value) return t(`states.${value.stage}`);
     if ("places" in value) return value.places.map(f.town).join(" → ");
-    return f.zoned(value.time.time, zoneOf(value.time.place));
+    return f.zoned(value.time.time, zoneOf(value.time.place), true);
   };
   return (
     <span className="sr-bulk-change">

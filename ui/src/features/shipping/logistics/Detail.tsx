@@ -13,6 +13,7 @@ import {
   Paragraph,
   Section,
   StateRow,
+  Warning,
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
 import { ShipmentInvoices } from "../../../shared/billing/Tables";
@@ -122,8 +123,12 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
   };
   const missing = row.discrepancy?.missing ?? 0;
   const sent = row.quantity?.value ?? 0;
+  const departed = view.stage !== "delivered" && view.movements.find(({ event }) => event === "departed");
+  const isEtaEarly =
+    departed && view.expected && Date.parse(view.expected) + 24 * HOUR_MS < Date.parse(departed.at.time);
   return (
     <>
+      {isEtaEarly && <Warning>{t("errors.bulk.eta-early")}</Warning>}
       {missing > 0 && !view.exceptions.some(({ code }) => code === "shortage") && (
         <Banner tone="refused" id="shortage-banner" title={t("states.shortage")}>
           {t("shipments.short", { counted: f.number(sent - missing), sent: f.number(sent) })}
