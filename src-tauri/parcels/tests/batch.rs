@@ -189,6 +189,13 @@ fn none_of_several_numbers_is_chosen() {
     let reply = firm.call(json!({ "call": "parcels-numbers", "content": encode_base64(sheet.as_bytes()) }));
     assert_eq!(left_out(&reply), ["#1", "#2", "#3"]);
     assert_eq!(firm.read(&orders[3]).numbers.last_mile_tracking.unwrap(), "LM260003");
+    firm.call(json!({ "call": "parcels-mark", "orders": [orders[0]], "mark": "cancelled" }));
+    let reply =
+        firm.call(json!({ "call": "parcels-numbers", "content": encode_base64(b"#1,YT260008\n#2,YT260009\n") }));
+    assert_eq!(
+        json!([reply["warnings"][0]["number"], reply["warnings"][1]]),
+        json!(["#1", null])
+    );
 }
 
 pub(super) fn further(firm: &ShopFixture, parts: &Value, is_replacement: bool) -> Vec<Subject> {

@@ -11,7 +11,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::S10;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ParcelNumbers, Shop};
+use trade::consumers::types::{ConsumerOrder, ParcelNumbers, ParcelStage, Shop};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -305,6 +305,19 @@ pub(super) fn save(
     })?;
     numbering.store(&losers)?;
     numbering.report.orders = numbering.store(&assigned)?;
+    for (order, numbers) in assigned.values() {
+        let is_stopped = matches!(
+            order.stage,
+            ParcelStage::Cancelled | ParcelStage::Unpaid | ParcelStage::OnHold
+        );
+        if is_stopped && numbers.tracking.is_some() {
+            let (number, reason) = (
+                order.sale.number.clone(),
+                numbering.run.text("parcel-batch.label-unwanted", &[]),
+            );
+            numbering.report.warnings.push(ParcelNumberProblem { number, reason });
+        }
+    }
     workspace.node.wait_for_views();
     let problems = numbering.run.problems.into_iter().map(|problem| ParcelNumberProblem {
         number: problem.number,

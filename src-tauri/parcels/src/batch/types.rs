@@ -113,6 +113,8 @@ pub struct NumberedParcels {
     /// How many of them had these before.
     pub unchanged: u32,
     pub problems: Vec<ParcelNumberProblem>,
+    /// Orders that have their number, but are not to be shipped.
+    pub warnings: Vec<ParcelNumberProblem>,
     /// How many of the problems `replace` resolves.
     pub conflicts: u32,
     /// Whether `replace` would remove the statuses of an earlier number, or has done so.

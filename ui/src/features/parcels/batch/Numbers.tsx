@@ -24,7 +24,7 @@ interface Attempt {
   error?: unknown;
 }
 
-const hasFailed = ({ error, reply }: Attempt) => Boolean(error || reply?.problems.length);
+const hasFailed = ({ error, reply }: Attempt) => Boolean(error || reply?.problems.length || reply?.warnings.length);
 
 /** Saves in turn, so that the scanner need not wait. Newest first. */
 function useAttempts() {
@@ -64,6 +64,7 @@ function Outcomes({ attempts, save }: ReturnType<typeof useAttempts>) {
       )}
       <ErrorBanner error={error} onRetry={() => save(name, input)} />
       <Problems problems={reply?.problems} />
+      <Problems problems={reply?.warnings} title="parcel-batch.to-check" />
       {reply?.has_statuses && (
         <Paragraph>{t(reply.conflicts ? "parcel-batch.statuses-ask" : "parcel-batch.statuses-removed")}</Paragraph>
       )}

@@ -10,7 +10,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   const shortages = [{ product: "LAMP", text: "LAMP is short", can_make: true }];
   const parts = [{ order: `order:${ME}:LUMA-3` }];
   const plan = { shipped: orders.slice(0, 2), problems: [], warnings: [], shortages, short_parts: parts };
-  const saved = { orders: [], unchanged: 0, problems: [], conflicts: 0, has_statuses: false };
+  const saved = { orders: [], unchanged: 0, problems: [], warnings: [], conflicts: 0, has_statuses: false };
   const refusals = [{ ...saved, problems: [{ number: "1", reason: "Has a number" }], conflicts: 1 }];
   const core = renderApp(READY_SESSION, "#/parcels", {
     "parcels-list": () => ({ rows: [], total: 3, stages: { all: 3 }, statuses: {}, undeclared: {}, days: {} }),
