@@ -180,10 +180,13 @@ export function useCallMutation<N extends Call["call"]>(onSuccess?: (reply: Repl
   });
 }
 
-/** Runs a call that may change any reply, and refetches all queries after it. */
-export function useRefreshingMutation<N extends Call["call"]>() {
+/** Runs a call that may change any reply, and refetches all queries after it. `onSuccess` outlasts its page. */
+export function useRefreshingMutation<N extends Call["call"]>(onSuccess?: (reply: ReplyOf<CallNamed<N>>) => void) {
   const client = useQueryClient();
-  return useCallMutation<N>(() => client.invalidateQueries());
+  return useCallMutation<N>((reply) => {
+    onSuccess?.(reply);
+    return client.invalidateQueries();
+  });
 }
 
 /**

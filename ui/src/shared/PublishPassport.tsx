@@ -15,15 +15,18 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
   const [typedUrl, setBaseUrl] = useState<string | null>(null);
   const [folder, setFolder] = useState(status.folder ?? "");
   const baseUrl = typedUrl ?? status.base_url ?? "";
-  const publish = useRefreshingMutation<"passport-publish">();
+  const publish = useRefreshingMutation<"passport-publish">(({ archive }) => archive && saveFiles([archive]));
   const { data: made, error, variables: sent } = publish;
   const isSaved = useIsSaved(made?.archive);
   const site = made?.archive && !isSaved ? undefined : made;
   const run = () =>
-    publish.mutate(
-      { call: "passport-publish", subject, outdated: true, base_url: baseUrl.trim() || undefined, out: folder },
-      { onSuccess: ({ archive }) => archive && saveFiles([archive]) },
-    );
+    publish.mutate({
+      call: "passport-publish",
+      subject,
+      outdated: true,
+      base_url: baseUrl.trim() || undefined,
+      out: folder,
+    });
   const errorAt = (field: string) => error?.field === field && errorMessage(t, error);
   const target = { name: sent?.out, url: status.base_url };
   return (

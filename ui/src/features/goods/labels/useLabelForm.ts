@@ -82,7 +82,7 @@ export function useLabelForm(page: SerialsPage, series?: string) {
   const [wasSubmitted, setSubmitted] = useState(false);
   const empty = emptyFields(values, printer.symbol);
   const issue = useRefreshingMutation<"serials-issue">();
-  const print = useRefreshingMutation<"labels">();
+  const print = useRefreshingMutation<"labels">((made) => saveFiles([made.file]));
   const update = (change: Partial<Values>) => setValues((before) => ({ ...before, ...change }));
   const [settled] = useDebouncedValue(
     useMemo(() => ({ values, printer }), [values, printer]),
@@ -103,11 +103,7 @@ export function useLabelForm(page: SerialsPage, series?: string) {
     },
     { keepPrevious: true },
   );
-  const save = (now: Values) =>
-    print.mutate(
-      { call: "labels", request: requestOf(subject, now, printer) },
-      { onSuccess: (made) => saveFiles([made.file]) },
-    );
+  const save = (now: Values) => print.mutate({ call: "labels", request: requestOf(subject, now, printer) });
   const submit = () => {
     const source = sourceOf(values);
     setSubmitted(true);

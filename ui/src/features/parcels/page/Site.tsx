@@ -18,13 +18,16 @@ function StaticFields({ baseUrl, folder }: { baseUrl: string; folder: string | n
   const { t, f } = useLocale();
   const [out, setOut] = useState(folder ?? "");
   const [all, setAll] = useState(false);
-  const { mutate, data: site, error, isPending, variables: sent } = useRefreshingMutation<"parcels-pages">();
+  const {
+    mutate,
+    data: site,
+    error,
+    isPending,
+    variables: sent,
+  } = useRefreshingMutation<"parcels-pages">(({ archive }) => archive && saveFiles([archive]));
   // A second archive must not lack the pages of a first that was never uploaded.
   const write = () =>
-    mutate(
-      { call: "parcels-pages", base_url: baseUrl.trim() || undefined, out, all: all || Boolean(site?.archive) },
-      { onSuccess: ({ archive }) => archive && saveFiles([archive]) },
-    );
+    mutate({ call: "parcels-pages", base_url: baseUrl.trim() || undefined, out, all: all || Boolean(site?.archive) });
   return (
     <>
       <TextInput
@@ -34,7 +37,12 @@ function StaticFields({ baseUrl, folder }: { baseUrl: string; folder: string | n
         onChange={(event) => setOut(event.currentTarget.value)}
         data-testid="parcel-pages-folder"
       />
-      <Checkbox label={t("parcel-page.all")} checked={all} onChange={(event) => setAll(event.currentTarget.checked)} />
+      <Checkbox
+        label={t("parcel-page.all")}
+        description={t("parcel-page.all-why")}
+        checked={all}
+        onChange={(event) => setAll(event.currentTarget.checked)}
+      />
       <ErrorBanner error={error} />
       {site && (
         <Paragraph role="status" data-testid="parcel-pages-written">

@@ -3,9 +3,9 @@
 import { MantineProvider } from "@mantine/core";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { fireEvent, render, screen } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { createQueryClient } from "../../../api/hooks";
-import { setTransport } from "../../../api/host";
+import * as host from "../../../api/host";
 import { SessionProvider } from "../../../shared/session";
 import { mockTransport, READY_SESSION } from "../../../test/mock-core";
 import { requestsOf } from "../../../test/render";
@@ -27,8 +27,8 @@ it("shows a request, takes what is missing, and previews the page", async () => 
     "parcels-site": () => ({ base_url: null, folder: "/site" }),
     "parcels-pages": () => ({ base_url: "https://luma.example", pages: 3, lots: 1, gaps, archive: null }),
   };
-  setTransport(core);
-  render(
+  host.setTransport(core);
+  const page = render(
     <MantineProvider env="test">
       <QueryClientProvider client={createQueryClient()}>
         <SessionProvider session={READY_SESSION}>
@@ -50,4 +50,11 @@ it("shows a request, takes what is missing, and previews the page", async () => 
   fireEvent.click(screen.getByTestId("parcel-page-open"));
   const preview = await screen.findByTestId("parcel-page-preview");
   await expect.poll(() => preview.shadowRoot?.querySelector("h1")?.textContent).toBe("Shipped");
+
+  const save = vi.fn().mockResolvedValue("/pages.zip");
+  vi.spyOn(host, "fileSaver").mockResolvedValue(save);
+  core.overrides["parcels-pages"] = () => ({ archive: { name: "pages.zip", content: "" } });
+  fireEvent.click(screen.getByTestId("parcel-pages-write"));
+  page.unmount();
+  await expect.poll(() => save.mock.calls).toEqual([["pages.zip", ""]]);
 });
