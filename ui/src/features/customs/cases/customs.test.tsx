@@ -45,12 +45,16 @@ describe("declaring a shipment", () => {
     const transport = openDeclarePage();
     expect((await screen.findByTestId("drawn")).textContent).toContain("Manufacturer");
     fireEvent.click(within(screen.getByTestId("way-eu-h1")).getByRole("button"));
+    fireEvent.change(await screen.findByTestId("rate-per-euro"), { target: { value: "1.25" } });
     fireEvent.click(await screen.findByTestId("review"));
     await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
     const [review] = requestsOf(transport, "review");
     const { body, private: privateFields } = filingDraft();
     expect(review?.payloads).toEqual([{ kind: "customs.filed.1", body }]);
-    expect(review?.private?.[0]).toMatchObject(privateFields);
+    expect(review?.private?.[0]).toMatchObject({
+      ...privateFields,
+      persons: { ...(privateFields.persons as object), euro: "0.8" },
+    });
   });
 
   it("shows a live finding at its field, linked to the source", async () => {

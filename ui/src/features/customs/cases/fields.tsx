@@ -1,12 +1,13 @@
 // Custom form fields for customs declarations and their responses.
 
 import { Input, Radio, TextInput } from "@mantine/core";
+import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Digits, Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { decimalToInput, parseDecimal } from "../../../shared/form/numbers";
+import { decimalToInput, decimalToTrimmedInput, parseDecimal } from "../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
 import { viewOf } from "../../../shared/payload";
@@ -39,18 +40,37 @@ export const readOnlyField: CustomField = {
   fill: (value) => value,
 };
 
-/** An exchange rate: typed in the UI locale, stored with a decimal point. */
+/** The decimals that a stored rate has. */
+const RATE_SCALE = 6;
+
+/** A text that is no rate stays as it is, so that it is refused. */
+function inverseRate(text: string, scale: number): string {
+  const rate = parseDecimal(text);
+  return rate?.value ? decimalToTrimmedInput(Math.round(10 ** (rate.scale + scale) / rate.value), scale) : text;
+}
+
+/** Euros for one unit, stored with a decimal point. Customs publish the inverse, so either can be typed. */
 export const exchangeRateField: CustomField = {
   Input(props) {
-    const { value, set } = props;
+    const { t } = useLocale();
     const common = useInputProps(props);
+    const [perEuro, setPerEuro] = useState("");
+    const text = (props.value as string) ?? "";
+    const typePerEuro = (typed: string) => {
+      setPerEuro(typed);
+      props.set(inverseRate(typed, RATE_SCALE));
+    };
     return (
-      <TextInput
-        {...common}
-        inputMode="decimal"
-        value={(value as string) ?? ""}
-        onChange={(e) => set(e.currentTarget.value)}
-      />
+      <div className="sr-stack">
+        <TextInput
+          label={t("customs.rate-per-euro")}
+          inputMode="decimal"
+          value={inverseRate(perEuro, RATE_SCALE) === text ? perEuro : inverseRate(text, 4)}
+          onChange={(e) => typePerEuro(e.currentTarget.value)}
+          data-testid="rate-per-euro"
+        />
+        <TextInput {...common} inputMode="decimal" value={text} onChange={(e) => props.set(e.currentTarget.value)} />
+      </div>
     );
   },
   parse(value) {
