@@ -2,17 +2,17 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ComponentType, createContext } from "react";
-import type { Detail } from "../api/generated";
+import type { Detail, PartyRef } from "../api/generated";
 import { call } from "../api/host";
 import type { DetailProps } from "./SubjectLoader";
 
 export const ConsumerOrderPage = createContext<ComponentType<DetailProps> | null>(null);
 
+export const isOurShop = (who: PartyRef, us: string | null | undefined): boolean =>
+  "partner" in who && who.partner.startsWith(`partner:${us}:webshop.`);
+
 export const isConsumerOrder = ({ view }: Detail, us: string | null | undefined): boolean =>
-  view.type === "order" &&
-  !view.void &&
-  "partner" in view.buyer &&
-  view.buyer.partner.startsWith(`partner:${us}:webshop.`);
+  view.type === "order" && !view.void && isOurShop(view.buyer, us);
 
 /** A device that cannot read the shops learns why on their page, not on every page. */
 export function useHasShops(): boolean {

@@ -1,5 +1,6 @@
 // The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
 
+import { Button } from "@mantine/core";
 import { useTimeout } from "@mantine/hooks";
 import { useState } from "react";
 import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../../api/generated";
@@ -15,7 +16,7 @@ import {
   StateRow,
   Warning,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
+import { Actions, ExportMenu } from "../../../shared/Actions";
 import { ShipmentInvoices } from "../../../shared/billing/Tables";
 import { ConformityWarning } from "../../../shared/Conformity";
 import { ConversationSection } from "../../../shared/Conversation";
@@ -28,11 +29,13 @@ import { bodyOf } from "../../../shared/payload";
 import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
 import { ReceiveButton, ShipmentReceipts } from "../../../shared/Receipts";
 import { PartyLink, type SubjectNames } from "../../../shared/RecordBody";
+import { subjectUrl } from "../../../shared/route";
 import { SanctionsHits } from "../../../shared/SanctionsHits";
 import { RowStates, StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { shipmentField } from "../../../shared/shipmentFields";
+import { isOurShop } from "../../../shared/shops";
 import { isSamePlace } from "../../../shared/stops";
 import { TimelineSection } from "../../../shared/Timeline";
 import { asDateOnly } from "../../../shared/zones";
@@ -44,6 +47,7 @@ import { TemperatureSection } from "../temperature/Section";
 import { BoughtIn } from "./BoughtIn";
 import { CustodyChain } from "./Custody";
 import { ShipmentDeclarations } from "./Declarations";
+import { PackageList } from "./Packages";
 import { PackingSection } from "./PackingSection";
 import { RouteStrip } from "./Route";
 import { ShippedSerials } from "./ShippedSerials";
@@ -240,12 +244,44 @@ function useButtonFacts({ view, actions, row }: DetailProps["detail"]) {
   };
 }
 
-export function ShipmentDetail({ detail }: DetailProps) {
-  const { t, f } = useLocale();
-  const { view, names, row } = detail;
-  const packing = useCall({ call: "packing-list", shipment: row.subject }, { enabled: view.type === "shipment" });
-  const [{ needsInvoice, isLoading }, actions] = [useButtonFacts(detail), useOfferedActions(detail)];
+/** A parcel is tracked, declared and returned on its order. Its shipment adds only the lots and the records. */
+function ParcelShipment({ detail, view, order }: DetailProps & { view: ShipmentView; order: string }) {
+  const { t } = useLocale();
+  return (
+    <DetailPage subject={view.subject}>
+      <PageHead title={`${t("types.shipment")} ${view.number}`} subtitle={t("shipments.of-parcel")}>
+        <Button component="a" href={subjectUrl(order)} size="sm" data-testid="open-parcel">
+          {t("shipments.open-parcel")}
+        </Button>
+        <ExportMenu subject={view.subject} type="shipment" />
+      </PageHead>
+      <StateRow>
+        <RowStates row={detail.row} />
+      </StateRow>
+      <RecallBanners own={[]} inherited={detail.inherited_recalls} names={detail.names} />
+      {detail.row.recall_unknown && <RecallUnknown />}
+      <Section title={t("parcels.field.goods")} id="packages">
+        <PackageList packages={view.packages} names={detail.names} />
+      </Section>
+      <ShippedSerials shipment={view.subject} />
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}
+
+export function ShipmentDetail(props: DetailProps) {
+  const { view } = props.detail;
+  const { party } = useSession();
   if (view.type !== "shipment") return null;
+  const order = isOurShop(view.consignee, party) && view.plan?.orders?.[0];
+  return order ? <ParcelShipment {...props} view={view} order={order} /> : <FreightShipment {...props} view={view} />;
+}
+
+function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView }) {
+  const { t, f } = useLocale();
+  const { names, row } = detail;
+  const packing = useCall({ call: "packing-list", shipment: row.subject });
+  const [{ needsInvoice, isLoading }, actions] = [useButtonFacts(detail), useOfferedActions(detail)];
   const [first, last] = [view.legs[0], view.legs.at(-1)];
   const delivered = view.movements.find((move) => move.event === "delivered");
   const recalled = row.recalled || detail.inherited_recalls.length > 0;

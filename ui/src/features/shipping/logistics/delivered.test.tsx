@@ -107,6 +107,15 @@ describe("a delivered shipment", () => {
     renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
   };
 
+  it("leaves a parcel's delivery to its order", async () => {
+    open((_, view) =>
+      Object.assign(view, { consignee: { partner: `partner:${ME}:webshop.A` }, plan: { orders: [`order:${ME}:A-1`] } }),
+    );
+    await screen.findByTestId("entry-logistics.delivered");
+    expect(screen.queryByTestId("delivered-line")).toBeNull();
+    expect(screen.getByTestId("open-parcel").getAttribute("href")).toContain("A-1");
+  });
+
   it("is not green when packages are missing or damage is reported", async () => {
     open(({ row }, view) => {
       row.quantity = { value: 40, scale: 0, unit: "H87" };
