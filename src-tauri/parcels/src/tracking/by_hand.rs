@@ -7,6 +7,7 @@ use crate::batch::run::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::Serialize;
+use shipping::tracking::times;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
 use ts_rs::TS;
@@ -20,6 +21,8 @@ use workspace::records::compose::Composer;
 pub struct ParcelEventLine {
     #[ts(type = "string")]
     pub at: Time,
+    /// The offset from UTC in its country, or else at the destination.
+    pub zone: String,
     pub reported: ParcelStatus,
     /// What it means after the events before it; none if it changes nothing.
     pub status: Option<ParcelStatus>,
@@ -31,11 +34,14 @@ pub struct ParcelEventLine {
 
 pub(super) fn lines(workspace: &Workspace, order: &Subject) -> Result<Vec<ParcelEventLine>> {
     let pending = PendingView::new(workspace);
-    let history = History::read(&pending, &consumers::require(&pending, order)?, true)?;
+    let order = consumers::require(&pending, order)?;
+    let history = History::read(&pending, &order, true)?;
     let line = |(entry, status): (&Entry, _)| {
         let (place, text) = entry.wording.clone();
+        let country = consumers::country_place(entry.country.as_ref().unwrap_or(&order.sale.country));
         ParcelEventLine {
             at: entry.at,
+            zone: times::at_place(entry.at, &country).zone,
             reported: entry.status,
             status,
             place,

@@ -46,7 +46,7 @@ pub(crate) fn agree(signed: &EventTime, reported: &EventTime, by_day: bool) -> b
 }
 
 /// A time with the offset of a place.
-pub(crate) fn at_place(time: Time, place: &Place) -> EventTime {
+pub fn at_place(time: Time, place: &Place) -> EventTime {
     let utc = || EventTime {
         time,
         zone: "+00:00".to_owned(),

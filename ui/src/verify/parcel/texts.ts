@@ -25,7 +25,15 @@ export function textsIn(language: string) {
         dateStyle: "medium",
         timeZone: offset === undefined ? undefined : "UTC",
       }),
-    time: (time: string) => new Date(time).toLocaleString(tag, { dateStyle: "medium", timeStyle: "short" }),
+    time: (time: string) =>
+      new Date(time).toLocaleString(tag, {
+        year: "numeric",
+        month: "short",
+        day: "numeric",
+        hour: "2-digit",
+        minute: "2-digit",
+        timeZoneName: "short",
+      }),
   };
 }
 

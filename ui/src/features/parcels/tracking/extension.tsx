@@ -130,7 +130,7 @@ function OrderSection({ order }: { order: string }) {
           <tbody>
             {lines.map((line) => (
               <tr key={line.at + line.reported}>
-                <td>{f.time(line.at)}</td>
+                <td>{f.when({ time: line.at, zone: line.zone })}</td>
                 <td>{t(line.status ? `parcels.status.${line.status}` : "parcel-tracking.late")}</td>
                 <td>
                   {line.by_hand ? t("parcel-tracking.by-hand") : line.text}
