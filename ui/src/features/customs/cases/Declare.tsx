@@ -14,6 +14,7 @@ import {
   SoftParagraph,
 } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { CreateFirstButton } from "../../../shared/CreateButton";
 import { openPrefilled } from "../../../shared/form/open";
 import { SubjectField } from "../../../shared/form/pickers";
 import type { FormPageProps } from "../../../shared/form/spec";
@@ -123,7 +124,7 @@ export function StartDeclaration({ shipment, side }: { shipment: string | null; 
   return (
     <PageFrame layout="narrow" data-testid="declare">
       <PageHead title={t("actions.customs.filed")} subtitle={t("customs.declare-why")}>
-        {shipment && otherSide}
+        {shipment ? otherSide : <CreateFirstButton kind="logistics.shipment-planned" />}
       </PageHead>
       <div className="sr-declare">
         <SubjectField

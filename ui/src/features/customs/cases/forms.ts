@@ -37,7 +37,7 @@ const LINES_FIELD: Field = {
   minEntries: 1,
   collapsible: true,
   fields: [
-    { path: "product", type: "subject", from: ["products"], units: true, wide: true },
+    { path: "product", type: "subject", from: ["products"], units: true, addsProduct: true, wide: true },
     { path: "description", type: "long" },
     { path: "tariff", type: "hs" },
     { path: "origin", type: "country" },
@@ -94,6 +94,7 @@ const PRIVATE_FIELDS: Field[] = [
 
 const filingForm: Form = {
   kind: "customs.filed",
+  creates: "filing",
   home: LIST_PATH,
   fields: [
     NUMBER,
