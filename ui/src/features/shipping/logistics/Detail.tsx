@@ -288,10 +288,10 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
   const isReceivingNext = isAwaited(view) && !isAtDestination(view);
-  const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
+  const route = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
     <DetailPage subject={row.subject}>
-      <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
+      <PageHead title={`${t("types.shipment")} ${row.number}`} subtitle={route} />
       <StateRow>
         <RowStates row={{ ...row, status: view.stage, recalled }} />
         {view.filings.some((filing) => filing.held) && <StateChip state="held" subjectType="shipment" />}
