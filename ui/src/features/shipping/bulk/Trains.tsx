@@ -50,7 +50,7 @@ function TrainCard({ train, open }: { train: Train; open(name: ActionName): void
       <div>
         <ActionButtons
           first={train.next === "deliver" ? [train.next] : [train.next, "eta"]}
-          without={["restore"]}
+          without={train.next === "depart" ? ["restore"] : ["restore", "cancel"]}
           id="train"
           size="compact-xs"
           open={open}
