@@ -13753,6 +13753,10 @@ orders: Array<string>,
  */
 unchanged: number, problems: Array<ParcelNumberProblem>, 
 /**
+ * Orders that have their number, but are not to be shipped.
+ */
+warnings: Array<ParcelNumberProblem>, 
+/**
  * How many of the problems `replace` resolves.
  */
 conflicts: number, 
@@ -15852,7 +15856,11 @@ export type ParcelErasure = { orders: Array<ParcelPerson>,
  */
 backups: number, };
 
-export type ParcelEventLine = { at: string, reported: ParcelStatus, 
+export type ParcelEventLine = { at: string, 
+/**
+ * The offset from UTC in its country, or else at the destination.
+ */
+zone: string, reported: ParcelStatus, 
 /**
  * What it means after the events before it; none if it changes nothing.
  */
