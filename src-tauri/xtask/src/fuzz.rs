@@ -133,12 +133,15 @@ impl Fuzzer {
         }
         let known_crashes = paths::walk(&crash_dir, |_| false);
         self.cmd(target, 5).env("SEALROAD_FUZZ_SEEDS", &dir).read()?;
+        // libFuzzer refuses an empty dictionary.
+        let words = dir.join("words");
+        let has_words = !paths::read(&words)?.is_empty();
         let output = self
             .cmd(target, seconds.div_ceil(60) + 5)
             .args(LIBFUZZER_FLAGS.split(' '))
             .arg(format!("-max_total_time={seconds}"))
             .arg(format!("-max_len={}", target.max_len))
-            .arg(format!("-dict={}", dir.join("words").display()))
+            .args(has_words.then(|| format!("-dict={}", words.display())))
             .arg(format!("-artifact_prefix={}/", crash_dir.display()))
             .args([corpus, dir.join("seeds")])
             .args(extra_inputs)

@@ -126,7 +126,7 @@ pub fn steps(part: &str) -> Vec<Step> {
         "mutants" => vec![check("mutants", "cargo xtask mutants").require([min("caught,", 17)])],
         "fuzz" => vec![
             check("fuzzing", "cargo xtask fuzz --seconds 120")
-                .require([min("targets clean", 47), min("executions,", 1_000_000)]),
+                .require([min("targets clean", 48), min("executions,", 1_000_000)]),
         ],
         "planted" => vec![
             check("fuzzing with planted bugs", "cargo xtask fuzz --planted --seconds 120")
