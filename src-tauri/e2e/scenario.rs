@@ -433,7 +433,7 @@ impl Company {
             audit.audit(desktop, &form, self.language).await?;
         }
         desktop.press_chord(CONTROL, ENTER, 1).await?;
-        desktop.wait_for("review-record").await?;
+        desktop.wait_for("review-screen").await?;
         if let Some(audit) = audit {
             audit.audit(desktop, &format!("{form}-review"), self.language).await?;
         }
