@@ -39,7 +39,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     partner-file partner-file-preview partner-file-import sender-code supplier-invoice-mark \
     import-answers import-answer-forget feed-file \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
-    partner-mail-answer \
+    partner-mail-answer review-purchase-receipt \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
     move-preview move-start move-status move-cancel move-bring-all \

@@ -3,9 +3,12 @@
 use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::marketplace::records::Received;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::signing::types::SignResult;
+use workspace::signing::types::{Review, SignResult};
 
 calls!(
     /// Verify the file of a firm on another ledger, and say what it would change.
@@ -74,5 +77,17 @@ calls!(
     /// The code by which partners confirm that a file is from our firm.
     fn sender_code(workspace: &Workspace) -> Result<String> {
         Ok(super::file::sender_code(&workspace.node.network(), &workspace.party()))
+    }
+
+    /// Review a purchase's goods receipt. If it accepts all of a shipment that came by file, that is delivered too.
+    fn review_purchase_receipt(
+        workspace: &Workspace,
+        /// The body of `marketplace.received.1`.
+        receipt: Received,
+        /// Its private fields: name → value.
+        #[ts(optional, type = "Record<string, unknown>")]
+        private: Option<BTreeMap<String, Value>>,
+    ) -> Result<Review> {
+        super::arrival::review(workspace, &receipt, private.unwrap_or_default())
     }
 );

@@ -73,7 +73,7 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
 }
 
 /// What was counted of a lot before anything was taken from it, or else what was advised.
-fn as_arrived(workspace: &Workspace, lot: &BoughtInLot) -> Result<Quantity> {
+pub(super) fn as_arrived(workspace: &Workspace, lot: &BoughtInLot) -> Result<Quantity> {
     let mut found = lot.advised.clone();
     for decoded in PendingView::new(workspace).history(&parse_subject(&lot.lot)?)? {
         match decoded.payload {

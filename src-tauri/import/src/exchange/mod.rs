@@ -3,6 +3,7 @@
 pub mod advice;
 mod aliases;
 mod answers;
+mod arrival;
 mod attested;
 pub mod calls;
 pub mod contents;

@@ -232,6 +232,38 @@ fn a_complete_count_is_the_receipt_of_the_purchase_until_it_is_corrected() {
 }
 
 #[test]
+fn a_full_receipt_on_the_purchase_delivers_its_shipment_once() {
+    let sale = Sale::ordered();
+    let Sale { buyer, inbound, .. } = &sale;
+    let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
+    let review = |count| {
+        let lines = json!([{ "product": buyer.subject("product", "LAMP"), "received": pieces(count) }]);
+        let at = json!({ "time": buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+        let receipt = json!({ "order": purchase, "shipment": inbound, "lines": lines, "at": at });
+        buyer.call(json!({ "call": "review-purchase-receipt", "receipt": receipt, "private": { "note": "Gate 2" } }))
+    };
+    assert!(review(90).to_string().contains("consequence.purchase-undelivered"));
+    sign(buyer, &review(100));
+    assert_eq!(sale.stock(), json!([100, null]));
+    let delivery = open(buyer, inbound)["view"]["movements"]
+        .as_array()
+        .unwrap()
+        .last()
+        .unwrap()["record"]
+        .clone();
+    sign(buyer, &buyer.call(json!({ "call": "review-void", "record": delivery })));
+    assert_eq!(sale.stock(), json!([0, 100]));
+
+    sign(buyer, &review(100));
+    assert_eq!(open(buyer, inbound)["view"]["stage"], "delivered");
+    let input = json!({ "unscanned": 2, "receives_orders": true });
+    buyer.call(json!({ "call": "count-sign", "of": { "shipment": inbound }, "input": input }));
+    sale.update();
+    assert_eq!(sale.stock(), json!([100, null]));
+    assert_eq!(open(buyer, &purchase)["view"]["lines"][0]["received"], pieces(100));
+}
+
+#[test]
 fn new_numbers_on_either_side_keep_the_link() {
     let mut sale = Sale::new(json!({}));
     let sold = ship(

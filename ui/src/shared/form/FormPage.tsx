@@ -275,7 +275,7 @@ function FormBody(props: FormBodyProps) {
     if (revealUnpicked()) return;
     markSubmitted();
     const files = attached.map(({ id }) => id);
-    const special = record && form.reviewCall?.(body, values, files);
+    const special = record && form.reviewCall?.(body, values, files, record);
     if (special) requestReview({ ...special, ...correctsOf(record) } as Call, sign);
     else if (record) requestReview(plainReviewCall(record, form.companions?.(start, values) ?? [], files), sign);
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);

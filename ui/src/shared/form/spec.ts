@@ -189,7 +189,12 @@ export interface Form {
   /** Further records that are reviewed and signed together with this one. */
   companions?(from: FormContext, values: FormValues): Payload[];
   /** A call that reviews the record with whatever else the input needs. */
-  reviewCall?(body: Body, values: FormValues, attached: string[]): Call | undefined;
+  reviewCall?(
+    body: Body,
+    values: FormValues,
+    attached: string[],
+    record: { private: Record<string, unknown>; corrects?: unknown },
+  ): Call | undefined;
   /** A page of its own in place of the declared fields, which then only order the members of a shown record. */
   Page?: ComponentType<FormPageProps>;
   /** Wraps the fields and may provide hints for them (`FieldHintsContext`). */

@@ -25,6 +25,8 @@ export interface LineQuantities {
   shipment?: string;
   /** The shipment was counted before, and this count replaces that one. */
   isRecount?: boolean;
+  /** The shipment may have come by a supplier's file, and is then delivered with the receipt. */
+  mayDeliver?: boolean;
   rows: QuantityRow[];
 }
 

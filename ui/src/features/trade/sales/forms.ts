@@ -1,7 +1,7 @@
 // Form definitions for orders, from enquiry to goods receipt. Invoices, payments and returns are in
 // `settlementForms.ts`. Those with lines share one page; their fields order the members of a shown record.
 
-import type { Quantity } from "../../../api/generated";
+import type { GoodsReceived, Quantity } from "../../../api/generated";
 import { lazyComponent } from "../../../shared/feature";
 import { nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
@@ -181,7 +181,8 @@ function initialReceipt(from: FormContext): LineQuantities {
     const amounts = [amountText(known), shipment?.counted ? amountText(line.rejected) : ""];
     return { product: line.product, unit: line.ordered.unit, known, amounts };
   });
-  return { shipment: shipment?.subject, isRecount: shipment?.counted, rows };
+  const mayDeliver = !!view && "partner" in view.seller && shipment?.counted === false;
+  return { shipment: shipment?.subject, isRecount: shipment?.counted, mayDeliver, rows };
 }
 
 /** On a recount, the previous quantities of the products being counted. */
@@ -203,6 +204,10 @@ const receiptForm: Form = {
   fixed(from, values) {
     const quantities = values.lines as LineQuantities;
     return { ...orderRef(from), shipment: quantities.shipment, instead: previousCounts(from, quantities) as never };
+  },
+  reviewCall(body, values, _attached, record) {
+    if (record.corrects || !(values.lines as LineQuantities).mayDeliver) return undefined;
+    return { call: "review-purchase-receipt", receipt: body as unknown as GoodsReceived, private: record.private };
   },
 };
 

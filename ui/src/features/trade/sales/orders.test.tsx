@@ -267,6 +267,14 @@ describe("prefilled forms:", () => {
     expect(body).not.toHaveProperty("instead");
   });
 
+  it("a goods receipt from a supplier without a key may deliver the shipment", async () => {
+    const detail = M.orderDetail({ seller: { partner: `partner:${ME}:S` } });
+    const transport = renderApp(READY_SESSION, formUrl("received"), withDetail(detail));
+    await userEvent.click(await screen.findByTestId("review"));
+    const sent = () => requestsOf(transport, "review-purchase-receipt")[0]?.receipt;
+    await waitFor(() => expect(sent()).toMatchObject({ order: M.ORDER, shipment: M.SECOND }));
+  });
+
   it("a prepared goods receipt also shows the shipment's contents", async () => {
     const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
     const transport = renderApp(
