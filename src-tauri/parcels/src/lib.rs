@@ -16,6 +16,18 @@ pub mod page;
 pub mod papers;
 pub mod tracking;
 
+use formats::shop_layouts::ShopLayout;
+use trade::consumers::types::Shop;
+
+/// The seller's name for consumers. An import names a new shop after its platform, which is not the seller.
+fn seller_name<'a>(shop: &'a Shop, firm: &'a str) -> &'a str {
+    if ShopLayout::named(&shop.name).is_some() {
+        firm
+    } else {
+        &shop.name
+    }
+}
+
 /// The language in which consumers of a country are addressed first.
 pub fn language_of(country: &str) -> &'static str {
     match country {

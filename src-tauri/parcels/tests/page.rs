@@ -106,6 +106,13 @@ fn served_page_shows_this_parcel_and_its_recall_but_no_person() {
     let notices = &served_data(&firm, &path)["parts"][lot]["notices"];
     assert_eq!(notices.as_object().unwrap().len(), 8);
     assert!(notices["pl"].to_string().contains("Overheats"));
+
+    let seller = || served_data(&firm, &path)["parts"][data["shop"].as_str().unwrap()]["name"].clone();
+    assert_eq!(seller(), "Luma Home");
+    let mut unnamed = json!(firm.shop);
+    unnamed["name"] = json!("Shopify");
+    firm.call(json!({ "call": "shop-save", "shop": unnamed }));
+    assert_eq!(seller(), "Luma Trading");
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! all parcels of a lot with one upload.
 
 use super::{SCRIPT, requests};
-use crate::{after_sale, batch, language_of, tracking};
+use crate::{after_sale, batch, language_of, seller_name, tracking};
 use base::assets;
 use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
@@ -13,9 +13,11 @@ use ledger::Subject;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use systems::marketplace::view::EU_COUNTRIES;
+use systems::shared::goods::PartyRef;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, Shop, ShopLine};
 use workspace::open_ledger::Workspace;
+use workspace::query::names::display_name;
 use workspace::query::pending::PendingView;
 
 const LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "it", "es", "pl", "nl"];
@@ -68,9 +70,13 @@ pub(super) fn data(workspace: &Workspace, order: &ConsumerOrder, parcel: &Value,
     json!({ "parcel": parcel, "time": workspace.clock.now(), "shop": part_name(&order.shop), "lots": lots })
 }
 
-pub(super) fn shop_part(shop: &Shop) -> Value {
-    json!({ "name": shop.name, "contact": shop.contact, "return_address": shop.return_address,
-        "withdrawal_days": shop.withdrawal_days })
+pub(super) fn shop_part(workspace: &Workspace, shop: &Shop) -> Result<Value> {
+    let firm = display_name(workspace, &PartyRef::Party(workspace.party()))?;
+    let name = seller_name(shop, firm.texts().next().unwrap_or_default());
+    Ok(
+        json!({ "name": name, "contact": shop.contact, "return_address": shop.return_address,
+        "withdrawal_days": shop.withdrawal_days }),
+    )
 }
 
 pub(super) fn lot_part(workspace: &Workspace, lot: &Subject, passport: Option<&PassportCopy>) -> Result<Value> {
@@ -90,7 +96,9 @@ pub(super) fn lot_part(workspace: &Workspace, lot: &Subject, passport: Option<&P
 /// The data of a page with its parts and its return requests, as of now.
 pub(super) fn current(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
     let (workspace, lots, mut parts) = (pending.workspace, lots(pending, order)?, Map::new());
-    parts.extend(consumers::shop(workspace, &order.shop)?.map(|shop| (part_name(&order.shop), shop_part(&shop))));
+    if let Some(shop) = consumers::shop(workspace, &order.shop)? {
+        parts.insert(part_name(&order.shop), shop_part(workspace, &shop)?);
+    }
     for lot in &lots {
         // Unreachable validators must not hide the tracking or our own recall. The page says what is unchecked.
         let passport = PassportCopy::of(workspace, lot);

@@ -68,10 +68,10 @@ pub(super) fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> R
 
 fn shop_parts(workspace: &Workspace) -> Result<Map<String, Value>> {
     let shops = consumers::shops(workspace)?;
-    Ok(shops
+    shops
         .iter()
-        .map(|(partner, shop)| (content::part_name(partner), content::shop_part(shop)))
-        .collect())
+        .map(|(partner, shop)| Ok((content::part_name(partner), content::shop_part(workspace, shop)?)))
+        .collect()
 }
 
 pub(super) fn have_shops_changed(workspace: &Workspace) -> Result<bool> {

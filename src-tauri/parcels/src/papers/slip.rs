@@ -2,7 +2,7 @@
 
 use super::printer::{CodedSheet, Printer, barcode_room, qr_room, table};
 use super::{Parcel, Products};
-use crate::{language_of, page};
+use crate::{language_of, page, seller_name};
 use base::error::{Result, UserError};
 use base::i18n::Language;
 use goods::labels::address::base_url;
@@ -85,8 +85,9 @@ impl Slips<'_> {
         let mut sheet = Sheet::form(&words.title, &sale.number, self.paper);
         sheet.add_text(barcode_room());
         sheet.add_row(SectionKind::Title, &[1.0], vec![Cell::new(title, sheet.title.clone())]);
-        let parties = Cell::new(strong, &shop.name)
-            .with_line(plain, if self.seller == shop.name { "" } else { self.seller })
+        let name = seller_name(shop, self.seller);
+        let parties = Cell::new(strong, name)
+            .with_line(plain, if self.seller == name { "" } else { self.seller })
             .with_line(plain, format!("{} {}\n ", words.ordered, sale.ordered_on))
             .with_line(small, &words.to)
             .with_line(plain, parcel.address());
