@@ -50,9 +50,12 @@ function Reported({ totals }: { totals: RecallTotals }) {
 
 function Lines({ holder }: { holder: RecallHolding }) {
   const { t, f } = useLocale();
+  const parcels = holder.is_shop ? new Set(holder.lines.flatMap((line) => line.shipment?.subject ?? [])).size : 0;
   return (
     <details>
-      <summary className="sr-soft">{t("recall.lines", { count: holder.lines.length })}</summary>
+      <summary className="sr-soft">
+        {parcels > 0 ? t("recall.parcels", { count: parcels }) : t("recall.lines", { count: holder.lines.length })}
+      </summary>
       {holder.lines.slice(0, MAX_ROWS).map(({ goods, shipment, stage, quantity }) => (
         <Subline key={`${goods.lot} ${shipment?.subject}`}>
           {joinParts(goods.number, f.quantity(quantity), t(`impact.stage.${stage}`), f.date(shipment?.day))}{" "}
