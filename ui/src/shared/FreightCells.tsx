@@ -105,13 +105,18 @@ export function FreightCell({ name, facts }: { name: FreightColumn; facts?: Frei
     ({ next }) => next && (kind === "detention" || next !== "empty-returned"),
   );
   const [first] = running.flatMap((time) => time[kind] ?? []).sort((a, b) => a.last_day.localeCompare(b.last_day));
+  const due = running.filter((time) => time[kind]?.last_day === first?.last_day).map((time) => time.container);
+  const shown = facts?.lines[0]?.containers[0];
+  // The earliest day may be that of another container than the row shows.
+  const other = shown && !due.includes(shown) && due[0];
   return (
     first && (
       <time
         className={first.days_over ? "sr-warn" : undefined}
-        title={joinParts(first.last_day, first.is_estimated && t("freight.estimated"))}
+        title={joinParts(first.last_day, other, first.is_estimated && t("freight.estimated"))}
       >
         {(first.is_estimated ? "~" : "") + f.shortDate(first.last_day)}
+        {other && <small className="sr-block sr-soft">…{other.slice(-4)}</small>}
       </time>
     )
   );

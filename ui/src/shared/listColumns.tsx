@@ -90,12 +90,12 @@ export function Departure({ departed, planned }: { departed?: string; planned?: 
   return text ? <time title={text}>{text}</time> : null;
 }
 
-/** The code of a row; for a shipment its first container and how many more it has. */
-function Codes({ row }: { row: Row }) {
+/** The code of a row; for a shipment the container whose status the row shows, and how many more it has. */
+function Codes({ row }: { row: ListRow }) {
   const more = row.transport?.more_containers ?? [];
   return (
     <span title={[row.code, ...more].join(", ")}>
-      {row.code}
+      {row.trade?.freight?.lines[0]?.containers[0] ?? row.code}
       {more.length > 0 && <span className="sr-soft"> +{more.length}</span>}
     </span>
   );

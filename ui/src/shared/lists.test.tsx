@@ -106,19 +106,19 @@ it("counts months across the turn of a year", () => {
 });
 
 it("shows a rolled container and an estimated last free day on the board", async () => {
-  const row = { ...lotRow(0), type: "shipment", status: "under-way" };
+  const row = { ...lotRow(0), type: "shipment", status: "under-way", code: "B" };
   const lines = [
     { containers: ["A"], status: "rolled", conveyance: "HORIZON" },
     { containers: ["B"], status: "in-transit", conveyance: "MERIDIAN" },
   ];
   const freight = {
     lines,
-    free_time: [{ next: "discharged", demurrage: { last_day: "2027-02-03", is_estimated: true } }],
+    free_time: [{ container: "B", next: "discharged", demurrage: { last_day: "2027-02-03", is_estimated: true } }],
   };
   renderApp(READY_SESSION, "#/shipments", {
     list: () => ({ rows: [row], trade: [{ freight: freight as never }], total: 1, chips: { rolled: 1 } }),
   });
-  expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent(/Rolled 1\/2.*HORIZON \+1.*~.*Feb/);
+  expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent(/Rolled 1\/2.*HORIZON \+1A.*~.*Feb.*…B/);
   expect(screen.getByTestId("chip-rolled")).toBeVisible();
 });
 

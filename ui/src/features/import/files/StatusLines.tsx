@@ -46,6 +46,7 @@ function ShipmentsCell({ lines, all }: { lines: StatusLine[]; all: boolean }) {
   const { t } = useLocale();
   const shipments = [...new Map(lines.flatMap((line) => (line.shipment ? [line.shipment] : [])))];
   const named = all ? shipments : shipments.slice(0, MAX_NAMED);
+  const containers = [...new Set(lines.flatMap((line) => line.event.container ?? []))];
   return (
     <td>
       {shipments.length > 1 && <Subline>{t("tracking.shipments", { count: shipments.length })}</Subline>}
@@ -56,6 +57,7 @@ function ShipmentsCell({ lines, all }: { lines: StatusLine[]; all: boolean }) {
         </span>
       ))}
       {named.length < shipments.length && " …"}
+      {shipments.length === 1 && containers.length > 0 && <Subline>{containers.join(", ")}</Subline>}
     </td>
   );
 }
