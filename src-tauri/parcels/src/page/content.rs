@@ -11,6 +11,7 @@ use base::logging::warn_on_error;
 use goods::passport::copy::PassportCopy;
 use ledger::Subject;
 use serde_json::{Map, Value, json};
+use shipping::tracking::times;
 use std::collections::BTreeSet;
 use systems::marketplace::view::EU_COUNTRIES;
 use systems::shared::goods::PartyRef;
@@ -49,7 +50,11 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
     let goods = held.iter().enumerate().filter(|(_, line)| line.product.is_some());
     let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
     let events = tracking::events(pending, order)?.into_iter();
-    let events = events.map(|event| json!({ "at": event.at, "status": event.status, "country": event.country }));
+    let events = events.map(|event| {
+        let place = consumers::country_place(event.country.as_ref().unwrap_or(&sale.country));
+        let zone = times::at_place(event.at, &place).zone;
+        json!({ "at": event.at, "zone": zone, "status": event.status, "country": event.country })
+    });
     let carrier = numbers.last_mile_carrier.as_deref().or(numbers.carrier.as_deref());
     let country = sale.country.as_str();
     Ok(json!({

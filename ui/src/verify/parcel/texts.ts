@@ -5,6 +5,15 @@ import type { LocalText } from "../page/values";
 
 export const MESSAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = messages;
 
+const TIME_FORMAT = {
+  year: "numeric",
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  timeZoneName: "short",
+} as const;
+
 /** The first of these language tags that the page speaks. */
 export const chooseLanguage = (tags: readonly string[]) =>
   tags.map((tag) => tag.toLowerCase().split("-")[0]).find((code) => code && code in MESSAGES) ?? "en";
@@ -25,15 +34,13 @@ export function textsIn(language: string) {
         dateStyle: "medium",
         timeZone: offset === undefined ? undefined : "UTC",
       }),
-    time: (time: string) =>
-      new Date(time).toLocaleString(tag, {
-        year: "numeric",
-        month: "short",
-        day: "numeric",
-        hour: "2-digit",
-        minute: "2-digit",
-        timeZoneName: "short",
-      }),
+    /** In the reader's zone, or at an offset such as `+08:00`, which older browsers do not take as a zone. */
+    time: (time: string, zone?: string) => {
+      if (!zone) return new Date(time).toLocaleString(tag, TIME_FORMAT);
+      const offsetMillis = -Date.parse(`1970-01-01T00:00:00${zone}`);
+      const text = new Date(Date.parse(time) + offsetMillis).toLocaleString(tag, { ...TIME_FORMAT, timeZone: "UTC" });
+      return text.replace("UTC", `UTC${zone}`);
+    },
   };
 }
 

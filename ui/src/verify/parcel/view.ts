@@ -33,12 +33,12 @@ function statusOf({ stage, events }: Parcel): string {
 function trackingView({ text, time, country }: Texts, { events, shipped_at, carrier }: Parcel): HTMLElement | null {
   // A parcel may be entered here after the carrier has taken it.
   const isFirst = shipped_at !== null && events.every(({ at }) => at >= shipped_at);
-  const all = isFirst ? [{ at: shipped_at, status: "shipped", country: null }, ...events] : events;
+  const all: Parcel["events"] = isFirst ? [{ at: shipped_at, status: "shipped", country: null }, ...events] : events;
   // Without their towns, the scans of one leg look alike.
   const steps = all.filter((one, at) => one.status !== all[at + 1]?.status || one.country !== all[at + 1]?.country);
   const items = steps.map((step) => {
     const what = joined(text(`status.${step.status}`), country(step.country));
-    return element("li", {}, element("span", {}, what), element("small", {}, time(step.at)));
+    return element("li", {}, element("span", {}, what), element("small", {}, time(step.at, step.zone)));
   });
   if (items.length === 0) return null;
   const heading = element("h2", {}, icon("journey"), joined(text("tracking"), carrier));

@@ -12,7 +12,7 @@ const recalled = new TextDecoder().decode(readSample("piece-for-public.json"));
 
 function show(evidence: string, language: string, send = vi.fn(), edit = (_: ParcelData) => {}): HTMLElement {
   const lines = [{ index: 1, title: "<b>Lamp</b>", quantity: 2 }];
-  const events = [{ at: time, status: "at-pickup-point", country: "DE" }];
+  const events = [{ at: time, status: "at-pickup-point", country: "DE", zone: "+01:00" }];
   const data: ParcelData = {
     parcel: {
       number: "#1",
@@ -50,6 +50,7 @@ test("a recall in the evidence comes first, and altered evidence proves nothing"
   const { textContent } = show(recalled.replaceAll("recall", "rebate"), "en");
   for (const text of ["Ready for pickup · Germany", "could not be checked", "<b>Lamp</b>", "withdraw within 14 days"])
     expect(textContent).toContain(text);
+  expect(textContent).toContain("13:00 UTC+01:00");
   expect(textContent).not.toContain("No recall");
 });
 
