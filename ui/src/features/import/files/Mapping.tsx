@@ -11,6 +11,9 @@ const SAMPLE_ROWS = 1;
 /** The fields that are put together from several columns. */
 const JOINED_FIELDS = ["address", "ship_to", "role"];
 
+/** The headers of a B/L, which stands in for the number of a shipment that has none. */
+const BILL_HEADER = /b\/l|\b([hm]bl|hawb)\b|bill of lading|konnossement|[提分]单号/i;
+
 /** The mapping with the fields that answers give to columns. */
 function answeredMapping({ mapping, fields, report }: ImportPreview): Mapping {
   let columns = Object.entries(mapping.columns);
@@ -35,6 +38,9 @@ export function MappingGrid({ preview, onChange }: { preview: ImportPreview; onC
       ([, assigned]) => assigned !== field || JOINED_FIELDS.includes(assigned),
     );
     const columns = Object.fromEntries(others);
+    const number = preview.columns.find((header) => mapping.columns[header] === "number") ?? "";
+    const freesBill = preview.as === "shipments" && field === "number" && BILL_HEADER.test(number);
+    if (freesBill && !taken.includes("bill_of_lading")) columns[number] = "bill_of_lading";
     if (field) columns[column] = field;
     else delete columns[column];
     onChange({ ...mapping, columns });
