@@ -62,6 +62,45 @@ fn rejects_duplicate_mark_and_names_it() {
 }
 
 #[test]
+fn warns_of_a_container_on_another_journey_but_not_of_a_shared_or_forwarded_one() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let us = app.workspace().unwrap().identity().party;
+    let partner = json!({ "number": "K", "profile": test_profile() });
+    sign(&app, json!({ "kind": "parties.partner-named.1", "body": partner }));
+    let [ningbo, hamburg, xian, vienna] = [
+        ("Ningbo", "CNNBO"),
+        ("Hamburg", "DEHAM"),
+        ("Xi'an", "CNXIA"),
+        ("Wien", "ATVIE"),
+    ]
+    .map(|(name, code)| place(name, code));
+    let plan = |number: &str, from: &Value, to: &Value, mode: &str| {
+        json!({ "kind": "logistics.shipment-planned.1", "body": { "number": number, "container": "CSQU3054383",
+            "consignor": { "party": us }, "consignee": { "partner": format!("partner:{us}:K") },
+            "cargo": { "description": "Lamps", "packages": 1 }, "legs": [{ "from": from, "to": to, "mode": mode }] } })
+    };
+    let warns = |from: &Value, to: &Value, mode: &str| {
+        app.workspace().unwrap().node.wait_for_views();
+        let review = call_ok(
+            &app,
+            json!({ "call": "review", "payloads": [plan("S2", from, to, mode)] }),
+        );
+        review["records"][0]["consequences"]
+            .to_string()
+            .contains("container-elsewhere")
+    };
+    sign(&app, plan("S1", &ningbo, &hamburg, "vessel"));
+    assert!(!warns(&xian, &hamburg, "rail"));
+    let departed = json!({ "shipment": format!("shipment:{us}:S1"), "place": ningbo, "mode": "vessel",
+        "at": { "time": "2026-01-10T04:00:00.000Z", "zone": "+08:00" } });
+    sign(&app, json!({ "kind": "logistics.departed.1", "body": departed }));
+    assert!(warns(&xian, &hamburg, "rail"));
+    assert!(!warns(&ningbo, &hamburg, "vessel"));
+    assert!(!warns(&hamburg, &vienna, "truck"));
+}
+
+#[test]
 fn void_of_an_arrival_warns_that_another_firms_report_does_not_replace_it() {
     let trade = TradeFixture::new();
     let (seller, carrier) = (&trade.seller, &trade.buyer);

@@ -26,7 +26,7 @@ import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { replaceRoute } from "./route";
 import { useSession } from "./session";
-import { awaitedShipments, SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
+import { awaitedShipments, containerWarnings, SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
@@ -284,6 +284,9 @@ export function ReviewScreen(props: ReviewProps) {
         <Banner key={number} tone="late" title={t("consequences.stock-under-way", { number })} id="review-under-way">
           {t("stock.under-way-advice")}
         </Banner>
+      ))}
+      {containerWarnings(review).map((effect, n) => (
+        <Banner key={n} tone="late" title={t("consequences.container-elsewhere", f.values(effect))} />
       ))}
       {props.warning}
       <ReviewedRecords {...props} />

@@ -1,6 +1,7 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
 mod actions;
+mod busy_containers;
 mod derive;
 mod facts;
 pub mod former_readers;
@@ -59,6 +60,10 @@ impl BusinessSystem for Logistics {
             Payload::HandoverOffered(_) | Payload::ExceptionRaised(_) => Some("consequence.ended"),
             _ => None,
         }
+    }
+
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        busy_containers::warnings(signing)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
