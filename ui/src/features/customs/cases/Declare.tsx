@@ -5,6 +5,7 @@ import { Button } from "@mantine/core";
 import type { FilingDraft, Regime } from "../../../api/generated";
 import { useCall, useCallMutation, useSubject } from "../../../api/hooks";
 import {
+  Banner,
   PageFrame,
   PageHead,
   Paragraph,
@@ -19,7 +20,8 @@ import { openPrefilled } from "../../../shared/form/open";
 import { SubjectField } from "../../../shared/form/pickers";
 import type { FormPageProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
+import { type Body, viewOf } from "../../../shared/payload";
+import { SubjectLinks } from "../../../shared/RecordBody";
 import { navigate } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { ExportDeclaration } from "../export-declaration/Export";
@@ -81,6 +83,20 @@ function PrefillSummary({ draft }: { draft: FilingDraft }) {
   );
 }
 
+function ExistingDeclarations({ shipment }: { shipment: string }) {
+  const { t } = useLocale();
+  const detail = useSubject(shipment).data;
+  if (!detail) return null;
+  const filings = viewOf(detail, "shipment")?.filings.map(({ filing }) => filing) ?? [];
+  const standing = filings.filter((filing) => detail.names[filing]?.status !== "withdrawn");
+  if (standing.length === 0) return null;
+  return (
+    <Banner tone="signed" title={t("customs.existing")} id="already-declared">
+      <SubjectLinks ids={standing} names={detail.names} />
+    </Banner>
+  );
+}
+
 function RegimeChooser({ shipment }: { shipment: string }) {
   const first = useCall({ call: "filing-draft", shipment, regime: null });
   const open = ({ body, private: privateFields }: FilingDraft) =>
@@ -94,6 +110,7 @@ function RegimeChooser({ shipment }: { shipment: string }) {
   };
   return (
     <>
+      <ExistingDeclarations shipment={shipment} />
       <PrefillSummary draft={draft} />
       <ErrorBanner error={draftMutation.error} />
       <EuImportRegimes draft={draft} choose={choose} />

@@ -57,6 +57,16 @@ describe("declaring a shipment", () => {
     });
   });
 
+  it("links to the declarations that it already has", async () => {
+    const detail = filingDetail("eu-h1");
+    const view = { type: "shipment", filings: [{ filing: FILING }] } as never;
+    renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+      "filing-draft": () => filingDraft(),
+      open: () => ({ ...detail, view, names: { [FILING]: detail.row } }),
+    });
+    expect(await screen.findByTestId("already-declared")).toHaveTextContent(detail.row.number);
+  });
+
   it("shows a live finding at its field, linked to the source", async () => {
     await openDeclarationForm();
     const finding = within(await screen.findByTestId("finding-declaration.gross"));
