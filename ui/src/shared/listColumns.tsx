@@ -55,7 +55,7 @@ const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
   orders: ["at", "quantity", "place", "name"],
   invoices: ["at", "owner", "order", "container", "bill_of_lading"],
   contracts: ["at", "place"],
-  filings: ["at", "place"],
+  filings: ["place"],
   guarantees: ["at", "owner"],
   finance: ["at", "owner"],
   loans: ["at", "owner"],

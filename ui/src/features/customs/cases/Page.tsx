@@ -44,6 +44,7 @@ function FilingList() {
       only={{ by: party ?? undefined }}
       narrowed={false}
       chips={STATUS_FILTERS}
+      occasionalChips={["declared"]}
       columns={COLUMNS}
       empty={t("customs.empty")}
       Detail={CustomsDetail}
