@@ -367,12 +367,13 @@ fn a_receipt_by_our_labels_is_on_the_proof_of_delivery() {
     let parts = [
         &codes[2][2..],
         "Duisburg",
-        "1 package(s) missing",
+        "Packages missing: 1",
         "Left at gate 4",
         "broken or missing",
         "signed by Test firm",
     ];
     assert_shows(&proof, &parts);
+    assert!(!proof.contains("Record"), "{proof}");
 }
 
 #[test]

@@ -73,7 +73,7 @@ pub(super) fn proof(
             .contains(record)
             .then(|| issuer.words.stacked("pod.unconfirmed"));
         let statement = joined([said].into_iter().chain(waiting), "\n");
-        sheet.add_text(text(statement).with_line(Style::Muted, issuer.line("record", record)));
+        sheet.add_text(text(statement));
     }
     sheet
 }
