@@ -83,6 +83,9 @@ export function CustomsDetail({ detail }: DetailProps) {
   const decides = may("customs.decided") && !locked;
   const isAuthority = view.declaration.authority === party;
   const eori = view.declaration.regime.startsWith("eu-") ? one?.file?.papers.declaration?.consignee?.number : null;
+  const hasOwnMain = decides || (Boolean(one?.outdated) && may("customs.amended"));
+  // Unless customs await an answer or the declaration has failed, the declarant comes for its file.
+  const isFileMain = !hasOwnMain && !may("customs.supplied") && !["refused", "withdrawn"].includes(view.status);
   // Decisions have their own buttons, with their legal bases.
   const others = { ...detail, actions: actions.filter((action) => !decides || action.kind !== "customs.decided") };
   return (
@@ -101,16 +104,14 @@ export function CustomsDetail({ detail }: DetailProps) {
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />
       )}
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
-      <Actions
-        detail={others}
-        hasMain={decides || (Boolean(one?.outdated) && may("customs.amended"))}
-        pdfs={["customs-case"]}
-      />
+      <Actions detail={others} hasMain={hasOwnMain} pdfs={["customs-case"]} />
       <DetailTop>
         <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
         <CaseStatus view={view} />
       </DetailTop>
-      {view.owner === party && <CustomsFiles view={view} amendable={may("customs.amended") && !locked} />}
+      {view.owner === party && (
+        <CustomsFiles view={view} isMain={isFileMain} amendable={may("customs.amended") && !locked} />
+      )}
       {view.owner === party && hasReceipts(view) && <FilingReceipts key={view.subject} filing={view.subject} />}
       {isAuthority ? <FilingAssessment filing={view.subject} /> : <SanctionsHits subject={view.subject} />}
       <QueryStatus query={caseQuery} />

@@ -193,7 +193,7 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
 }
 
 /** Saves the messages at once if they are complete, and otherwise asks for what they lack. */
-function CebMessages({ view }: { view: FilingView }) {
+function CebMessages({ view, isMain }: { view: FilingView; isMain: boolean }) {
   const { t } = useTranslation();
   const [initial, setInitial] = useState<CebExport | null>(null);
   const request = { call: "ceb-export", filing: view.subject, particulars: null } as const;
@@ -205,6 +205,7 @@ function CebMessages({ view }: { view: FilingView }) {
       <SecondaryButton
         size="sm"
         leftSection={<IconDownload size={14} />}
+        variant={isMain ? "filled" : "default"}
         loading={saving.isPending}
         onClick={() => saving.mutate(request)}
         data-testid="ceb-save"
@@ -222,7 +223,8 @@ function CebMessages({ view }: { view: FilingView }) {
   );
 }
 
-export function CustomsFiles({ view, amendable }: { view: FilingView; amendable: boolean }) {
+/** With `isMain`, the usual file of the regime has the page's main button. */
+export function CustomsFiles({ view, isMain, amendable }: { view: FilingView; isMain: boolean; amendable: boolean }) {
   const { t } = useTranslation();
   const { regime } = view.declaration;
   const redraft = () => navigate(["customs", "declare"], { shipment: view.shipment, side: "cn" });
@@ -231,8 +233,8 @@ export function CustomsFiles({ view, amendable }: { view: FilingView; amendable:
       {view.status === "declared" && <Hint data-testid="not-submitted">{t("customs.not-submitted")}</Hint>}
       {regime.startsWith("cn") ? (
         <div className="sr-customs-files">
-          <FormFiles subject={view.subject} />
-          {regime !== "cn0110" && <CebMessages view={view} />}
+          <FormFiles subject={view.subject} isMain={isMain && regime === "cn0110"} />
+          {regime !== "cn0110" && <CebMessages view={view} isMain={isMain} />}
           {amendable && (
             <QuietButton size="sm" onClick={redraft} data-testid="redraft">
               {t("declaration.redraft")}
@@ -240,7 +242,7 @@ export function CustomsFiles({ view, amendable }: { view: FilingView; amendable:
           )}
         </div>
       ) : (
-        <DataSets subject={view.subject} />
+        <DataSets subject={view.subject} isMain={isMain} />
       )}
     </Section>
   );

@@ -139,8 +139,9 @@ function openCase({ as = OFFICER_SESSION, regime = "eu-h1" as "eu-h1" | "cn9710"
 describe("a declaration that no authority received", () => {
   it("is shown as prepared, and as not submitted", async () => {
     const detail = JSON.parse(JSON.stringify(filingDetail("cn0110")).replaceAll('"waiting"', '"declared"'));
-    openCase({ as: { ...READY_SESSION, party: ME }, more: { open: () => detail } });
+    openCase({ as: { ...READY_SESSION, party: ME }, more: { open: () => ({ ...detail, actions: [] }) } });
     expect((await screen.findByTestId("not-submitted")).textContent).toMatch(/submitted nothing to customs/);
+    expect(screen.getByTestId("declaration-xlsx")).toHaveAttribute("data-variant", "filled");
     expect(screen.getByText("Prepared")).toBeTruthy();
     expect(screen.queryByText("Declared")).toBeNull();
   });

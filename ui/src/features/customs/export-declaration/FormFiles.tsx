@@ -9,7 +9,15 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { saveFile } from "../../../shared/saving";
 
 /** `subject` is a filing, or a shipment with the `input` so far. */
-export function FormFiles({ subject, input }: { subject: string; input?: () => DeclarationInput }) {
+export function FormFiles({
+  subject,
+  isMain,
+  input,
+}: {
+  subject: string;
+  isMain?: boolean;
+  input?: () => DeclarationInput;
+}) {
   const { t } = useTranslation();
   const file = useCallMutation<"declaration-file">(({ name, content }) => saveFile(name, content));
   return (
@@ -18,6 +26,7 @@ export function FormFiles({ subject, input }: { subject: string; input?: () => D
         <SecondaryButton
           key={format}
           size="sm"
+          variant={isMain && format === "xlsx" ? "filled" : "default"}
           leftSection={<IconDownload size={14} />}
           loading={file.isPending && file.variables?.format === format}
           onClick={() => file.mutate({ call: "declaration-file", subject, input: input?.() ?? null, format })}

@@ -13,7 +13,7 @@ import { Gaps, isFaulty, keyOf, useElementTexts } from "./elements";
 
 const ICON = <IconDownload size={14} />;
 
-function FileButtons({ filing, formats }: { filing: string; formats: FilingFormat[] }) {
+function FileButtons({ filing, formats, isMain }: { filing: string; formats: FilingFormat[]; isMain?: boolean }) {
   const { t, f } = useLocale();
   const save = useCallMutation<"filing-file">((file) => saveFile(file.name, file.content));
   return (
@@ -22,6 +22,7 @@ function FileButtons({ filing, formats }: { filing: string; formats: FilingForma
         <SecondaryButton
           key={format}
           size="sm"
+          variant={isMain && format === formats[0] ? "filled" : "default"}
           leftSection={ICON}
           loading={save.isPending && save.variables.format === format}
           onClick={() => save.mutate({ call: "filing-file", filing, format, language: f.language })}
@@ -59,7 +60,7 @@ function ElementTable({ elements }: { elements: DataElement[] }) {
   );
 }
 
-export function DataSets({ subject }: { subject: string }) {
+export function DataSets({ subject, isMain }: { subject: string; isMain: boolean }) {
   const { t } = useLocale();
   const json = useExport({ subject });
   const query = useCall({ call: "filing-data", filing: subject });
@@ -83,7 +84,7 @@ export function DataSets({ subject }: { subject: string }) {
         >
           {t("customs.data")}
         </SecondaryButton>
-        <FileButtons filing={subject} formats={["sheet", "dms", "wco"]} />
+        <FileButtons filing={subject} formats={["sheet", "dms", "wco"]} isMain={isMain} />
       </div>
       <ExportResult exporter={json} />
       {data && (
