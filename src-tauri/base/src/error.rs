@@ -528,6 +528,7 @@ error_codes! {
     PartnerFileDiffers = "partner-file.differs",
     PartnerFileJoins = "partner-file.joins",
     PartnerFileKept = "partner-file.kept",
+    PartnerFileLotEntered = "partner-file.lot-entered",
     PartnerFileLotUsed = "partner-file.lot-used",
     PartnerFileLotsUnknown = "partner-file.lots-unknown",
     PartnerFileNoOrder = "partner-file.no-order",

@@ -88,13 +88,17 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
 }
 
 /// The lot that a person has entered for this delivery: one of this supplier, number and quantity.
-fn entered_by_hand(intake: &Intake<'_>, lot: &Lot) -> Result<Option<Subject>> {
+fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot) -> Result<Option<Subject>> {
     let Some(ours) = suppliers::same_numbered(intake.workspace, &intake.partner, &lot.id)? else {
         return Ok(None);
     };
     let state = intake.workspace.pending_state(&ours)?;
     let is_equal =
         matches!(state.as_deref(), Some(State::Lot(state)) if state.made == lot.quantity.millionths_in(state.unit));
+    if !is_equal && state.is_some_and(|state| !state.is_vacant()) && intake.link(&ours)?.theirs.is_none() {
+        let warning = ErrorCode::PartnerFileLotEntered.with("number", number_of(&ours));
+        intake.report.warnings.push(warning);
+    }
     Ok(is_equal.then_some(ours))
 }
 
@@ -136,7 +140,12 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
             false => (ours, before, Outcome::Same),
         }
     } else {
-        let (ours, outcome) = match entered_by_hand(intake, lot)?.filter(|_| deliveries.0.is_empty()) {
+        let entered = if deliveries.0.is_empty() {
+            entered_by_hand(intake, lot)?
+        } else {
+            None
+        };
+        let (ours, outcome) = match entered {
             Some(ours) => (ours, Outcome::Same),
             None => (create(intake, lot, &quantity)?, Outcome::New),
         };

@@ -264,6 +264,26 @@ fn a_full_receipt_on_the_purchase_delivers_its_shipment_once() {
 }
 
 #[test]
+fn a_file_warns_of_its_lot_entered_by_hand_with_another_quantity() {
+    let Sale {
+        seller,
+        buyer,
+        to_buyer,
+        inbound,
+        ..
+    } = &Sale::new(json!({}));
+    let lot = json!({ "number": "KQ-9", "product": buyer.subject("product", "LAMP"), "quantity": pieces(9),
+        "origin": "CN", "maker": open(buyer, inbound)["view"]["consignor"] });
+    event(buyer, "supply-chain.lot-made.1", lot);
+    make(seller, "KQ-9", &seller.subject("product", "LAMP"), 10);
+    let file = send(seller, &ship(seller, "S-2", to_buyer, &[("KQ-9", 10)]), to_buyer);
+    assert_eq!(
+        outcomes(&take(buyer, &file)),
+        "shipment new, lot new, partner-file.lot-entered"
+    );
+}
+
+#[test]
 fn new_numbers_on_either_side_keep_the_link() {
     let mut sale = Sale::new(json!({}));
     let sold = ship(
