@@ -383,6 +383,31 @@ impl Firms {
             sheet["paid"] == 318_000 && sheet["reported"] == 0
         });
         assert_eq!(self.reading(&self.buyer, &loan), Reading::None);
+        self.assert_open_correction_is_marked(&loan);
+    }
+
+    fn assert_open_correction_is_marked(&self, loan: &str) {
+        let (bank, book) = (&self.bank, json!({ "call": "lending-book" }));
+        let timeline = bank.call(json!({ "call": "open", "subject": loan }))["timeline"].take();
+        let mut steps = timeline.as_array().unwrap().iter();
+        let record = &steps
+            .find(|entry| entry["payload"]["body"]["step"] == "repayment-confirmed")
+            .unwrap()["id"];
+        confirm_review(
+            bank,
+            &json!({ "call": "review-void-request", "record": record, "reason": "Mistyped" }),
+        );
+        let assess = json!({ "call": "lending-assessment", "subject": loan });
+        bank.wait_until(&assess, "the mark", |page| {
+            page["firms"][0]["under_correction"] == json!(["L-1"])
+        });
+        assert_eq!(bank.call(book.clone())["under_correction"], json!(["L-1"]));
+        let request = bank.call(json!({ "call": "void-consents", "record": record }))[0]["asked"].take();
+        confirm_review(
+            bank,
+            &json!({ "call": "review-void-answer", "request": request, "agreed": false }),
+        );
+        bank.wait_until(&book, "no mark", |page| page["under_correction"].is_null());
     }
 }
 

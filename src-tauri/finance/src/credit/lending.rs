@@ -1,7 +1,7 @@
 //! Previews what the steps of a loan bind to, and warns a lender who is about to exceed its own limit.
 
 use crate::lending::query::exposure::Exposures;
-use crate::lending::query::{figures, loan, schedule};
+use crate::lending::query::{figures, loan, schedule, under_correction};
 use crate::lending::types::LoanSchedule;
 use base::convert::parse_party;
 use base::error::{ErrorCode, Result, UserError};
@@ -162,6 +162,11 @@ fn limit_effects(
         warnings.push(effect_message("consequence.lending-limits-unchecked", []));
     }
     for exposure in exposures {
+        if let Some(numbers) = under_correction::numbers(&PendingView::new(workspace), Some(&exposure.firm.id))? {
+            warnings.push(
+                effect_message("consequence.lending-under-correction", []).with_value("numbers", numbers.join(", ")),
+            );
+        }
         let (code, amount) = if exposure.currency != more.currency {
             ("consequence.lending-limit-currency", more.amount)
         } else if exposure.exceeds_with(more.amount) {

@@ -239,6 +239,10 @@ pub struct LendingBook {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub lacks_limits: Option<bool>,
+    /// The numbers of the positions with a correction that is asked for and not made yet, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub under_correction: Option<Vec<String>>,
     /// The longest in arrears first, then by due day.
     pub positions: Vec<LendingPosition>,
     /// Our offers that await an answer, the first to lapse first.
@@ -269,6 +273,10 @@ pub struct AssessedFirm {
     pub firm: LendingFirm,
     /// Whether it is the buyer of the invoice rather than the borrower.
     pub is_debtor: bool,
+    /// The numbers of its positions with a correction that is asked for and not made yet, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub under_correction: Option<Vec<String>>,
     /// Its payments to us.
     pub payments: PaymentRecord,
     /// Our exposure to it, also in the request's currency if we have none in that.

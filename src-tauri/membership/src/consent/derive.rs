@@ -8,7 +8,7 @@ use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::system::HomeColumn::{Now, Waiting, Watch};
 use workspace::query::names;
 use workspace::read_model::Derivation;
-use workspace::signing::consent::ASKED_FOR;
+use workspace::signing::consent::{ASKED_FOR, UNDER_CORRECTION};
 
 /// How long Home says that our request has expired: two weeks.
 const NEWS_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
@@ -26,10 +26,13 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     for void in state.voids.iter().filter(|_| is_ours) {
         derivation.relate(ASKED_FOR, &void.to_string());
     }
-    let (column, code) = match (
-        is_ours,
-        request.status(derivation.pending, derivation.is_past(state.until))?,
-    ) {
+    let status = request.status(derivation.pending, derivation.is_past(state.until))?;
+    if matches!(status, Asked | Agreed) {
+        for void in &request.asked.voids {
+            derivation.relate(UNDER_CORRECTION, &void.record.to_string());
+        }
+    }
+    let (column, code) = match (is_ours, status) {
         (false, Asked) => (Now, "consent-to-answer"),
         (true, Asked) => (Waiting, "consent-awaited"),
         (true, Agreed) => (Now, "consent-given"),

@@ -17,6 +17,8 @@ use systems::shared::void::Void;
 
 /// Our requests for consent, by the digest of each void in them.
 pub const ASKED_FOR: Role = Role::new("consent-asked-for", &["consent"]);
+/// Requests by us or to us that await an answer or their correction, by the id of each record to be voided.
+pub const UNDER_CORRECTION: Role = Role::new("under-correction", &["consent"]);
 
 /// The voids to which each firm has yet to agree.
 pub type MissingConsents = BTreeMap<Party, Vec<AskedVoid>>;

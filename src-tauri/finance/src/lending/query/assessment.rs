@@ -1,7 +1,7 @@
 //! Collects what a lender knows from its own dealings about the borrower and the debtor of a request.
 
 use super::exposure::{Exposures, no_exposure};
-use super::{alerts, book, figures, firm};
+use super::{alerts, book, figures, firm, under_correction};
 use crate::credit::derive::ANSWERED_INQUIRY;
 use crate::lending::roles::{ARREARS_OF, REPAID_BY};
 use crate::lending::types::{AssessedFirm, LendingAssessment, PaymentRecord};
@@ -44,6 +44,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
             exposures.insert(0, no_exposure(&firm, &asked.currency));
         }
         firms.push(AssessedFirm {
+            under_correction: under_correction::numbers(&pending, Some(&firm.id))?,
             payments: payment_record(workspace, &firm.id)?,
             inquiry: ANSWERED_INQUIRY
                 .first(workspace, &names::id_of(&firm.id))?

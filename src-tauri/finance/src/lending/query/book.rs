@@ -2,7 +2,7 @@
 //! currencies.
 
 use super::exposure::Exposures;
-use super::{alerts, figures, firm};
+use super::{alerts, figures, firm, under_correction};
 use crate::lending::roles::IN_BOOK;
 use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
 use base::convert::{parse_party, parse_subject};
@@ -140,6 +140,7 @@ pub(super) fn read(pending: &PendingView<'_>) -> Result<LendingBook> {
     }
     Ok(LendingBook {
         lacks_limits: (!exposures.has_limits).then_some(true),
+        under_correction: under_correction::numbers(pending, None)?,
         ageing: ageing(&positions),
         positions,
         offers,

@@ -7,6 +7,7 @@ pub(crate) mod exposure;
 pub mod figures;
 pub mod loan;
 pub(crate) mod schedule;
+pub(crate) mod under_correction;
 
 pub(super) use assessment::assess;
 

@@ -8,7 +8,7 @@ import { NoScore } from "../../../shared/CreditScore";
 import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
-import { AlertChips } from "./Figures";
+import { AlertChips, UnderCorrection } from "./Figures";
 import { LimitButton, UncoveredChip } from "./LimitDialog";
 
 /** The minimum score that the firm has proved to us in place of a report, while that proof holds. */
@@ -142,6 +142,7 @@ function FirmCard({ assessed, asked }: { assessed: AssessedFirm; asked: Money | 
       ) : (
         <Hint>{t("lending.no-key")}</Hint>
       )}
+      <UnderCorrection numbers={assessed.under_correction} />
       <Facts items={[[t("lending.pays-us"), <OwnPayments key="p" payments={assessed.payments} />]]} />
       {assessed.exposures.map((exposure) => (
         <Exposure key={exposure.currency} exposure={exposure} all={assessed.exposures} asked={asked} />

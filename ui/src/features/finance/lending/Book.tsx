@@ -8,7 +8,7 @@ import { QueryStatus } from "../../../shared/CallStatus";
 import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { AlertChips, DaysLate, Export, FigureTable } from "./Figures";
+import { AlertChips, DaysLate, Export, FigureTable, UnderCorrection } from "./Figures";
 import { LimitButton, LimitDialog, UncoveredChip } from "./LimitDialog";
 
 function useColumns(...names: string[]): string[] {
@@ -130,6 +130,7 @@ export function LendingBookPage() {
   return (
     <div data-testid="book">
       {book.data.lacks_limits && <Warning role="status">{t("home.entries.lending-limits-unchecked")}</Warning>}
+      <UnderCorrection numbers={book.data.under_correction} />
       {ageing.length > 0 && <Ageing ageing={ageing} />}
       {positions.length > 0 ? <Positions positions={positions} /> : <EmptyState>{t("lending.book-empty")}</EmptyState>}
       {offers.length > 0 && <Offers offers={offers} />}

@@ -4,7 +4,7 @@ import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { LendingAlert, LoanSchedule } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { ButtonRow, SecondaryButton, Subline } from "../../../components/Blocks";
+import { ButtonRow, SecondaryButton, Subline, Warning } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
@@ -88,6 +88,12 @@ export function AlertChips({ alerts }: { alerts: LendingAlert[] }) {
       {t(`lending.alerts.${alert}`)}
     </Chip>
   ));
+}
+
+export function UnderCorrection({ numbers }: { numbers?: string[] }) {
+  const { t, f } = useLocale();
+  if (!numbers) return null;
+  return <Warning role="status">{t("consequences.lending-under-correction", { numbers: f.list(numbers) })}</Warning>;
 }
 
 /** Saves the schedule of `loan`, or without one the book. */

@@ -32,7 +32,7 @@ describe("a request for financing", () => {
     { ...exposure, firm: buyer, currency: "CNY" },
   ];
   const firms: AssessedFirm[] = [
-    { firm: seller, is_debtor: false, payments, exposures: [exposure], inquiry: null },
+    { firm: seller, is_debtor: false, payments, exposures: [exposure], inquiry: null, under_correction: ["L-1"] },
     { firm: buyer, is_debtor: true, payments, exposures: inTwoCurrencies, inquiry: `inquiry:${ME}:Q-1` },
   ];
   const parts = Object.entries({ Paid: 90, Defaulted: -40, Contested: 0 }).map(([en, points]) => ({
@@ -62,6 +62,7 @@ describe("a request for financing", () => {
     expect(borrower).toHaveTextContent(/EUR.9,000\.00.*EUR.13,500\.00Over limit.*EUR.10,000\.00/);
     expect(await within(screen.getByTestId("debtor")).findByTestId("no-consent")).toBeVisible();
     expect(borrower).toHaveTextContent(/Trade payments to all.*Arrears on loans are in neither.*loans included/);
+    expect(borrower).toHaveTextContent("a correction of L-1 has been requested");
     expect(screen.getByTestId("uncovered")).toHaveTextContent("Not covered by the limit in CNY");
     expect(await screen.findByTestId("proved-score")).toHaveTextContent(/Rheinbett.*350/);
     expect(screen.getAllByTestId("fault").map((line) => line.textContent)).toEqual(["Defaulted", "Contested"]);

@@ -1,0 +1,37 @@
+//! Finds our positions whose figures are in doubt, because a correction has been asked for and is not made yet.
+
+use super::book::obligors;
+use crate::lending::roles::TYPES;
+use base::error::{ErrorCode, Result};
+use std::collections::BTreeSet;
+use systems::shared::goods::PartyRef;
+use workspace::query::names::{number_of, resolve};
+use workspace::query::pending::PendingView;
+use workspace::signing::consent::UNDER_CORRECTION;
+
+/// Their numbers, if there are any: of all, or of those that a firm owes. The mistake may have closed a position.
+pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Result<Option<Vec<String>>> {
+    let (workspace, mut positions, mut found) = (pending.workspace, BTreeSet::new(), BTreeSet::new());
+    for (id, _) in UNDER_CORRECTION.targets(workspace, "")? {
+        if let Some(record) = workspace
+            .node
+            .known_record(&id.parse().map_err(|_| ErrorCode::BadRecord)?)?
+        {
+            let subjects = record.subjects().iter();
+            positions.extend(subjects.filter(|one| TYPES.contains(&one.type_name())).cloned());
+        }
+    }
+    for position in &positions {
+        let sides = pending
+            .view(position)?
+            .and_then(|view| obligors(&view, &workspace.party()));
+        let Some((borrower, debtor)) = sides else { continue };
+        for obligor in std::iter::once(borrower).chain(debtor) {
+            let obligor = resolve(workspace, &obligor)?;
+            if firm.is_none_or(|firm| *firm == obligor) {
+                found.insert(number_of(position));
+            }
+        }
+    }
+    Ok((!found.is_empty()).then(|| Vec::from_iter(found)))
+}
