@@ -129,7 +129,8 @@ impl User {
     /// Starts an action on the open subject, from its button or the menu.
     async fn start_action(&self, kind: &str) -> TestResult {
         let button = format!("action-{kind}");
-        self.desktop.wait_for("action-more").await?;
+        let either = format!("[data-testid='{button}'], [data-testid='action-more']");
+        self.desktop.find(&either).await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
             self.click("action-more").await?;
         }

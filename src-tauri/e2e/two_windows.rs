@@ -153,7 +153,8 @@ impl Company {
     /// Opens the form of an action on the open subject.
     async fn open_action_form(&self, kind: &str) -> TestResult {
         let button = format!("action-{kind}");
-        self.desktop.wait_for("action-more").await?;
+        let either = format!("[data-testid='{button}'], [data-testid='action-more']");
+        self.desktop.find(&either).await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
             self.desktop.click("action-more").await?;
         }

@@ -118,12 +118,13 @@ describe("table", () => {
     expect(screen.queryByTestId("beside")).toBeNull();
   });
 
-  it("shows the reason instead of a button for refused actions", async () => {
+  it("lists a refused action with its reason only if it can be unblocked", async () => {
     const user = userEvent.setup();
     renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     expect(await screen.findByTestId("action-supply-chain.processed")).toBeEnabled();
     await user.click(screen.getByTestId("action-more"));
-    expect(await screen.findByText("This recall is not active for these goods.")).toBeVisible();
+    expect(await screen.findByText(/This needs rule set/)).toBeVisible();
+    expect(screen.queryByText("This recall is not active for these goods.")).toBeNull();
     expect(screen.queryByTestId("action-supply-chain.recall-ended")).toBeNull();
   });
 });

@@ -1,5 +1,5 @@
-// A subject's action bar and export menu, built from the actions the core allows. A refused action is listed with its
-// reason, not as a disabled button.
+// A subject's action bar and export menu, built from the actions the core allows. A refused action is listed, with
+// its reason, only if the user can unblock it.
 
 import { Button, Menu, Skeleton } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
@@ -43,6 +43,19 @@ const ACTION_ORDER = [
 
 /** Actions that retract something are rarely the reason to open a page, so they come last. */
 const RETRACTION_PATTERN = /(declined|withdrawn|cancelled|-ended)$/;
+
+/** The refusals whose message names a step that lifts them. After any other, the action does not apply. */
+const LIFTABLE_REFUSALS = [
+  "contracts.too-late",
+  "credit.invoice-not-owed",
+  "credit.over",
+  "logistics.offer-open",
+  "marketplace.credit-pledged",
+  "marketplace.not-delivered",
+  "marketplace.offer-over",
+  "marketplace.uncounted",
+  "shared.rule-set",
+];
 
 function actionRank(kind: string): number {
   const at = ACTION_ORDER.indexOf(kind);
@@ -158,7 +171,7 @@ function ActionBar(props: ActionsProps) {
   const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
   const share = sorted.find((a) => a.refused === null && a.kind === GIVE_KIND);
   const allowed = sorted.filter((a) => a.refused === null && a !== edit && a !== share);
-  const refused = sorted.filter((a) => a.refused !== null);
+  const refused = sorted.filter((a) => a.refused !== null && LIFTABLE_REFUSALS.includes(a.refused));
   const status = edit && nextStatus(detail);
   const open = (kind: string) =>
     step?.kind === kind ? openTourStep(step) : (kind === edit?.kind ? openEditForm : openForm)(kind, subject);

@@ -162,6 +162,7 @@ export function lotDetail(subject: string): Detail {
     actions: [
       { kind: "supply-chain.processed", refused: null },
       { kind: "supply-chain.recall-ended", refused: "supply-chain.recall-unknown" },
+      { kind: "supply-chain.inspected", refused: "shared.rule-set" },
     ],
     inherited_recalls: [],
     source: null,

@@ -70,9 +70,7 @@ export function GoodsActions({ detail, after }: { detail: Detail; after?: ReactN
   const { t } = useLocale();
   const [situation, recallUrl] = [useSituation(detail), useRecallUrl(detail)];
   const { recalled } = detail.row;
-  const actions = detail.actions.filter(
-    ({ kind, refused }) => refused !== "shared.not-yours" && applies(kind, detail, situation),
-  );
+  const actions = detail.actions.filter(({ kind }) => applies(kind, detail, situation));
   const later = [MAKE_ITEM, RECALL, ...(recalled ? [MAKE_LOT, SHIP] : situation.isSpent ? [PROCESS, SHIP] : [])];
   const before = recallUrl && (
     <Button component="a" href={recallUrl} size="sm" variant="filled" data-testid="open-recall">
