@@ -12,6 +12,7 @@ use goods::sightings::types::LabelAnswer;
 use goods::trace::types::UnknownGoods;
 use goods::{serials, sightings};
 use import::exchange::payables::purchases_by_invoice;
+use import::exchange::serial_search::lots_advised_with;
 use ledger::{Hash, Subject};
 use node::{NodeError, Tables};
 use serde::Serialize;
@@ -124,6 +125,9 @@ fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>
     let mut lots = serials::search::in_ranges(workspace, text)?;
     if rows.is_empty() {
         lots.extend(serials::search::in_lists(workspace, text)?);
+    }
+    if rows.is_empty() || !read_model::is_far_behind(workspace, &["shipment"])? {
+        lots.extend(lots_advised_with(workspace, text)?);
     }
     if lots.is_empty() {
         return Ok(false);

@@ -18,7 +18,7 @@ const RANGES: Role = Role::new("serial-range", &["lot"]);
 const LISTS: Role = Role::new("serial-list", &["lot"]);
 
 /// What all serial numbers of a range have in common.
-fn stem(serial: &str) -> String {
+pub fn stem(serial: &str) -> String {
     serial
         .trim_end_matches(|one: char| one.is_ascii_digit())
         .to_ascii_uppercase()

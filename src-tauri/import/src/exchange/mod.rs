@@ -24,6 +24,7 @@ mod products;
 mod receipts;
 pub mod renumbering;
 mod senders;
+pub mod serial_search;
 mod serials;
 mod shipments;
 pub mod types;

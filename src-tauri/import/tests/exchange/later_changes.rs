@@ -377,6 +377,9 @@ fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
     let (_, page) = sale.recall_goods("item", "LAMP.N2");
     assert_eq!(page["holdings"]["own"]["amounts"][0]["affected"], pieces(1));
     assert_eq!(open(buyer, &inbound)["bought_in"][0]["serials"], json!(["N1–N3"]));
+    let found = |text: &str| buyer.call(json!({ "call": "search", "text": text, "limit": 9 }));
+    assert_eq!(found("n3")["rows"][0]["number"], "KQ-771/2");
+    assert_ne!(found("N4")["read_as"], "serial");
 
     ship(buyer, "OUT", &partner(buyer, "A", "Albers", "DE"), &[("KQ-771/2", 1)]);
     let (_, page) = sale.recall_goods("item", "LAMP.N3");

@@ -2,6 +2,7 @@
 
 use crate::exchange::contents::{advised_goods, fill_advised_quantities};
 use crate::exchange::links::{Links, Target};
+use crate::exchange::serial_search;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::suppliers::{as_first_known, foreign_key};
@@ -98,6 +99,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
         if !row.recalled && if_here(holds_recalled(workspace, &links))? == Some(true) {
             derivation.relate(FLAGGED, RECALLED);
         }
+        if_here(serial_search::derive(derivation, &links))?;
         firms.extend(
             links
                 .by

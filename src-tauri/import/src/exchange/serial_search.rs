@@ -1,0 +1,48 @@
+//! Finds our lots by the serial numbers that suppliers' files state for them.
+
+use super::contents::advised_lots;
+use super::links::Links;
+use base::error::{Result, UserError};
+use formats::serial_ranges::run_contains;
+use goods::serials::search::stem;
+use ledger::Subject;
+use serde_json::json;
+use std::collections::BTreeMap;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{Derivation, Role};
+
+/// Incoming shipments by the stems of their serial numbers. The data is a lot with its runs, in upper case.
+const ADVISED_SERIALS: Role = Role::new("advised-serials", &["shipment"]);
+
+type Runs = Vec<(String, u32)>;
+
+/// Lists the serial numbers of the shipment with these links in the read model.
+pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
+    for lot in advised_lots(derivation.workspace, links)? {
+        let (stated, mut by_stem) = (
+            Links::read(derivation.workspace, &lot)?,
+            BTreeMap::<String, Runs>::new(),
+        );
+        for (first, count) in stated.by.values().flat_map(|link| &link.serials) {
+            by_stem
+                .entry(stem(first))
+                .or_default()
+                .push((first.to_ascii_uppercase(), *count));
+        }
+        for (target, runs) in by_stem {
+            derivation.relate_ranked(ADVISED_SERIALS, &target, 0, Some(json!([lot, runs]).to_string()));
+        }
+    }
+    Ok(())
+}
+
+/// The lots that came with this serial number, in upper or lower case.
+pub fn lots_advised_with(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
+    let (serial, mut found) = (serial.to_ascii_uppercase(), Vec::new());
+    for related in ADVISED_SERIALS.page(workspace, &stem(&serial), 0, u32::MAX)?.rows {
+        let (lot, runs): (Subject, Runs) =
+            serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        found.extend(runs.iter().any(|run| run_contains(run, &serial)).then_some(lot));
+    }
+    Ok(found)
+}
