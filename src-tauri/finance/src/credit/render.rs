@@ -91,7 +91,8 @@ impl CreditReport {
                 &[("points", &points)],
             ));
             let faults = f.count(score.faults);
-            sheet.add_text(f.translate("score-model", &[("model", &score.model), ("faults", &faults)]));
+            let version = score.model.trim_start_matches("score-").to_owned();
+            sheet.add_text(f.translate("score-model", &[("model", &version), ("faults", &faults)]));
             sheet.add_facts(score.fact_cells(f));
             sheet.add_table(score.reasons_table(f, source));
         }
