@@ -229,7 +229,7 @@ fn a_later_loan_in_another_currency_is_warned_of_and_not_aged() {
     );
     let mut in_yuan = limit(&rhine, Some(1_200_000));
     in_yuan["currency"] = json!("CNY");
-    call_ok(&app, in_yuan);
+    call_ok(&app, in_yuan.clone());
     let review = call_ok(&app, request);
     assert!(!effects(&review).contains("limit"), "{review:#}");
     sign_review(&app, &review);
@@ -239,6 +239,11 @@ fn a_later_loan_in_another_currency_is_warned_of_and_not_aged() {
         book["ageing"],
         json!([{ "currency": "CNY", "total": 1_200_000, "awaiting_payout": 1_200_000, "buckets": [0, 0, 0, 0, 0] }])
     );
+    let payout = step(book["positions"][0]["subject"].as_str().unwrap(), "paid-out", None);
+    assert!(!effects(&call_ok(&app, payout.clone())).contains("limit"));
+    in_yuan["amount"] = json!(1_000_000);
+    call_ok(&app, in_yuan);
+    assert!(effects(&call_ok(&app, payout)).contains("CNY 12,000.00, above your limit of CNY 10,000.00"));
 }
 
 #[test]

@@ -1,10 +1,12 @@
 //! Previews what the steps of a loan bind to, and warns a lender who is about to exceed its own limit.
 
 use crate::lending::query::exposure::Exposures;
-use crate::lending::query::{figures, loan, schedule, under_correction};
+use crate::lending::query::{book, figures, loan, schedule, under_correction};
 use crate::lending::types::LoanSchedule;
 use base::convert::parse_party;
 use base::error::{ErrorCode, Result, UserError};
+use ledger::Subject;
+use node::PlannedRecords;
 use print::values;
 use serde::de::DeserializeOwned;
 use systems::Payload;
@@ -55,6 +57,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         }
         Payload::LoanUpdated(record) => step_effects(signing, record),
         Payload::FinanceOffered(record) => advance_limit_effects(workspace, record),
+        Payload::FinanceDrawn(record) => payout_limit_effects(signing, &record.finance),
         Payload::FinanceDeclined(_) => Ok(vec![effect_message("consequence.finance-declined", [])]),
         Payload::GuaranteeOffered(record) => {
             let value = entered(signing, AMOUNT_FIELD);
@@ -121,6 +124,9 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
     };
     let effect = |code, amount| effect_message(code, [("amount", money(amount, &schedule.amount.currency))]);
     let mut effects = vec![effect(code, amount)];
+    if record.step == LoanStep::PaidOut {
+        effects.extend(payout_limit_effects(signing, &record.loan)?);
+    }
     if record.step == LoanStep::RepaymentConfirmed {
         let coming = schedule.lines.iter().filter(|line| line.days_late == 0);
         let next = coming.map(|line| line.amount() - line.paid).find(|open| *open > 0);
@@ -142,6 +148,31 @@ fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Resul
     };
     let firms: Vec<PartyRef> = parse_party(&view.seller).into_iter().chain(view.payer).collect();
     limit_effects(workspace, &firms, found.amount, offer.advance)
+}
+
+/// What is paid out has counted since it was agreed, so only a limit that is exceeded already is warned of.
+fn payout_limit_effects(signing: &SigningContext<'_>, position: &Subject) -> Result<Vec<SigningEffect>> {
+    // The read model does not know the planned steps of a correction.
+    if PlannedRecords::any(|_| true) {
+        return Ok(Vec::new());
+    }
+    let Some(found) = if_here(figures::read(&PendingView::new(signing.workspace), position))?.flatten() else {
+        return Ok(Vec::new());
+    };
+    let (Some((borrower, debtor)), Some(amount)) = (book::obligors(&found.view, signing.us), found.amount) else {
+        return Ok(Vec::new());
+    };
+    let firms = Vec::from_iter(std::iter::once(borrower).chain(debtor));
+    let exposures = Exposures::read(signing.workspace)?.limited(&firms, &amount.currency)?;
+    let exceeded = exposures.into_iter().filter(|exposure| exposure.exceeds_with(0));
+    Ok(Vec::from_iter(exceeded.map(|exposure| {
+        let values = [
+            ("party", exposure.firm.name),
+            ("amount", money(exposure.total, &exposure.currency)),
+            ("limit", money(exposure.limit.unwrap_or_default(), &exposure.currency)),
+        ];
+        effect_message("consequence.lending-limit-exceeded", values)
+    })))
 }
 
 /// A warning for each of these firms whose limit a share of this value would exceed, or is in another currency.
