@@ -99,7 +99,12 @@ function Exposures({ exposures }: { exposures: LendingExposure[] }) {
   const rows = exposures.map((exposure) => {
     const { firm, currency, total, as_debtor, limit } = exposure;
     const money = (amount: number) => f.money({ amount, currency });
-    const left = limit !== null && (total > limit ? <AlertChips key="a" alerts={["limit"]} /> : money(limit - total));
+    const left = limit !== null && (
+      <span key="a" className="sr-line" style={{ justifyContent: "flex-end" }}>
+        {total > limit && <AlertChips alerts={["limit"]} />}
+        {money(limit - total)}
+      </span>
+    );
     const available = left || <UncoveredChip key="u" exposure={exposure} all={exposures} />;
     const change = <LimitButton key="l" exposure={exposure} />;
     return {
