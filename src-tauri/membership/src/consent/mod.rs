@@ -12,13 +12,14 @@ use systems::Payload;
 use systems::shared::consent::{AskedVoid, ConsentAnswered, ConsentAsked, ConsentStage, MAX_ASKED_VOIDS};
 use systems::shared::goods::PartyRef;
 use types::NeededConsent;
-use workspace::hooks::effects::party_effect;
+use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::overwritten::void_with_figures;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
+use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{main_subject, topic};
 use workspace::signing::consent::{self, ASKED_FOR};
@@ -66,7 +67,15 @@ impl BusinessSystem for Consents {
             _ => return Ok(Vec::new()),
         };
         let effect = |party| party_effect(signing.workspace, code, &PartyRef::Party(party));
-        party.into_iter().map(effect).collect()
+        let mut effects = party.into_iter().map(effect).collect::<Result<Vec<_>>>()?;
+        if let Payload::ConsentAnswered(answer) = signing.payload {
+            let request = if_here(Request::read(&PendingView::new(signing.workspace), &answer.request))?;
+            let number = request.map(|request| names::number_of(&request.asked.about));
+            effects.extend(
+                number.map(|number| effect_message("consequence.consent-about", []).with_value("number", number)),
+            );
+        }
+        Ok(effects)
     }
 
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
