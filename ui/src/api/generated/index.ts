@@ -307,6 +307,10 @@ firm: LendingFirm,
  */
 is_debtor: boolean, 
 /**
+ * The numbers of its positions with a correction that is asked for and not made yet, if any.
+ */
+under_correction?: Array<string>, 
+/**
  * Its payments to us.
  */
 payments: PaymentRecord, 
@@ -4237,6 +4241,15 @@ number: string,
  */
 paid: boolean, }
 | { "call": "sender-code", }
+| { "call": "review-purchase-receipt", 
+/**
+ * The body of `marketplace.received.1`.
+ */
+receipt: GoodsReceived, 
+/**
+ * Its private fields: name → value.
+ */
+private?: Record<string, unknown>, }
 | { "call": "partner-mail-answer", 
 /**
  * The entry's value `id`.
@@ -12051,6 +12064,10 @@ export type LendingBook = {
  */
 lacks_limits?: boolean, 
 /**
+ * The numbers of the positions with a correction that is asked for and not made yet, if any.
+ */
+under_correction?: Array<string>, 
+/**
  * The longest in arrears first, then by due day.
  */
 positions: Array<LendingPosition>, 
@@ -18999,6 +19016,7 @@ export type Replies = {
 "supplier-invoices": SupplierInvoicePage,
 "supplier-invoice-mark": SignResult,
 "sender-code": string,
+"review-purchase-receipt": Review,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
