@@ -115,7 +115,8 @@ fn start_business(released: &str, scratch: &TempFolder) -> (Desktop, String) {
     let joined = run("network join lane/invitation.json --name Lamps --country CN --json --data member");
     let joined: Value = serde_json::from_str(&joined).unwrap();
     let party = joined["party"].as_str().unwrap();
-    for at in 1..VALIDATORS {
+    // Two of four operators admit a member; a third vote would be refused.
+    for at in 1..=2 {
         run(&format!(
             "network admit {party} --reason known --data lane/validator-{at}"
         ));
