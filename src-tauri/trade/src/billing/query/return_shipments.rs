@@ -60,7 +60,7 @@ impl GoodsBack {
 
     pub(super) fn total(&self) -> Goods {
         let mut total = Goods::new();
-        add_goods(&mut total, 1, self.by_return.values().cloned().flatten());
+        add_goods(&mut total, 1, self.by_return.values().flat_map(Clone::clone));
         total
     }
 }
