@@ -9,6 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{self, Language};
 use ledger::{Party, PublicKey, Record, RecordDraft};
 use parking_lot::Mutex;
+use shipping::logistics::busy_containers;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
@@ -121,8 +122,30 @@ impl<'a> Checker<'a> {
                 private: row.private,
             });
         }
+        checked.doubtful.extend(self.container_warnings(&checked.ready)?);
         checked.packed = ReadyRows::pack(drafted)?;
         Ok(checked)
+    }
+
+    fn container_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
+        let (now, mut warnings) = (self.workspace.clock.now(), Vec::new());
+        self.workspace.node.with_confirmed(|tables| {
+            for row in rows {
+                for (container, number) in busy_containers::named_by(tables, &row.payload, &self.party, now)? {
+                    let values = [("container", container.as_str()), ("number", &number)];
+                    warnings.push(RowProblem {
+                        row: row.row,
+                        id: row.id.clone(),
+                        field: "container".to_owned(),
+                        code: "import.container-elsewhere".to_owned(),
+                        reason: i18n::translate(self.language, "consequences.container-elsewhere", &values),
+                        value: container,
+                    });
+                }
+            }
+            Ok(())
+        })?;
+        Ok(warnings)
     }
 
     fn record_of(&self, draft: RecordDraft) -> Result<Record> {

@@ -623,3 +623,28 @@ fn no_wrong_order_other_port_or_other_authority_ends_a_charge_or_hold() {
         "[], []"
     );
 }
+
+#[test]
+fn a_job_sheet_warns_of_a_container_that_is_under_way_elsewhere() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    jobs(&app, &[&format!("J1,{A},,")]);
+    report(&app, "J1", "Departed,Ningbo,03-05");
+    app.workspace().unwrap().node.wait_for_views();
+    let sheet = format!(
+        "Job No.,Container No.,Mode,Shipper,Consignee,From,To,ETD,ETA\n\
+         EARLIER,{A},Rail,Maker,Shop,CNXIA,DEDUI,2025-01-02,2025-01-20\n\
+         MEANWHILE,{A},Rail,Maker,Shop,CNXIA,DEDUI,2025-03-10,2025-03-28\n\
+         LATER,{A},Rail,Maker,Shop,CNXIA,DEDUI,2025-06-02,2025-06-20\n\
+         OTHER,{B},Rail,Maker,Shop,CNXIA,DEDUI,2025-03-10,2025-03-28\n"
+    );
+    let report = import_with(&app, sheet, json!({}))["report"].take();
+    let warnings = report["doubtful"].as_array().unwrap().iter();
+    let warnings = Vec::from_iter(warnings.filter(|warning| warning["field"] == "container"));
+    assert_eq!(
+        Vec::from_iter(warnings.iter().map(|warning| &warning["id"])),
+        ["MEANWHILE"]
+    );
+    assert!(warnings[0]["reason"].as_str().unwrap().contains("with shipment J1"));
+    assert_eq!(report["refused"], json!([]));
+}

@@ -92,6 +92,15 @@ impl Tables<'_> {
             .collect()
     }
 
+    /// The shipments that name a container.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn shipments_with_container(&self, container: &str, reader: &Party) -> Result<Vec<Row>> {
+        let found = shipments::with_container(self.0, container)?.into_iter();
+        Ok(found.map(|row| row.for_reader(reader)).collect())
+    }
+
     /// A page of the trains and voyages with open shipments, the latest first, and their number; `now` is RFC 3339.
     ///
     /// # Errors

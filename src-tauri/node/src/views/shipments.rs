@@ -157,6 +157,12 @@ pub fn ids_numbered(views: &Connection, text: &str) -> Result<Vec<(NumberKind, u
     Ok(found)
 }
 
+/// The shipments that name a container.
+pub fn with_container(views: &Connection, container: &str) -> Result<Vec<Row>> {
+    let found = ids(views, &NumberKind::Container.key(container))?;
+    found.into_iter().map(|id| row_by_id(views, id)).collect()
+}
+
 /// The row with an id.
 pub fn row_by_id(views: &Connection, id: u32) -> Result<Row> {
     let sql = format!("SELECT {ROW_COLUMNS} FROM rows WHERE id = ?1");

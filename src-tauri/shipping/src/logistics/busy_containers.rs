@@ -3,8 +3,9 @@
 use crate::tracking::log::is_same_conveyance;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
-use ledger::Time;
-use node::NumberKind;
+use ledger::{Party, Time};
+use node::{NodeError, Tables};
+use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
 use systems::view::Row;
@@ -12,43 +13,51 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
 
-/// A warning for each such container that a plan newly names.
-pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let (workspace, mut warnings) = (signing.workspace, Vec::new());
-    let Some(plan) = plan_of(signing.payload) else {
-        return Ok(warnings);
+/// Each such container that a plan newly names, with the number of the other shipment.
+pub fn named_by(
+    tables: &Tables<'_>,
+    payload: &Payload,
+    us: &Party,
+    now: Time,
+) -> std::result::Result<Vec<(String, String)>, NodeError> {
+    let mut busy = Vec::new();
+    let Some(plan) = plan_of(payload) else {
+        return Ok(busy);
     };
     for container in plan.containers() {
-        // Reading the outbox for each container would make the review of a train slow.
-        let mut found = workspace
-            .node
-            .with_confirmed(|tables| tables.shipments_numbered(container, signing.us))?;
-        found.retain(|(kind, _)| *kind == NumberKind::Container);
-        if found.iter().any(|(_, row)| row.number == plan.number) {
-            continue;
-        }
-        if let Some((_, other)) = found
-            .iter()
-            .find(|(_, row)| is_elsewhere(row, plan, workspace.clock.now()))
-        {
-            let warning = effect_message("consequence.container-elsewhere", []);
-            warnings.push(
-                warning
-                    .with_value("container", container)
-                    .with_value("number", &other.number),
-            );
+        let found = tables.shipments_with_container(container, us)?;
+        if found.iter().all(|row| row.number != plan.number) {
+            let other = found.into_iter().find(|row| is_elsewhere(row, plan, now));
+            busy.extend(other.map(|other| (container.clone(), other.number)));
         }
     }
-    Ok(warnings)
+    Ok(busy)
 }
 
-/// Whether a shipment is still under way when the plan starts, and neither shares its journey nor connects with it.
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    if plan_of(signing.payload).is_none_or(|plan| plan.container.is_none()) {
+        return Ok(Vec::new());
+    }
+    let (node, now) = (&signing.workspace.node, signing.workspace.clock.now());
+    // Reading the outbox for each container would make the review of a train slow.
+    let busy = node.with_confirmed(|tables| named_by(tables, signing.payload, signing.us, now))?;
+    let warnings = busy.into_iter().map(|(container, number)| {
+        effect_message("consequence.container-elsewhere", [])
+            .with_value("container", container)
+            .with_value("number", number)
+    });
+    Ok(warnings.collect())
+}
+
+/// Whether a shipment is under way during the plan, and neither shares its journey nor connects with it.
 fn is_elsewhere(row: &Row, plan: &ShipmentPlanned, now: Time) -> bool {
     let (Some(other), Some(first), Some(last)) = (&row.transport, plan.legs.first(), plan.legs.last()) else {
         return false;
     };
     let start = first.departs.unwrap_or(now).to_string();
+    let end = plan.eta.or(plan.due).map(|end| end.to_string());
     let is_under_way = other.departed.is_some()
+        && (end.is_none() || other.departed < end)
         && !other.at_destination
         && !matches!(&*row.status, "delivered" | "cancelled")
         && row.expected.as_deref().is_none_or(|eta| start.as_str() < eta);

@@ -1,7 +1,7 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
 mod actions;
-mod busy_containers;
+pub mod busy_containers;
 mod derive;
 mod facts;
 pub mod former_readers;
