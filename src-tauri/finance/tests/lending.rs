@@ -407,6 +407,12 @@ impl Firms {
             page["firms"][0]["under_correction"] == json!(["L-1"])
         });
         assert_eq!(bank.call(book.clone())["under_correction"], json!(["L-1"]));
+        for loan in [None, Some(loan)] {
+            let file = bank.call(json!({ "call": "lending-export", "loan": loan, "format": "csv", "language": "en" }));
+            let file = decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
+            let file = String::from_utf8(file).unwrap();
+            assert!(file.contains("Correction requested"), "{file}");
+        }
         let request = bank.call(json!({ "call": "void-consents", "record": record }))[0]["asked"].take();
         confirm_review(
             bank,

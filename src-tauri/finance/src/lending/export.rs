@@ -1,6 +1,6 @@
 //! Writes the positions of the lender's book, or the schedule of a loan, as a workbook or CSV file.
 
-use super::query::{book_page, loan};
+use super::query::{book_page, loan, under_correction};
 use super::types::{LendingFirm, LendingPosition, LoanLine};
 use base::convert::{in_language, parse_language, parse_subject};
 use base::error::{ErrorCode, Result};
@@ -139,6 +139,27 @@ fn schedule_sheet(workspace: &Workspace, subject: &str, language: Language) -> R
     })
 }
 
+/// Adds a last column that marks the rows with these numbers, and a row for a position that the mistake has closed.
+fn mark_corrections(sheet: &mut Sheet, number_column: usize, numbers: &[String], language: Language) {
+    if numbers.is_empty() {
+        return;
+    }
+    let has_number = |row: &[Cell], number: &String| matches!(&row[number_column], Cell::Text(text) if text == number);
+    for number in numbers {
+        if !sheet.rows.iter().any(|row| has_number(row, number)) {
+            let mut row = vec![Cell::Empty; sheet.headers.len()];
+            row[number_column] = Cell::Text(number.clone());
+            sheet.rows.push(row);
+        }
+    }
+    sheet.headers.extend(headers(&["correction"], language));
+    let mark = Cell::Text(i18n::translate(language, "lending.correction-requested", &[]));
+    for row in &mut sheet.rows {
+        let is_marked = numbers.iter().any(|number| has_number(row, number));
+        row.push(if is_marked { mark.clone() } else { Cell::Empty });
+    }
+}
+
 /// The schedule of a loan as a file, or without a loan the book.
 pub(crate) fn export(
     workspace: &Workspace,
@@ -147,9 +168,15 @@ pub(crate) fn export(
     language: &str,
 ) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
-    let sheet = match loan {
+    let mut sheet = match loan {
         Some(loan) => schedule_sheet(workspace, loan, language)?,
         None => book_sheet(workspace, language)?,
     };
+    let mut numbers = under_correction::numbers(&PendingView::new(workspace), None)?.unwrap_or_default();
+    if let Some(loan) = loan {
+        let number = names::number_of(&parse_subject(loan)?);
+        numbers.retain(|other| *other == number);
+    }
+    mark_corrections(&mut sheet, usize::from(loan.is_none()), &numbers, language);
     sheet_file(workspace, &sheet, format, language)
 }
