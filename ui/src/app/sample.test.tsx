@@ -60,6 +60,7 @@ it("shows the tour step and opens its prefilled form", async () => {
   renderApp(SAMPLE_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }) });
   expect(await screen.findByTestId("thread")).toHaveTextContent("Step 13 of 27");
   expect(screen.getByTestId("thread")).toHaveTextContent("Send the invoice.");
+  for (const task of screen.getAllByTestId(/^home-new-/)) expect(task).toHaveAttribute("data-variant", "default");
   await userEvent.click(screen.getByTestId("thread-go"));
   const query = new URLSearchParams(window.location.hash.split("?")[1]);
   expect([query.get("about"), query.get("said"), query.get("confided")]).toEqual([

@@ -76,7 +76,7 @@ export function HomePage() {
   return (
     <div className="sr-page">
       <PageHead title={t("home.title")} subtitle={f.local(session.party_view?.profile.name)}>
-        {!session.locked && <UsualTasks />}
+        {!session.locked && <UsualTasks hasMain={!home.data?.thread} />}
         {!session.locked && <ImportButton id="home-import" />}
       </PageHead>
       <QueryStatus query={home} />

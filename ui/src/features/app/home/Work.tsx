@@ -51,11 +51,17 @@ function useMainTable(): keyof typeof WORK | null {
 }
 
 /** The buttons of the firm's most frequent tasks. */
-export function UsualTasks() {
+export function UsualTasks({ hasMain }: { hasMain: boolean }) {
   const { t } = useLocale();
   const table = useMainTable();
   return (table ? WORK[table].tasks : []).map(({ why, label, href }, n) => (
-    <Button key={why} component="a" href={href} variant={n ? "default" : "filled"} data-testid={`home-new-${why}`}>
+    <Button
+      key={why}
+      component="a"
+      href={href}
+      variant={hasMain && n === 0 ? "filled" : "default"}
+      data-testid={`home-new-${why}`}
+    >
       {t(label)}
     </Button>
   ));
