@@ -1,6 +1,6 @@
 //! The calls of `exchange`.
 
-use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoicePage};
+use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoiceInput, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
 use serde_json::Value;
@@ -42,7 +42,7 @@ calls!(
         )
     }
 
-    /// The invoices that came in suppliers' files, the newest first.
+    /// The invoices that came in suppliers' files or that we entered, the newest first.
     fn supplier_invoices(
         workspace: &Workspace,
         /// Only those of this purchase, in the order of its file.
@@ -72,6 +72,31 @@ calls!(
         paid: bool,
     ) -> Result<SignResult> {
         super::payables::mark(workspace, &order, &number, paid)
+    }
+
+    /// Enter, correct or remove the invoice of a supplier without a key; signs at once.
+    fn supplier_invoice_save(
+        workspace: &Workspace,
+        /// Its purchase.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// Absent to remove the one that `replaces` names.
+        #[ts(optional)]
+        invoice: Option<SupplierInvoiceInput>,
+        /// The number of an entered invoice. If that is marked as paid, so is its replacement.
+        #[ts(optional)]
+        replaces: Option<String>,
+        /// Accept a number that another purchase from this supplier has.
+        #[ts(optional)]
+        allow_repeat: Option<bool>,
+    ) -> Result<SignResult> {
+        super::payables::save(
+            workspace,
+            &order,
+            invoice,
+            replaces.as_deref(),
+            allow_repeat == Some(true),
+        )
     }
 
     /// The code by which partners confirm that a file is from our firm.

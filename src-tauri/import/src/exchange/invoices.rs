@@ -36,9 +36,13 @@ pub(super) fn of_sale(workspace: &Workspace, order: &Subject) -> Result<Option<V
     Ok(book.and_then(|book| book.invoices.iter().filter(|sheet| !sheet.void).map(stated).collect()))
 }
 
+pub(super) const fn is_currency(code: &str) -> bool {
+    matches!(code.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z'])
+}
+
 fn is_valid(invoice: &StatedInvoice) -> bool {
     let amounts = [invoice.total, invoice.credited, invoice.open];
-    matches!(invoice.currency.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z'])
+    is_currency(&invoice.currency)
         && amounts.iter().all(|amount| (-MAX_BILLED..=MAX_BILLED).contains(amount))
         && parse_day(&invoice.day, "day").is_ok()
         && parse_day(&invoice.due, "due").is_ok()

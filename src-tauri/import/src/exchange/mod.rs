@@ -8,6 +8,7 @@ mod attested;
 pub mod calls;
 pub mod contents;
 pub mod describe;
+mod entered_invoices;
 pub mod file;
 mod intake;
 mod invoices;

@@ -1,8 +1,9 @@
-//! Lists the invoices that suppliers have stated in their files, and reminds of those to pay.
+//! Keeps the list of suppliers' invoices, from their files or entered by us, and reminds of those to pay.
 
+use super::entered_invoices::{self, EnteredInvoice, has_number, supplier_of};
 use super::invoices::{key_of, newest_statement};
 use super::links::Links;
-use super::types::{StatedInvoice, SupplierInvoice, SupplierInvoicePage};
+use super::types::{StatedInvoice, SupplierInvoice, SupplierInvoiceInput, SupplierInvoicePage};
 use base::convert::{check_limit, parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::{Datelike as _, Days};
@@ -11,18 +12,21 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
+use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::entitlement::PRICES_SCOPE;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
-use systems::{Payload, State};
 use trade::billing::money_reminder;
 use workspace::device;
+use workspace::hooks::effects::load_order;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Details};
+use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
@@ -46,7 +50,7 @@ impl Details for PaidMark {
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
 }
 
-/// The invoices of suppliers on other ledgers.
+/// The invoices of suppliers without a key on this ledger.
 pub struct Payables;
 
 impl BusinessSystem for Payables {
@@ -55,11 +59,8 @@ impl BusinessSystem for Payables {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        let state = derivation.pending.try_state(derivation.subject)?;
-        if derivation.is_ours()
-            && matches!(state.as_deref(), Some(State::Order(order)) if matches!(order.seller, PartyRef::Partner(_)))
-        {
-            for listed in of_purchase(derivation.workspace, derivation.subject)? {
+        if supplier_of(derivation.pending, derivation.subject)?.is_some() {
+            for listed in of_purchase(derivation.pending, derivation.subject)? {
                 if listed.order == derivation.subject.as_str() {
                     derive_invoice(derivation, &listed)?;
                 }
@@ -67,6 +68,26 @@ impl BusinessSystem for Payables {
         }
         Ok(())
     }
+
+    /// A void purchase frees its number, and the next to take that would get its invoices.
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let steps = correction.added.iter();
+        let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
+        let subjects = voids.flat_map(|step| step.record.subjects());
+        for order in subjects.filter(|subject| subject.type_name() == "order") {
+            let listed = Correction::before(|| of_purchase(&PendingView::new(workspace), order))?;
+            if let Some(entered) = listed.iter().find(|listed| listed.is_entered) {
+                return Err(naming(ErrorCode::SupplierInvoiceInTheWay.into(), entered));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn naming(error: UserError, listed: &SupplierInvoice) -> UserError {
+    error
+        .with("value", &listed.invoice.number)
+        .with("number", &listed.order_number)
 }
 
 fn derive_invoice(derivation: &Derivation<'_>, listed: &SupplierInvoice) -> Result<()> {
@@ -113,13 +134,14 @@ fn is_on_ledger(workspace: &Workspace, supplier: &PartyRef, invoice: &StatedInvo
     Ok(false)
 }
 
-/// A purchase's invoices, each as the newest file of any of its orders states it.
-fn of_purchase(workspace: &Workspace, purchase: &Subject) -> Result<Vec<SupplierInvoice>> {
-    let mut found = Vec::new();
+/// A purchase's invoices, each as the newest file of any of its orders states it, or else as we entered it.
+fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<SupplierInvoice>> {
+    let (workspace, mut found) = (pending.workspace, Vec::new());
     // A warehouse's computer is not meant to know the amounts.
     if !device::may_read(workspace, PRICES_SCOPE)? {
         return Ok(found);
     }
+    let mut entered = entered_invoices::read(workspace, purchase)?;
     for (id, link) in Links::read(workspace, purchase)?.by {
         let partner = parse_subject(&id)?;
         let supplier = PartyRef::Partner(partner.clone());
@@ -130,15 +152,38 @@ fn of_purchase(workspace: &Workspace, purchase: &Subject) -> Result<Vec<Supplier
                 && !is_on_ledger(workspace, &supplier, &invoice)?
             {
                 let mark = details::read::<PaidMark>(workspace, &key_of(workspace, &partner, number)?)?;
+                let paid = entered
+                    .iter()
+                    .find(|entry| entry.is_paid && has_number(&entry.invoice, number));
+                let paid = mark.map(|mark| mark.amount).or(paid.map(|entry| entry.invoice.open));
+                entered.retain(|entry| !has_number(&entry.invoice, number));
                 found.push(SupplierInvoice {
                     order: order.to_string(),
                     order_number: names::number_of(&order),
                     partner: id.clone(),
                     supplier: names::display_name(workspace, &supplier)?,
-                    is_marked_paid: mark.is_some_and(|mark| (1..=mark.amount).contains(&invoice.open)),
+                    is_marked_paid: paid.is_some_and(|paid| (1..=paid).contains(&invoice.open)),
+                    is_entered: false,
                     invoice,
                 });
             }
+        }
+    }
+    let Some(partner) = supplier_of(pending, purchase)? else {
+        return Ok(found);
+    };
+    let supplier = PartyRef::Partner(partner.clone());
+    for EnteredInvoice { invoice, is_paid } in entered {
+        if !is_on_ledger(workspace, &supplier, &invoice)? {
+            found.push(SupplierInvoice {
+                order: purchase.to_string(),
+                order_number: names::number_of(purchase),
+                partner: partner.to_string(),
+                supplier: names::display_name(workspace, &supplier)?,
+                is_marked_paid: is_paid,
+                is_entered: true,
+                invoice,
+            });
         }
     }
     Ok(found)
@@ -152,7 +197,7 @@ pub(super) fn page(
 ) -> Result<SupplierInvoicePage> {
     let (limit, wanted) = (check_limit(limit, 500)?, spelling_key(text));
     let mut rows: Vec<SupplierInvoice> = match order {
-        Some(order) => of_purchase(workspace, order)?,
+        Some(order) => of_purchase(&PendingView::new(workspace), order)?,
         None => {
             let all = LISTED
                 .page(workspace, if unpaid { UNPAID } else { ALL }, 0, u32::MAX)?
@@ -183,13 +228,85 @@ pub(super) fn page(
 }
 
 pub(super) fn mark(workspace: &Workspace, order: &Subject, number: &str, is_paid: bool) -> Result<SignResult> {
-    let found = of_purchase(workspace, order)?
+    let found = of_purchase(&PendingView::new(workspace), order)?
         .into_iter()
         .find(|listed| listed.invoice.number == number);
     let listed = found.ok_or_else(|| ErrorCode::UnknownSubject.at("number").with("value", number))?;
+    if listed.is_entered {
+        return entered_invoices::edit(workspace, order, |entries| {
+            let at = entered_invoices::position(entries, number)?;
+            entries[at].is_paid = is_paid;
+            Ok(())
+        });
+    }
     let key = key_of(workspace, &parse_subject(&listed.partner)?, number)?;
     let amount = if is_paid { listed.invoice.open } else { 0 };
     sign_changes(workspace, vec![details::change(workspace, &key, &PaidMark { amount })?])
+}
+
+/// Refuses a number that the purchase has, or, unless that is allowed, another purchase from its supplier.
+fn check_new_number(
+    workspace: &Workspace,
+    order: &Subject,
+    partner: &Subject,
+    number: &str,
+    allow_repeat: bool,
+) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let find = |purchase: &Subject| -> Result<Option<SupplierInvoice>> {
+        let mut all = of_purchase(&pending, purchase)?.into_iter();
+        Ok(all.find(|listed| has_number(&listed.invoice, number)))
+    };
+    if let Some(known) = find(order)? {
+        return Err(naming(ErrorCode::SupplierInvoiceTwice.at("number"), &known));
+    }
+    if allow_repeat {
+        return Ok(());
+    }
+    let firm = |partner: Subject| names::resolve(workspace, &PartyRef::Partner(partner));
+    for other in NUMBERED.subjects(workspace, &spelling_key(number))? {
+        if let Some(known) = find(&other)?
+            && firm(parse_subject(&known.partner)?)? == firm(partner.clone())?
+        {
+            return Err(naming(ErrorCode::SupplierInvoiceElsewhere.at("number"), &known));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn save(
+    workspace: &Workspace,
+    order: &Subject,
+    input: Option<SupplierInvoiceInput>,
+    replaces: Option<&str>,
+    allow_repeat: bool,
+) -> Result<SignResult> {
+    let no_purchase = || ErrorCode::SupplierInvoiceNoPurchase.at("order").with("value", order);
+    let partner = supplier_of(&PendingView::new(workspace), order)?.ok_or_else(no_purchase)?;
+    if input.is_some() && load_order(workspace, order)?.is_none_or(|view| view.void) {
+        return Err(no_purchase());
+    }
+    let invoice = input.map(entered_invoices::checked).transpose()?;
+    entered_invoices::edit(workspace, order, |entries| {
+        let at = replaces
+            .map(|number| entered_invoices::position(entries, number))
+            .transpose()?;
+        if let Some(invoice) = &invoice
+            && replaces.is_none_or(|number| !has_number(invoice, number))
+        {
+            check_new_number(workspace, order, &partner, &invoice.number, allow_repeat)?;
+        }
+        match (at, invoice) {
+            (Some(at), Some(invoice)) => entries[at].invoice = invoice,
+            (Some(at), None) => drop(entries.remove(at)),
+            (None, Some(invoice)) => entries.push(EnteredInvoice {
+                invoice,
+                is_paid: false,
+            }),
+            (None, None) => return Err(ErrorCode::SalesMissing.at("invoice")),
+        }
+        Ok(())
+    })
 }
 
 /// The purchases with a supplier's invoice whose number contains the text, the closest match first.

@@ -152,12 +152,26 @@ pub struct StatedInvoice {
     pub open: i64,
 }
 
-/// An invoice that we have from a supplier's file.
+/// A supplier's invoice as we enter it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct SupplierInvoiceInput {
+    /// The supplier's number; 1–64 characters.
+    pub number: String,
+    /// Its date.
+    pub day: String,
+    /// The last day for payment.
+    pub due: String,
+    /// What it asks for this purchase.
+    pub total: Money,
+}
+
+/// An invoice that we have from a supplier's file, or have entered.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct SupplierInvoice {
-    /// As the newest file states it.
+    /// As the newest file states it, or else as we entered it.
     pub invoice: StatedInvoice,
-    /// The purchase of that file.
+    /// The purchase of that file or entry.
     pub order: String,
     /// Our number of that purchase.
     pub order_number: String,
@@ -167,6 +181,9 @@ pub struct SupplierInvoice {
     pub supplier: LocalText,
     /// We have paid what the supplier still states as open.
     pub is_marked_paid: bool,
+    /// We have entered it, and can correct it.
+    #[serde(default)]
+    pub is_entered: bool,
 }
 
 /// A page of suppliers' invoices.

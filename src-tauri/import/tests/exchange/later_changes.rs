@@ -405,6 +405,16 @@ fn assert_payable(buyer: &Machine, purchase: &Value) {
     crate::testing::read_model::assert_equals_rebuilt(buyer.app());
 }
 
+/// Takes the file of invoice I-1, which the buyer has already entered and paid.
+fn take_over_entered(buyer: &Machine, purchase: &Value, file: &Value) -> Value {
+    buyer.call(super::entered_invoices::entry(purchase, "i 1", 126_250));
+    buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "i 1", "paid": true }));
+    let taken = take(buyer, file);
+    let all = buyer.call(json!({ "call": "supplier-invoices", "unpaid": false, "text": "", "offset": 0, "limit": 9 }));
+    assert_eq!(json!([all["total"], all["open"]]), json!([1, []]));
+    taken
+}
+
 #[test]
 fn an_invoice_and_its_void_reach_the_purchase() {
     let Sale {
@@ -412,7 +422,7 @@ fn an_invoice_and_its_void_reach_the_purchase() {
         buyer,
         to_buyer,
         shipment,
-        ..
+        inbound,
     } = &Sale::ordered();
     let input = json!({ "about": shipment, "number": "I-1", "due": "2099-01-01" });
     sign(
@@ -421,7 +431,8 @@ fn an_invoice_and_its_void_reach_the_purchase() {
     );
     let invoice = json!(seller.subject("invoice", "I-1"));
     let file = send_pdf(seller, &invoice, to_buyer);
-    let taken = take(buyer, &file);
+    let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
+    let taken = take_over_entered(buyer, &purchase, &file);
     assert_eq!(outcomes(&taken), "purchase same, invoice new");
     assert_eq!(outcomes(&take(buyer, &file)), "purchase same");
     let listed = || open(buyer, &taken["entries"][0]["id"])["copies"][0]["invoices"].take();

@@ -1,5 +1,6 @@
 //! Firms on solo ledgers that trade by file.
 
+mod entered_invoices;
 mod later_changes;
 mod meeting;
 mod recalls;

@@ -18,7 +18,7 @@ const REJECTED_NAMESPACE: &str = "rejected-edits";
 
 /// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
 /// counters or proposals, or go with a record of their own.
-const EDITED_DETAILS: [&str; 21] = [
+const EDITED_DETAILS: [&str; 22] = [
     "base_url",
     "conformity_choices",
     "conformity_pack",
@@ -37,6 +37,7 @@ const EDITED_DETAILS: [&str; 21] = [
     "ssccs",
     "status_log",
     "supplier_claims",
+    "supplier_invoices",
     "temperature_limits",
     "temperature_log",
     "usual_packing",

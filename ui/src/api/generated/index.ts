@@ -4240,6 +4240,23 @@ number: string,
  * Whether we have paid what is open.
  */
 paid: boolean, }
+| { "call": "supplier-invoice-save", 
+/**
+ * Its purchase.
+ */
+order: string, 
+/**
+ * Absent to remove the one that `replaces` names.
+ */
+invoice?: SupplierInvoiceInput, 
+/**
+ * The number of an entered invoice. If that is marked as paid, so is its replacement.
+ */
+replaces?: string, 
+/**
+ * Accept a number that another purchase from this supplier has.
+ */
+allow_repeat?: boolean, }
 | { "call": "sender-code", }
 | { "call": "review-purchase-receipt", 
 /**
@@ -4249,7 +4266,15 @@ receipt: GoodsReceived,
 /**
  * Its private fields: name → value.
  */
-private?: Record<string, unknown>, }
+private?: Record<string, unknown>, 
+/**
+ * How many packages came, if the shipment does not say.
+ */
+packages?: number, 
+/**
+ * Books the accepted goods as new lots, unless the shipment has lots.
+ */
+stock?: ReceiptStock, }
 | { "call": "partner-mail-answer", 
 /**
  * The entry's value `id`.
@@ -18399,6 +18424,16 @@ orders?: Array<string>,
  */
 readers: Array<LocalText>, };
 
+export type ReceiptStock = { 
+/**
+ * Their country of origin.
+ */
+origin: string, 
+/**
+ * The supplier's lot numbers, by product. Other lots take the shipment's number.
+ */
+numbers: { [key in string]: string }, };
+
 export type ReceivedLine = { 
 /**
  * The product.
@@ -19015,6 +19050,7 @@ export type Replies = {
 "partner-file-import": PartnerFileReport,
 "supplier-invoices": SupplierInvoicePage,
 "supplier-invoice-mark": SignResult,
+"supplier-invoice-save": SignResult,
 "sender-code": string,
 "review-purchase-receipt": Review,
 "partner-mail-answer": null,
@@ -22011,11 +22047,11 @@ within_limits: boolean, };
 
 export type SupplierInvoice = { 
 /**
- * As the newest file states it.
+ * As the newest file states it, or else as we entered it.
  */
 invoice: StatedInvoice, 
 /**
- * The purchase of that file.
+ * The purchase of that file or entry.
  */
 order: string, 
 /**
@@ -22033,7 +22069,29 @@ supplier: LocalText,
 /**
  * We have paid what the supplier still states as open.
  */
-is_marked_paid: boolean, };
+is_marked_paid: boolean, 
+/**
+ * We have entered it, and can correct it.
+ */
+is_entered: boolean, };
+
+export type SupplierInvoiceInput = { 
+/**
+ * The supplier's number; 1–64 characters.
+ */
+number: string, 
+/**
+ * Its date.
+ */
+day: string, 
+/**
+ * The last day for payment.
+ */
+due: string, 
+/**
+ * What it asks for this purchase.
+ */
+total: Money, };
 
 export type SupplierInvoicePage = { 
 /**

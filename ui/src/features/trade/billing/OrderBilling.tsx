@@ -13,6 +13,8 @@ import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { DEPOSIT_KIND } from "./kinds";
+import { usePurchaseInvoices } from "./purchaseInvoices";
+import { SupplierInvoiceButton } from "./SupplierInvoiceForm";
 import { SupplierInvoices } from "./SupplierInvoices";
 
 function useOrderBilling(view: OrderView) {
@@ -64,14 +66,20 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
   const { page, sells, isLive } = useOrderBilling(view);
   const mayCharge = useIsBilledOut(view) && view.stage !== "declined" && !view.void;
   const billed = useCall({ call: "billing", subject: twin && !sells ? twin : view.subject }).data;
+  const purchase = usePurchaseInvoices(view);
   if (!page) return null;
   const { bank } = page;
   const { order, invoices } =
     billed && !page.invoices.length && (billed.order || billed.invoices.length) ? billed : page;
-  const stated = invoices.length > 0 ? [] : copies.flatMap((copy) => copy.invoices ?? []);
+  const stated = purchase.rows.filter((row) => row.is_entered || !invoices.length);
+  const isKeptByUs = purchase.applies && (!invoices.length || stated.length > 0);
+  const sums = isKeptByUs && !invoices.length && (order === page.order || stated.length > 0) ? purchase.sums : order;
   if (!order && !invoices.length && !stated.length) return null;
   const money = (amount?: number | null) => !!order && !!amount && f.money({ amount, currency: order.currency });
   const unused = order ? order.deposit_received - order.deposit_used : 0;
+  const enter = isKeptByUs && order && !view.void && (
+    <SupplierInvoiceButton order={view.subject} currency={order.currency} />
+  );
   const actions = sells && order && (
     <WhenUnlocked>
       <ButtonRow>
@@ -91,7 +99,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
     </WhenUnlocked>
   );
   return (
-    <Section title={t("billing.title")} id="order-invoices" actions={actions}>
+    <Section title={t("billing.title")} id="order-invoices" actions={actions || enter}>
       <div className="sr-bill-stack">
         {order?.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         <Facts
@@ -100,11 +108,11 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
             [t("billing.deposit-received"), money(order && order.deposit_received + order.deposit_late)],
             [t("billing.deposit-open"), !stated.length && money(order?.deposit_open)],
             [t("billing.repriced-total"), order?.ordered !== undefined && money(order.total)],
-            [t("billing.invoiced"), money(order?.invoiced)],
-            [t("billing.uninvoiced"), !stated.length && money(order?.uninvoiced)],
+            [t("billing.invoiced"), money(sums?.invoiced)],
+            [t("billing.uninvoiced"), money(sums?.uninvoiced)],
           ]}
         />
-        {stated.length > 0 && <SupplierInvoices order={view.subject} />}
+        {isKeptByUs && <SupplierInvoices order={view.subject} />}
         {order && order.deposits.length > 0 && (
           <PaymentTable
             label={t("billing.deposits")}

@@ -1,4 +1,4 @@
-// The invoices that came in suppliers' files: all of them as a page, and those of one purchase.
+// Suppliers' invoices, from their files or entered by us: all of them as a page, and those of one purchase.
 
 import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -27,6 +27,8 @@ import { OrderTabs } from "../../../shared/PageTabs";
 import { subjectUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { PURCHASE_PAGE_SIZE } from "./purchaseInvoices";
+import { SupplierInvoiceButton } from "./SupplierInvoiceForm";
 
 const PAGE_SIZE = 25;
 const COLUMNS = ["columns.number", "columns.date", "billing.due", "billing.total", "billing.credited", "billing.open"];
@@ -53,16 +55,19 @@ function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boo
       <td>{credited !== 0 && f.money({ amount: credited, currency })}</td>
       <td>{isPaid ? t("partner-file.marked-paid") : f.money({ amount: open, currency })}</td>
       <td>
-        {open > 0 && (
-          <WhenUnlocked>
-            <SecondaryButton
-              loading={isPending}
-              onClick={() => mutate({ call: "supplier-invoice-mark", order, number, paid: !isPaid })}
-            >
-              {t(isPaid ? "partner-file.mark-unpaid" : "partner-file.mark-paid")}
-            </SecondaryButton>
-          </WhenUnlocked>
-        )}
+        <ButtonRow>
+          {open > 0 && (
+            <WhenUnlocked>
+              <SecondaryButton
+                loading={isPending}
+                onClick={() => mutate({ call: "supplier-invoice-mark", order, number, paid: !isPaid })}
+              >
+                {t(isPaid ? "partner-file.mark-unpaid" : "partner-file.mark-paid")}
+              </SecondaryButton>
+            </WhenUnlocked>
+          )}
+          {row.is_entered && <SupplierInvoiceButton order={order} currency={currency} replaces={row.invoice} />}
+        </ButtonRow>
       </td>
     </tr>
   );
@@ -79,7 +84,8 @@ export function SupplierInvoices({
 }) {
   const { t, f } = useLocale();
   const [offset, setOffset] = useState(0);
-  const asked = useCall({ call: "supplier-invoices", order, unpaid, text, offset, limit: PAGE_SIZE });
+  const limit = order ? PURCHASE_PAGE_SIZE : PAGE_SIZE;
+  const asked = useCall({ call: "supplier-invoices", order, unpaid, text, offset, limit });
   if (!asked.isSuccess) return <QueryStatus query={asked} />;
   const { rows, total, open } = asked.data;
   // The list shrinks as invoices are paid.
@@ -96,7 +102,7 @@ export function SupplierInvoices({
           ))}
         </tbody>
       </BillTable>
-      <Pager offset={offset} size={PAGE_SIZE} total={total} onTurn={setOffset} />
+      <Pager offset={offset} size={limit} total={total} onTurn={setOffset} />
       <Hint>{t("partner-file.invoices")}</Hint>
     </>
   );

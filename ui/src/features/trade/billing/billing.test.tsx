@@ -314,7 +314,7 @@ it.each([false, true])("lists an invoice that came by file once (the seller's ow
   };
   const copy = { partner: "p", name: { en: "Jilin" }, number: "1", is_member: isRead, as_of: null, invoices: [stated] };
   renderApp(READY_SESSION, subjectUrl(M.ORDER), {
-    open: () => M.orderDetail({}, { copies: [copy] }),
+    open: () => M.orderDetail({ seller: { partner: "partner:S" } }, { copies: [copy] }),
     "supplier-invoices": () => ({ rows: [{ invoice: stated, order: M.ORDER }], total: 1, open: [] }),
     billing: isRead ? invoicePage({}) : () => ({ order: null, invoices: [], bank: null }),
   });

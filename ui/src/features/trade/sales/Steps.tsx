@@ -5,11 +5,17 @@ import { IconCheck } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { InvoiceSheet, OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
+import { usePurchaseInvoices } from "../billing/purchaseInvoices";
 
 type StepStatus = "done" | "now" | "ahead";
 
 /** Each step with its status. The first unfinished step is the current one. */
-function orderSteps(view: OrderView, sheets: InvoiceSheet[], isDelivered: boolean): Array<[string, StepStatus]> {
+function orderSteps(
+  view: OrderView,
+  sheets: InvoiceSheet[],
+  isDelivered: boolean,
+  isSupplierPaid: boolean,
+): Array<[string, StepStatus]> {
   const { stage, shipments } = view;
   const cancelled = new Set(sheets.filter((sheet) => sheet.cancelled).map((sheet) => sheet.subject));
   const invoices = view.invoices.filter((invoice) => !cancelled.has(invoice.subject));
@@ -22,7 +28,7 @@ function orderSteps(view: OrderView, sheets: InvoiceSheet[], isDelivered: boolea
     ["sent", isAgreed && (view.complete || shipments.some((one) => one.arrived))],
     // A customer without a key signs no receipt.
     ...(isDelivered ? [] : [["received", isAgreed && view.complete] as [string, boolean]]),
-    ["paid", isAgreed && invoices.length > 0 && invoices.every((one) => one.standing === "settled")],
+    ["paid", isAgreed && (invoices.length > 0 ? invoices.every((one) => one.standing === "settled") : isSupplierPaid)],
   ];
   const currentIndex = done.findIndex(([, isDone]) => !isDone);
   return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
@@ -32,10 +38,11 @@ export function OrderStepper({ view, isDelivered }: { view: OrderView; isDeliver
   const { t } = useTranslation();
   const { stage } = view;
   const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
+  const { isPaid } = usePurchaseInvoices(view);
   if (stage === "declined" || stage === "cancelled" || view.closed) return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {orderSteps(view, sheets, isDelivered).map(([name, status]) => (
+      {orderSteps(view, sheets, isDelivered, isPaid).map(([name, status]) => (
         <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
           <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>

@@ -134,6 +134,7 @@ describe("order page", () => {
       partner: "partner:S",
       supplier: { en: "Ningbo" },
       is_marked_paid: false,
+      is_entered: false,
     };
     const transport = renderApp(READY_SESSION, "#/orders/supplier-invoices", {
       "supplier-invoices": () => ({ rows: [row], total: 1, open: [{ amount: 900, currency: "EUR" }] }),

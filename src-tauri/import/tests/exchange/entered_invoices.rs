@@ -1,0 +1,66 @@
+//! The invoices of a supplier that sends no files.
+
+use super::trade::{order, order_input};
+use super::*;
+
+pub(super) fn entry(order: &Value, number: &str, amount: i64) -> Value {
+    json!({ "call": "supplier-invoice-save", "order": order, "invoice": { "number": number, "day": "2020-01-01",
+        "due": "2020-02-01", "total": { "amount": amount, "currency": "USD" } } })
+}
+
+#[test]
+fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
+    let buyer = &firm("Rhein Import", "DE");
+    let supplier = partner(buyer, "S", "Wuyi Tea", "CN");
+    product(buyer, "POT", "Teapot");
+    let first = &order(buyer, "purchase", &supplier, "POT");
+    let placed = open(buyer, first)["timeline"][0]["id"].take();
+    let mut input = order_input(buyer, "purchase", "POT", 5);
+    (input["number"], input["party"]) = (json!("O-2"), json!({ "partner": supplier }));
+    sign(buyer, &buyer.call(json!({ "call": "order-review", "input": input })));
+    let second = &json!(buyer.subject("order", "O-2"));
+    let refusal = |call: &Value| buyer.app().call(call.clone()).unwrap_err()["code"].take();
+    let list =
+        || buyer.call(json!({ "call": "supplier-invoices", "unpaid": false, "text": "", "offset": 0, "limit": 9 }));
+    let reminds = || {
+        buyer
+            .call(json!({ "call": "home" }))
+            .to_string()
+            .contains("supplier-invoice-overdue")
+    };
+
+    buyer.call(entry(first, "R-1", 900));
+    assert_eq!(list()["open"][0]["amount"], 900);
+    assert!(reminds());
+    let mut early = entry(first, "R-2", 1);
+    early["invoice"]["due"] = json!("2019-12-31");
+    let void = json!({ "call": "review-void", "record": placed });
+    for (call, code) in [
+        (early, "billing.early-day"),
+        (entry(first, " ", 1), "billing.text"),
+        (entry(first, "R-2", 0), "billing.amount"),
+        (entry(&supplier, "R-2", 1), "supplier-invoice.no-purchase"),
+        (entry(first, "r 1", 1), "supplier-invoice.twice"),
+        (entry(second, "r 1", 1), "supplier-invoice.elsewhere"),
+        (void.clone(), "supplier-invoice.in-the-way"),
+    ] {
+        assert_eq!(refusal(&call), code);
+    }
+
+    buyer.call(json!({ "call": "supplier-invoice-mark", "order": first, "number": "R-1", "paid": true }));
+    let mut corrected = entry(first, "R-7", 950);
+    corrected["replaces"] = json!("R-1");
+    buyer.call(corrected.clone());
+    assert_eq!(refusal(&corrected), "supplier-invoice.gone");
+    assert_eq!(list()["rows"][0]["invoice"]["total"], 950);
+    assert!(!reminds(), "it stays paid");
+
+    let mut share = entry(second, "R-7", 50);
+    share["allow_repeat"] = json!(true);
+    buyer.call(share);
+    assert_eq!(list()["open"][0]["amount"], 50);
+    buyer.call(json!({ "call": "supplier-invoice-save", "order": first, "replaces": "R-7" }));
+    assert_eq!(list()["total"], 1);
+    buyer.call(void);
+    crate::testing::read_model::assert_equals_rebuilt(buyer.app());
+}

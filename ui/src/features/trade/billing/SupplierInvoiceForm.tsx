@@ -1,0 +1,119 @@
+// Enters, corrects and removes the invoice of a supplier that sends no files.
+
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import { useTranslation } from "react-i18next";
+import type { StatedInvoice, UserError } from "../../../api/generated";
+import { useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, SecondaryButton, SubmitForm } from "../../../components/Blocks";
+import { Select } from "../../../components/Select";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { HelpTopic } from "../../../shared/help";
+import { CURRENCIES } from "../../../shared/money";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { dayText, moneyText, Parser, TextField } from "./inputs";
+
+const FIELDS = ["number", "day", "due", "total"] as const;
+
+interface Props {
+  order: string;
+  /** The currency to propose. */
+  currency: string;
+  replaces?: StatedInvoice;
+}
+
+const startValues = ({ currency, replaces }: Props) => ({
+  number: replaces?.number ?? "",
+  day: dayText(replaces?.day ?? null),
+  due: dayText(replaces?.due ?? null),
+  total: replaces ? moneyText(replaces.total, currency) : "",
+  currency,
+});
+
+function parse(typed: ReturnType<typeof startValues>) {
+  const parser = new Parser();
+  for (const name of FIELDS) if (!typed[name].trim()) parser.fail(name, "required");
+  const total = { amount: parser.money("total", typed.total, typed.currency) ?? 0, currency: typed.currency };
+  const [day = "", due = ""] = [parser.day("day", typed.day), parser.day("due", typed.due)];
+  return { invoice: { number: typed.number, day, due, total }, problems: parser.problems };
+}
+
+function RemoveButton({ number, onRemove }: { number: string; onRemove(): void }) {
+  const { t } = useTranslation();
+  const [isConfirming, setConfirming] = useState(false);
+  return (
+    <Button
+      color="red"
+      variant={isConfirming ? "filled" : "default"}
+      onClick={isConfirming ? onRemove : () => setConfirming(true)}
+    >
+      {isConfirming ? t("supplier-invoice.remove", { number }) : t("forms.remove")}
+    </Button>
+  );
+}
+
+function InvoiceForm(props: Props & { onSaved(): void }) {
+  const { t } = useTranslation();
+  const [typed, setTyped] = useState(startValues(props));
+  const [unparsed, setUnparsed] = useState<UserError[]>([]);
+  const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save">(props.onSaved);
+  const request = { call: "supplier-invoice-save", order: props.order, replaces: props.replaces?.number } as const;
+  const set = (change: Record<string, string>) => {
+    setTyped({ ...typed, ...change });
+    setUnparsed(unparsed.filter(({ field }) => !(field && field in change)));
+    if (error) reset();
+  };
+  const save = (allowRepeat: boolean) => {
+    const { invoice, problems } = parse(typed);
+    setUnparsed(problems);
+    if (!problems.length && !isPending) mutate({ ...request, invoice, allow_repeat: allowRepeat });
+  };
+  const problems = error ? [error] : unparsed;
+  return (
+    <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
+      <Hint>{t("supplier-invoice.why")}</Hint>
+      {FIELDS.map((name) => (
+        <TextField key={name} label={t(`supplier-invoice.${name}`)} value={typed[name]} {...{ name, problems, set }} />
+      ))}
+      <Select
+        label={t("import.fields.currency")}
+        data={[...new Set([props.currency, ...CURRENCIES])]}
+        value={typed.currency}
+        onChange={(currency) => currency && set({ currency })}
+        allowDeselect={false}
+      />
+      <ErrorBanner error={FIELDS.every((name) => name !== error?.field) && error} />
+      <ButtonRow>
+        <Button type="submit" loading={isPending} data-testid="supplier-invoice-save">
+          {t("forms.save")}
+        </Button>
+        {error?.code === "supplier-invoice.elsewhere" && (
+          <Button variant="default" onClick={() => save(true)}>
+            {t("supplier-invoice.repeat")}
+          </Button>
+        )}
+        {request.replaces && <RemoveButton number={request.replaces} onRemove={() => isPending || mutate(request)} />}
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
+export function SupplierInvoiceButton(props: Props) {
+  const { t } = useTranslation();
+  const [opened, setOpened] = useState(false);
+  const action = props.replaces ? "correct" : "enter";
+  const title = t(`supplier-invoice.${action}`);
+  const close = () => setOpened(false);
+  return (
+    <WhenUnlocked>
+      <SecondaryButton onClick={() => setOpened(true)} data-testid={`supplier-invoice-${action}`}>
+        {props.replaces ? t("correct.action") : title}
+      </SecondaryButton>
+      <Dialog opened={opened} onClose={close} title={title} closeOnClickOutside={false}>
+        <InvoiceForm {...props} onSaved={close} />
+        <HelpTopic page="invoices" />
+      </Dialog>
+    </WhenUnlocked>
+  );
+}

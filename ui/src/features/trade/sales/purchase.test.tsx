@@ -1,0 +1,66 @@
+// Tests the page of a purchase from a supplier without a key.
+
+import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import type { OrderView } from "../../../api/generated";
+import { subjectUrl } from "../../../shared/route";
+import { ME, READY_SESSION } from "../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../test/render";
+import * as M from "./fixtures";
+
+const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
+
+function renderPaid(total: number) {
+  const order = { currency: "EUR", total: 900, invoiced: 0, uninvoiced: 900, deposits: [] };
+  const invoice = {
+    number: "R-1",
+    day: "2020-01-01",
+    due: "2020-02-01",
+    currency: "EUR",
+    total,
+    credited: 0,
+    open: total,
+  };
+  const rows = [{ invoice, order: M.ORDER, is_entered: true, is_marked_paid: true }];
+  return renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail(PURCHASE),
+    billing: () => ({ order, invoices: [], bank: null }),
+    "supplier-invoices": () => ({ rows, total: 1, open: [] }),
+    "supplier-invoice-save": () =>
+      Promise.reject({
+        code: "supplier-invoice.elsewhere",
+        field: "number",
+        values: { value: "R-2", number: "PO-2" },
+        retry: false,
+      }),
+  });
+}
+
+it("enters the invoice for the rest, and repeats a number only when told to", async () => {
+  const transport = renderPaid(300);
+  await screen.findByTestId("stated-invoices");
+  expect(screen.getByTestId("order-invoices")).toHaveTextContent(/InvoicedEUR.3\.00Not invoiced yetEUR.6\.00/);
+  expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("next");
+  fireEvent.click(screen.getByText("Enter supplier invoice"));
+  for (const [name, value] of Object.entries({ number: "R-2", day: "2020-03-01", due: "2020-04-01", total: "6" }))
+    fireEvent.change(await screen.findByTestId(`field-${name}`), { target: { value } });
+  fireEvent.click(screen.getByTestId("supplier-invoice-save"));
+  fireEvent.click(await screen.findByText("Save anyway"));
+  const invoice = { number: "R-2", day: "2020-03-01", due: "2020-04-01", total: { amount: 600, currency: "EUR" } };
+  await waitFor(() =>
+    expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([
+      { invoice, allow_repeat: false },
+      { invoice, allow_repeat: true },
+    ]),
+  );
+});
+
+it("shows a paid purchase as paid, and removes its invoice", async () => {
+  const transport = renderPaid(900);
+  fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
+  expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("done");
+  fireEvent.click(await screen.findByText("Remove"));
+  fireEvent.click(screen.getByText("Remove invoice R-1"));
+  const removal = { call: "supplier-invoice-save", order: M.ORDER, replaces: "R-1" };
+  await waitFor(() => expect(requestsOf(transport, "supplier-invoice-save")).toEqual([removal]));
+});
