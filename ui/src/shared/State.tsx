@@ -51,6 +51,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   "own-key": ["signed", IconKey],
   "no-key": ["unverified", IconCircleDashed],
   exception: ["late", IconAlertTriangle],
+  "with-rejections": ["late", IconAlertTriangle],
   shortage: ["refused", IconAlertTriangle],
   damage: ["refused", IconAlertTriangle],
   pending: ["signed", IconSignature],

@@ -18,6 +18,16 @@ const ACCEPTING_KINDS = [
 export const onlyReceives = (view: OrderView, party: string | null): boolean =>
   idOf(view.buyer) === party && view.returns.every(({ standing }) => standing !== "asked" && standing !== "agreed");
 
+/** Whether a supplier without a key has yet to answer a return. The buyer records that answer. */
+export const awaitsSupplierAnswer = (view: OrderView): boolean =>
+  "partner" in view.seller && view.returns.some(({ standing }) => standing === "asked");
+
+/** The situation by which a buyer's actions are worded. */
+function buyerSide(view: OrderView, party: string | null): string {
+  if (onlyReceives(view, party)) return "buying";
+  return awaitsSupplierAnswer(view) ? "for-supplier" : "returning";
+}
+
 /** The stage by which actions are worded: an order's own, or `offered` once we have an offer open on a financing. */
 function stageOf({ view }: Detail, party: string | null): string {
   if (view.type === "order") return view.stage;
@@ -31,7 +41,8 @@ export function useActionLabel(detail: Detail | null): (kind: string) => string 
   if (!detail) return (kind) => t(`actions.${kind}`);
   const awaitsOurAnswer = detail.owed?.some((one) => ACCEPTING_KINDS.includes(one.kind) && idOf(one.by) === party);
   const stage = stageOf(detail, party);
-  const side = detail.view.type === "order" && onlyReceives(detail.view, party) ? "buying" : stage;
+  const side =
+    detail.view.type === "order" && idOf(detail.view.buyer) === party ? buyerSide(detail.view, party) : stage;
   return (kind) =>
     t([
       `actions.${kind}.${side}`,

@@ -264,6 +264,29 @@ fn a_full_receipt_on_the_purchase_delivers_its_shipment_once() {
 }
 
 #[test]
+fn a_purchase_awaits_the_invoice_for_what_was_accepted_and_the_answer_to_a_return() {
+    let Sale { buyer, inbound, .. } = &Sale::ordered();
+    let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
+    let product = buyer.subject("product", "LAMP");
+    let lines = json!([{ "product": product, "received": pieces(110), "rejected": pieces(2) }]);
+    let at = json!({ "time": buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let receipt = json!({ "order": purchase, "shipment": inbound, "lines": lines, "at": at });
+    buyer.sign("marketplace.received.1", receipt, json!({}));
+    let request =
+        json!({ "order": purchase, "reason": "defect", "lines": [{ "product": product, "quantity": pieces(2) }] });
+    buyer.sign("marketplace.return-asked.1", request, json!({}));
+    let (page, billing) = (
+        open(buyer, &purchase),
+        buyer.call(json!({ "call": "billing", "subject": purchase })),
+    );
+    // 108 at 12.50, less 3 %, and the freight.
+    assert_eq!(
+        json!([billing["order"]["uninvoiced"], page["owed"][0]["by"]]),
+        json!([135_950, page["view"]["seller"]])
+    );
+}
+
+#[test]
 fn a_file_warns_of_its_lot_entered_by_hand_with_another_quantity() {
     let Sale {
         seller,

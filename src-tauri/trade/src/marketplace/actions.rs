@@ -239,7 +239,13 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     }
     for goods_return in &view.returns {
         match goods_return.standing {
-            ReturnStatus::Asked => pending.push(pending_action(KindId::ReturnAnswered, seller, buyer, None)),
+            // The answer is the seller's turn even where the buyer will record it.
+            ReturnStatus::Asked => pending.push(PendingAction {
+                kind: KindId::ReturnAnswered,
+                by: seller.clone(),
+                to: buyer.clone(),
+                until: None,
+            }),
             ReturnStatus::Agreed => pending.push(pending_action(KindId::ReturnClosed, seller, buyer, None)),
             ReturnStatus::Reported if matches!(buyer, PartyRef::Party(_)) => {
                 pending.push(pending_action(KindId::RefundAnswered, buyer, seller, None));

@@ -18,6 +18,7 @@ use ledger::{Hash, Subject};
 use systems::contracts::records::{ClauseAmount, Condition, Side};
 use systems::marketplace::state::OrderStage;
 use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -119,6 +120,13 @@ pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calcul
     })
 }
 
+/// Whether a supplier without a key has delivered all it will, so that our count says what it may bill.
+fn is_received_purchase(view: &OrderView) -> bool {
+    matches!(view.seller, PartyRef::Partner(_))
+        && (view.complete || view.closed)
+        && view.shipments.iter().all(|shipment| shipment.counted)
+}
+
 /// An order's balance; `None` if we do not read its prices.
 pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Result<Option<OrderBalance>> {
     let Some(record) = book.view.prices.as_ref().and_then(|id| id.parse::<Hash>().ok()) else {
@@ -148,7 +156,9 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     };
     let has_ended = book.view.closed || matches!(book.view.stage, OrderStage::Cancelled | OrderStage::Declined);
     let returned = unbilled_returns(book);
-    let uninvoiced = if has_ended {
+    let uninvoiced = if is_received_purchase(&book.view) {
+        final_rest(pending.workspace, book, &calculation_of(&book.view, &prices, &terms)?)?.total
+    } else if has_ended {
         let rest = final_rest(pending.workspace, book, &calculation_of(&book.view, &prices, &terms)?)?;
         let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
         let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, order)).sum();

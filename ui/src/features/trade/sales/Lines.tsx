@@ -1,6 +1,7 @@
 // The table of an order's lines: quantities ordered, in transit, received, rejected and returned, with prices.
 
 import type { Detail, OrderView, Prices, Quantity } from "../../../api/generated";
+import { subtractQuantity } from "../../../shared/form/numbers";
 import { useLocale } from "../../../shared/format";
 import { totalPrice } from "../../../shared/PrivateFields";
 import { SubjectLink } from "../../../shared/RecordBody";
@@ -40,10 +41,14 @@ function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = [])
     );
     return quantityInTransit({ ...view, shipments }, index);
   };
-  // A request and its return shipment mean the same goods.
-  const returned = ({ returned: requested }: LineView, index: number) => {
-    const booked = back[index] ?? requested;
-    return quantityToNumber(booked) > quantityToNumber(requested) ? booked : requested;
+  const pending = view.returns.flatMap(({ standing, lines }) => (["asked", "agreed"].includes(standing) ? lines : []));
+  // The ledger counts goods as returned from the request on. A request and its return shipment mean the same goods.
+  const returned = (line: LineView, index: number) => {
+    const settled = pending
+      .filter(({ product }) => product === line.product)
+      .reduce((rest, { quantity }) => subtractQuantity(rest, quantity), line.returned);
+    const booked = back[index] ?? settled;
+    return quantityToNumber(booked) > quantityToNumber(settled) ? booked : settled;
   };
   const all: QuantityColumn[] = [
     { name: "ordered", quantity: (line) => line.ordered, always: true },
@@ -51,6 +56,7 @@ function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = [])
     { name: "delivered", quantity: (_, index) => uncounted(true, index) },
     { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
     { name: "rejected", quantity: (line) => line.rejected },
+    { name: "return-pending", quantity: (line, index) => subtractQuantity(line.returned, returned(line, index)) },
     { name: "returned", quantity: returned },
   ];
   return all.filter(

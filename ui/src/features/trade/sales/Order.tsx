@@ -7,11 +7,12 @@ import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { onlyReceives } from "../../../shared/actionLabel";
 import { ConversationSection } from "../../../shared/Conversation";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
+import { subtractQuantity } from "../../../shared/form/numbers";
 import { daysFromToday, idOf, nameOf, useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
 import { PartyLink } from "../../../shared/RecordBody";
 import { SanctionsHits } from "../../../shared/SanctionsHits";
-import { RowStates } from "../../../shared/State";
+import { RowStates, StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
@@ -80,6 +81,15 @@ function OneSidedPurchase({ view, detail }: DetailProps & { view: OrderView }) {
   const isAnswered = view.shipments.length > 0 || detail.copies?.some((copy) => copy.as_of);
   if (!("partner" in view.seller) || view.stage !== "agreed" || view.complete || view.closed || isAnswered) return null;
   return <Hint>{t("partner-file.one-sided")}</Hint>;
+}
+
+/** To the ledger an order is fully received even if rejected goods leave it short. */
+function OrderStates({ view, detail: { row } }: DetailProps & { view: OrderView }) {
+  const isShort = view.lines.some(
+    ({ ordered, received, rejected }) =>
+      rejected.value > 0 && subtractQuantity(ordered, subtractQuantity(received, rejected)).value > 0,
+  );
+  return <RowStates row={row} status={row.status === "received" && isShort && <StateChip state="with-rejections" />} />;
 }
 
 function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
@@ -152,7 +162,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         <OrderSteps view={view} isDelivered={detail.row.status === "delivered"} />
       </PageHead>
       <StateRow>
-        <RowStates row={detail.row} />
+        <OrderStates {...props} />
       </StateRow>
       <UnconfirmedNotice detail={detail} />
       <OneSidedPurchase {...props} />

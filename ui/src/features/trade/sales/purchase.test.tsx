@@ -64,3 +64,31 @@ it("shows a paid purchase as paid, and removes its invoice", async () => {
   const removal = { call: "supplier-invoice-save", order: M.ORDER, replaces: "R-1" };
   await waitFor(() => expect(requestsOf(transport, "supplier-invoice-save")).toEqual([removal]));
 });
+
+it("shows rejected goods and a pending return, and records the supplier's approval", async () => {
+  const [all, two] = [M.pieces(20), M.pieces(2)];
+  const lines = [{ product: M.COVER, share: null, ordered: all, received: all, rejected: two, returned: two }];
+  const returns: OrderView["returns"] = [
+    {
+      record: M.recordId(7),
+      asked: M.DELIVERY.by,
+      reason: "defect",
+      lines: [{ product: M.COVER, quantity: two }],
+      standing: "asked",
+      refund: null,
+      shipment: null,
+    },
+  ];
+  const actions = [{ kind: "marketplace.return-answered", refused: null }];
+  const detail = M.orderDetail({ ...PURCHASE, lines, returns }, { actions });
+  detail.row.status = "received";
+  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), { open: () => detail });
+  expect(await screen.findByTestId("order-lines")).toHaveTextContent("RejectedReturn pendingUnit price");
+  expect(screen.getByText("Received with rejections")).toBeInTheDocument();
+  fireEvent.click(await screen.findByText("Record the supplier’s answer"));
+  fireEvent.click(await screen.findByText("Yes, return approved"));
+  fireEvent.click(screen.getByTestId("review"));
+  await waitFor(() =>
+    expect(requestsOf(transport, "review")).toMatchObject([{ payloads: [{ body: { agreed: true } }] }]),
+  );
+});

@@ -1,6 +1,7 @@
 // Form definitions for invoices, payments and returns.
 
 import type { Detail, Money, OrderView, ReturnView } from "../../../api/generated";
+import { awaitsSupplierAnswer } from "../../../shared/actionLabel";
 import { currentTime } from "../../../shared/clock";
 import { lazyComponent } from "../../../shared/feature";
 import {
@@ -154,10 +155,10 @@ const returnRef = (from: FormContext, values: FormValues): Body => ({
   ...orderRef(from),
   request: values.request as string | undefined,
 });
-/** Whether we are the buyer, whose only possible answer is to keep the goods after all. */
-const isBuyer = (from: FormContext): boolean => {
-  const buyer = orderOf(from)?.buyer;
-  return !!buyer && partyKeyOf(buyer) === from.me;
+/** Whether we buy and record no answer for the seller, so that we can only keep the goods after all. */
+const onlyWithdraws = (from: FormContext): boolean => {
+  const view = orderOf(from);
+  return !!view && partyKeyOf(view.buyer) === from.me && !awaitsSupplierAnswer(view);
 };
 
 const answerReturnForm: Form = {
@@ -165,11 +166,11 @@ const answerReturnForm: Form = {
   home: ORDERS_PATH,
   fields: [
     returnRequestField(),
-    { path: "agreed", ...YES_NO, optionPrefix: "values.may-return", when: (from) => !isBuyer(from) },
+    { path: "agreed", ...YES_NO, optionPrefix: "values.may-return", when: (from) => !onlyWithdraws(from) },
   ],
   private: [NOTE_FIELD],
   start: (from) => ({ request: firstReturnId(from) }),
-  fixed: (from, values) => ({ ...returnRef(from, values), ...(isBuyer(from) && { agreed: false }) }),
+  fixed: (from, values) => ({ ...returnRef(from, values), ...(onlyWithdraws(from) && { agreed: false }) }),
   Layout: ReturnFormLayout,
 };
 
