@@ -39,6 +39,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &alliance::Alliance,
     &parcels::page::derive::ParcelPages,
     &crate::export::partner_file::Advices,
+    &import::exchange::receipt_lots::ReceiptLots,
     &import::exchange::renumbering::Renumbering,
     &import::exchange::members::derive::Twins,
     &import::exchange::payables::Payables,

@@ -1,5 +1,6 @@
 //! The calls of `exchange`.
 
+use super::receipt_lots::ReceiptStock;
 use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoiceInput, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
@@ -104,7 +105,7 @@ calls!(
         Ok(super::file::sender_code(&workspace.node.network(), &workspace.party()))
     }
 
-    /// Review a purchase's goods receipt. If it accepts all of a shipment that came by file, that is delivered too.
+    /// Review a purchase's goods receipt. It delivers the supplier's shipment; one that came by file only if it is complete.
     fn review_purchase_receipt(
         workspace: &Workspace,
         /// The body of `marketplace.received.1`.
@@ -112,7 +113,19 @@ calls!(
         /// Its private fields: name → value.
         #[ts(optional, type = "Record<string, unknown>")]
         private: Option<BTreeMap<String, Value>>,
+        /// How many packages came, if the shipment does not say.
+        #[ts(optional)]
+        packages: Option<u32>,
+        /// Books the accepted goods as new lots, unless the shipment has lots.
+        #[ts(optional)]
+        stock: Option<ReceiptStock>,
     ) -> Result<Review> {
-        super::arrival::review(workspace, &receipt, private.unwrap_or_default())
+        super::arrival::review(
+            workspace,
+            &receipt,
+            private.unwrap_or_default(),
+            packages,
+            stock.as_ref(),
+        )
     }
 );

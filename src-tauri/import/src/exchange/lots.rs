@@ -42,7 +42,7 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
 }
 
 /// The supplier's number, with `/2`, `/3` and so on if that is taken.
-fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
+pub(super) fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
     let (mut number, mut attempt) = (theirs.to_owned(), 1);
     while workspace
         .pending_state(&own_subject(workspace, "lot", &number)?)?

@@ -22,6 +22,7 @@ mod orders;
 pub mod payables;
 mod plans;
 mod products;
+pub mod receipt_lots;
 mod receipts;
 pub mod renumbering;
 mod senders;

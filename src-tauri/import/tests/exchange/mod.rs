@@ -3,6 +3,7 @@
 mod entered_invoices;
 mod later_changes;
 mod meeting;
+mod purchases;
 mod recalls;
 mod trade;
 

@@ -6,6 +6,7 @@ import { lazyComponent } from "../../../shared/feature";
 import { nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
+import { subtractQuantity } from "../../../shared/form/numbers";
 import { asStandalone, customField, type Field, type Form, type FormContext } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/payload";
 import { CUSTOMER_TERMS_KIND } from "../../../shared/sales/TermsFacts";
@@ -170,19 +171,24 @@ function shipmentToCount(from: FormContext) {
   return chosen ?? open.find((one) => one.arrived) ?? open[0] ?? shipments.at(-1);
 }
 
-/** Prefills a goods receipt with the shipment's contents, or with the previous count on a recount. */
+/** Prefills a goods receipt with the shipment's contents, else what is open, or with the previous count on a recount. */
 function initialReceipt(from: FormContext): LineQuantities {
   const view = orderOf(from);
   const shipment = shipmentToCount(from);
   const packed = shipment?.holds.some((amount) => amount.value > 0);
+  const supplier = view && "partner" in view.seller ? view.seller.partner : undefined;
+  const names = from.detail?.names ?? {};
+  const packages = shipment && names[shipment.subject]?.status === "planned" ? "" : undefined;
+  const isUnknown = supplier && shipment?.counted === false && !packed;
+  const booking = isUnknown ? { addsLots: true, origin: names[supplier]?.country ?? undefined, packages } : undefined;
   const rows = (view?.lines ?? []).map((line, n) => {
-    const held: Quantity | null = (packed && shipment?.holds[n]) || null;
+    const open = booking && subtractQuantity(line.ordered, subtractQuantity(line.received, line.rejected));
+    const held: Quantity | null = (packed && shipment?.holds[n]) || open || null;
     const known = shipment?.counted ? line.received : held;
     const amounts = [amountText(known), shipment?.counted ? amountText(line.rejected) : ""];
     return { product: line.product, unit: line.ordered.unit, known, amounts };
   });
-  const mayDeliver = !!view && "partner" in view.seller && shipment?.counted === false;
-  return { shipment: shipment?.subject, isRecount: shipment?.counted, mayDeliver, rows };
+  return { shipment: shipment?.subject, isRecount: shipment?.counted, mayDeliver: !!supplier, booking, rows };
 }
 
 /** On a recount, the previous quantities of the products being counted. */
@@ -206,8 +212,16 @@ const receiptForm: Form = {
     return { ...orderRef(from), shipment: quantities.shipment, instead: previousCounts(from, quantities) as never };
   },
   reviewCall(body, values, _attached, record) {
-    if (record.corrects || !(values.lines as LineQuantities).mayDeliver) return undefined;
-    return { call: "review-purchase-receipt", receipt: body as unknown as GoodsReceived, private: record.private };
+    const { mayDeliver, booking, rows } = values.lines as LineQuantities;
+    if (record.corrects || !mayDeliver) return undefined;
+    const numbers = Object.fromEntries(rows.map(({ product, lot }) => [product, lot ?? ""]));
+    return {
+      call: "review-purchase-receipt",
+      receipt: body as unknown as GoodsReceived,
+      private: record.private,
+      packages: Number(booking?.packages) || undefined,
+      stock: booking?.addsLots ? { origin: booking.origin ?? "", numbers } : undefined,
+    };
   },
 };
 

@@ -276,6 +276,28 @@ describe("prefilled forms:", () => {
     await waitFor(() => expect(sent()).toMatchObject({ order: M.ORDER, shipment: M.SECOND }));
   });
 
+  it("a goods receipt of unknown contents proposes what is open, and books it as lots", async () => {
+    const seller = `partner:${ME}:S`;
+    const shipment = { subject: M.SECOND, arrived: null, late: false, counted: false, to_count: false, holds: [] };
+    const detail = M.orderDetail({ seller: { partner: seller }, shipments: [shipment] });
+    detail.names = {
+      ...detail.names,
+      [seller]: { ...detail.row, country: "CN" },
+      [M.SECOND]: { ...detail.row, status: "planned" },
+    };
+    const transport = renderApp(READY_SESSION, formUrl("received"), withDetail(detail));
+    await userEvent.type(await screen.findByTestId("field-lines.1.lot"), "KQ-7");
+    expect(screen.getByTestId("field-lines.1.received")).not.toHaveValue("");
+    await userEvent.click(screen.getByTestId("review"));
+    expect(screen.getByTestId("field-lines.packages")).toBeInvalid();
+    await userEvent.type(screen.getByTestId("field-lines.packages"), "55");
+    await userEvent.click(screen.getByTestId("review"));
+    const stock = { origin: "CN", numbers: { [M.TOWEL]: "KQ-7" } };
+    await waitFor(() =>
+      expect(requestsOf(transport, "review-purchase-receipt")).toMatchObject([{ packages: 55, stock }]),
+    );
+  });
+
   it("a prepared goods receipt also shows the shipment's contents", async () => {
     const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
     const transport = renderApp(

@@ -1,0 +1,195 @@
+//! Books goods that a supplier has sent without a file as bought-in lots, and keeps these equal to the goods receipt.
+
+use super::contents::bought_in;
+use super::lots::free_number;
+use base::error::Result;
+use goods::supply_chain::corrections::restate_lot;
+use goods::supply_chain::lot_numbers::{qualified_number, stored_number};
+use goods::supply_chain::suppliers::own_subject;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::marketplace::records::Received;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{PartyRef, Place, Quantity};
+use systems::supply_chain::records::LotMade;
+use systems::{Payload, State};
+use ts_rs::TS;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Details};
+use workspace::signing::correction::{Correction, Step};
+
+/// How the accepted goods of a receipt are booked.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ReceiptStock {
+    /// Their country of origin.
+    pub origin: String,
+    /// The supplier's lot numbers, by product. Other lots take the shipment's number.
+    pub numbers: BTreeMap<String, String>,
+}
+
+/// Details about a shipment: the lots that its receipts have made.
+#[derive(Default, Serialize, Deserialize)]
+struct BookedLots(Vec<BookedLot>);
+
+#[derive(Serialize, Deserialize)]
+struct BookedLot {
+    order: Subject,
+    product: Subject,
+    lot: Subject,
+}
+
+impl Details for BookedLots {
+    const NAME: &'static str = "receipt_lots";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// Adds a lot for each line with accepted goods.
+pub(super) fn book(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    receipt: &Received,
+    stock: &ReceiptStock,
+    (supplier, place): (&PartyRef, &Place),
+) -> Result<()> {
+    let mut booked = details::read::<BookedLots>(workspace, &receipt.shipment)?.unwrap_or_default();
+    booked.0.retain(|earlier| earlier.order != receipt.order);
+    let (fallback, mut taken, mut changes) = (number_of(&receipt.shipment), BTreeSet::new(), Vec::new());
+    for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
+        if received <= rejected {
+            continue;
+        }
+        let stated = stock.numbers.get(product.as_str()).map(|number| number.trim());
+        let stated = stated.filter(|number| !number.is_empty()).unwrap_or(&fallback);
+        let mut number = free_number(workspace, &stored_number(workspace, product, stated, false)?)?;
+        if !taken.insert(number.clone()) {
+            number = free_number(workspace, &qualified_number(stated, &number_of(product)))?;
+        }
+        booked.0.push(BookedLot {
+            order: receipt.order.clone(),
+            product: product.clone(),
+            lot: own_subject(workspace, "lot", &number)?,
+        });
+        let lot = LotMade {
+            number,
+            product: product.clone(),
+            quantity: Quantity::from_millionths(received - rejected, line.received.unit),
+            net_grams: None,
+            place: place.clone(),
+            at: receipt.at.clone(),
+            origin: stock.origin.clone(),
+            maker: Some(supplier.clone()),
+            serials: None,
+            brought: None,
+        };
+        changes.push((Payload::LotMade(lot), PrivateValues::new()));
+    }
+    changes.push(details::change(workspace, &receipt.shipment, &booked)?);
+    plan.add(workspace, changes).map(drop)
+}
+
+/// Accepted millionths of each product, by order and shipment.
+type Accepted = BTreeMap<(Subject, Subject), BTreeMap<Subject, i64>>;
+
+fn add_accepted(sums: &mut Accepted, step: &Step, sign: i64) {
+    if let Payload::GoodsReceived(receipt) = &step.payload {
+        let sums = sums
+            .entry((receipt.order.clone(), receipt.shipment.clone()))
+            .or_default();
+        for (product, received, rejected) in receipt.quantity_deltas() {
+            let sum = sums.entry(product.clone()).or_default();
+            *sum = sum.saturating_add(sign * (received - rejected));
+        }
+    }
+}
+
+fn standing_receipts(workspace: &Workspace, order: &Subject) -> Result<Accepted> {
+    let mut sums = Accepted::new();
+    for decoded in PendingView::new(workspace).history(order)? {
+        if matches!(decoded.payload, Payload::GoodsReceived(_)) {
+            add_accepted(&mut sums, &Step::read(workspace, &decoded.stored.record.id())?, 1);
+        }
+    }
+    Ok(sums)
+}
+
+/// Gives a lot the accepted quantity. Returns false for one that has since been replaced, or counted and so is right.
+fn follow(workspace: &Workspace, correction: &mut Correction, booked: &BookedLot, accepted: i64) -> Result<bool> {
+    let state = workspace.pending_state(&booked.lot)?;
+    let Some(State::Lot(lot)) = state.as_deref() else {
+        return Ok(false);
+    };
+    if lot.void || !lot.links.contains(&booked.product) || accepted < 0 {
+        return Ok(false);
+    }
+    if accepted == 0 {
+        return correction.take_back(workspace, &lot.founded).map(|()| true);
+    }
+    let is_count = |payload: &Payload| matches!(payload, Payload::StockAdjusted(entry) if entry.counted.is_some());
+    let history = PendingView::new(workspace).history(&booked.lot)?;
+    if history.iter().any(|decoded| is_count(&decoded.payload)) {
+        return Ok(false);
+    }
+    let quantity = Quantity::from_millionths(accepted, lot.unit);
+    restate_lot(workspace, correction, &booked.lot, Some(quantity), None).map(|()| true)
+}
+
+/// Carries a recount, void or replacement of a receipt over to its lots, or says that stock stays as it is.
+pub struct ReceiptLots;
+
+impl BusinessSystem for ReceiptLots {
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let (mut changes, mut unchanged) = (Accepted::new(), BTreeSet::new());
+        correction
+            .added
+            .iter()
+            .for_each(|step| add_accepted(&mut changes, step, 1));
+        correction
+            .voided
+            .iter()
+            .for_each(|step| add_accepted(&mut changes, step, -1));
+        for (key, products) in &changes {
+            let (order, shipment) = key;
+            let state = workspace.pending_state(order)?;
+            let is_purchase =
+                matches!(state.as_deref(), Some(State::Order(order)) if matches!(order.seller, PartyRef::Partner(_)));
+            // Lots that came by file follow their shipment's delivery.
+            let is_undelivered = correction
+                .voided
+                .iter()
+                .any(|step| matches!(step.payload, Payload::Delivered(_)));
+            if !is_purchase || (is_undelivered && !bought_in(workspace, shipment)?.is_empty()) {
+                continue;
+            }
+            let booked = if_here(details::read::<BookedLots>(workspace, shipment))?;
+            let mut booked = booked.flatten().unwrap_or_default();
+            let accepted = standing_receipts(workspace, order)?.remove(key).unwrap_or_default();
+            let count = booked.0.len();
+            for (product, _) in products.iter().filter(|(_, change)| **change != 0) {
+                let is_its_lot = |lot: &BookedLot| lot.order == *order && lot.product == *product;
+                let quantity = accepted.get(product).copied().unwrap_or(0);
+                let lot = booked.0.iter().find(|lot| is_its_lot(lot));
+                if !lot.map_or(Ok(false), |lot| follow(workspace, correction, lot, quantity))? {
+                    unchanged.insert(number_of(product));
+                }
+                // The number of a void lot may go to other goods.
+                booked.0.retain(|lot| quantity != 0 || !is_its_lot(lot));
+            }
+            if booked.0.len() < count {
+                correction.add(workspace, vec![details::change(workspace, shipment, &booked)?])?;
+            }
+        }
+        if !unchanged.is_empty() {
+            let products = formats::table::join_names(unchanged.into_iter());
+            correction.explain(effect_message("consequence.purchase-stock-same", []).with_value("products", products));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,99 @@
+//! Purchases from a supplier that sends no files.
+
+use super::*;
+
+struct Purchase {
+    buyer: Machine,
+    supplier: Value,
+    order: Value,
+}
+
+impl Purchase {
+    /// 100 lamps, with three empty shipments.
+    fn new() -> Self {
+        let buyer = firm("Rhein Import", "DE");
+        let supplier = partner(&buyer, "S", "Ningbo Lamps", "CN");
+        product(&buyer, "LAMP", "Lamp");
+        let order = super::trade::order(&buyer, "purchase", &supplier, "LAMP");
+        for number in ["IN-1", "IN-2", "IN-3"] {
+            let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+            let plan = json!({ "number": number, "consignor": { "partner": supplier },
+                "consignee": { "party": buyer.party }, "legs": [leg], "orders": [order] });
+            buyer.sign("logistics.shipment-planned.1", plan, json!({}));
+        }
+        Self { buyer, supplier, order }
+    }
+
+    fn lines(&self, received: i64) -> Value {
+        json!([{ "product": self.buyer.subject("product", "LAMP"), "received": pieces(received), "rejected": pieces(2) }])
+    }
+
+    fn review(&self, shipment: &str, received: i64, before: Option<i64>, stock: &Value) -> Value {
+        let at = json!({ "time": self.buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+        let receipt = json!({ "order": self.order, "shipment": self.buyer.subject("shipment", shipment),
+            "lines": self.lines(received), "instead": before.map(|count| self.lines(count)), "at": at });
+        self.buyer
+            .call(json!({ "call": "review-purchase-receipt", "receipt": receipt, "packages": 5, "stock": stock }))
+    }
+
+    fn new_lots(&self) -> Value {
+        json!({ "origin": "VN", "numbers": { self.buyer.subject("product", "LAMP"): "KQ-7" } })
+    }
+
+    fn stock(&self) -> i64 {
+        let stock = self
+            .buyer
+            .call(json!({ "call": "stock-on-hand", "subject": self.buyer.subject("product", "LAMP") }));
+        stock["totals"][0]["value"].as_i64().unwrap_or(0)
+    }
+
+    /// The call that voids the standing receipt of this quantity.
+    fn void(&self, received: i64) -> Value {
+        let timeline = open(&self.buyer, &self.order)["timeline"].take();
+        let is_it = |entry: &&Value| entry["payload"]["body"]["lines"] == self.lines(received);
+        json!({ "call": "review-void", "record": timeline.as_array().unwrap().iter().find(is_it).unwrap()["id"] })
+    }
+}
+
+#[test]
+fn accepted_goods_become_stock_that_follows_the_receipt() {
+    let purchase = Purchase::new();
+    let (buyer, lots) = (&purchase.buyer, purchase.new_lots());
+    sign(buyer, &purchase.review("IN-1", 6, None, &lots));
+    assert_eq!(purchase.stock(), 4);
+    let lot = open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"].take();
+    assert_eq!(
+        json!([lot["origin"], lot["maker"]["partner"]]),
+        json!(["VN", purchase.supplier])
+    );
+    assert_eq!(
+        open(buyer, &json!(buyer.subject("shipment", "IN-1")))["view"]["stage"],
+        "delivered"
+    );
+
+    sign(buyer, &purchase.review("IN-1", 60, Some(6), &Value::Null));
+    assert_eq!(purchase.stock(), 58);
+    sign(buyer, &buyer.call(purchase.void(60)));
+    assert_eq!(purchase.stock(), 4);
+    sign(buyer, &buyer.call(purchase.void(6)));
+    assert_eq!(purchase.stock(), 0);
+
+    sign(buyer, &purchase.review("IN-1", 62, None, &lots));
+    sign(buyer, &purchase.review("IN-2", 42, None, &lots));
+    assert_eq!(purchase.stock(), 100);
+    ship(buyer, "OUT-1", &partner(buyer, "C", "Shop", "DE"), &[("KQ-7/2", 10)]);
+    assert_eq!(buyer.app().call(purchase.void(42)).unwrap_err()["code"], "stock.in-use");
+    sign(buyer, &buyer.call(purchase.void(62)));
+    assert_eq!(purchase.stock(), 30);
+}
+
+#[test]
+fn a_receipt_without_lots_and_its_recount_say_that_stock_is_unchanged() {
+    let purchase = Purchase::new();
+    for (received, before) in [(60, None), (70, Some(60))] {
+        let review = purchase.review("IN-1", received, before, &Value::Null);
+        assert_eq!(review["correction"][0]["code"], "consequence.purchase-stock-same");
+        sign(&purchase.buyer, &review);
+        assert_eq!(purchase.stock(), 0);
+    }
+}

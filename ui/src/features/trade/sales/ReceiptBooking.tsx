@@ -1,0 +1,71 @@
+// What a goods receipt asks for where the supplier has sent no file: its packages, and how to book the goods.
+
+import { Checkbox, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { errorMessage } from "../../../api/errors";
+import type { UserError } from "../../../api/generated";
+import { CountryField } from "../../../shared/form/Fields";
+import { useLocale } from "../../../shared/format";
+
+export interface Booking {
+  addsLots: boolean;
+  origin?: string;
+  /** As typed; absent if the shipment states them. */
+  packages?: string;
+}
+
+export function bookingErrors({ addsLots, origin, packages }: Booking, path: string): UserError[] {
+  const errors: UserError[] = [];
+  const add = (code: string, member: string) =>
+    errors.push({ code, field: `${path}.${member}`, values: {}, retry: false });
+  if (addsLots && !origin) add("required", "origin");
+  if (packages !== undefined && !/^[1-9]\d{0,5}$/.test(packages))
+    add(packages ? "not-a-number" : "required", "packages");
+  return errors;
+}
+
+export function BookingFields(props: {
+  booking: Booking;
+  path: string;
+  problems: UserError[];
+  set(next: Booking): void;
+}) {
+  const { t } = useLocale();
+  const { booking, path, set } = props;
+  const errorOf = (member: string) => {
+    const problem = props.problems.find((one) => one.field === `${path}.${member}`);
+    return problem && errorMessage(t, problem);
+  };
+  return (
+    <Stack mt="sm" gap="sm">
+      <Checkbox
+        label={t("stock.book-receipt")}
+        description={t("stock.book-receipt-why")}
+        checked={booking.addsLots}
+        onChange={(event) => set({ ...booking, addsLots: event.currentTarget.checked })}
+      />
+      <SimpleGrid cols={2}>
+        {booking.addsLots && (
+          <CountryField
+            label={t("fields.origin")}
+            path={`${path}.origin`}
+            required
+            error={errorOf("origin")}
+            value={booking.origin}
+            set={(origin) => set({ ...booking, origin: origin as string | undefined })}
+          />
+        )}
+        {booking.packages !== undefined && (
+          <TextInput
+            label={t("fields.packages")}
+            withAsterisk
+            inputMode="numeric"
+            error={errorOf("packages")}
+            value={booking.packages}
+            onChange={(event) => set({ ...booking, packages: event.currentTarget.value.normalize("NFKC").trim() })}
+            data-testid={`field-${path}.packages`}
+          />
+        )}
+      </SimpleGrid>
+    </Stack>
+  );
+}
