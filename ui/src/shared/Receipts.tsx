@@ -1,7 +1,7 @@
 // Shows the receipts and repacked pallets of a shipment, and leads to the page that counts its packages.
 
-import type { GoodsReceipt, ShipmentView } from "../api/generated";
-import { useCall } from "../api/hooks";
+import type { Detail, GoodsReceipt, ShipmentView } from "../api/generated";
+import { useCall, useSubject } from "../api/hooks";
 import {
   ButtonRow,
   Digits,
@@ -16,6 +16,7 @@ import {
 import { ProofLink } from "./controls";
 import { CorrectButton } from "./correction/CorrectButton";
 import { NoteFiles } from "./Documents";
+import { openPrefilled } from "./form/open";
 import { idOf, joinParts, useLocale } from "./format";
 import { routeUrl } from "./route";
 import { useSession } from "./session";
@@ -80,18 +81,34 @@ export function ReceiptFacts({ receipt }: { receipt: GoodsReceipt }) {
 }
 
 /** Opens the count of a shipment that has packages, or may be a return, until we have received its delivery. */
-export function ReceiveButton({ view, isMain }: { view: ShipmentView; isMain: boolean }) {
+export function ReceiveButton({
+  view,
+  timeline,
+  isMain,
+}: {
+  view: ShipmentView;
+  timeline: Detail["timeline"];
+  isMain: boolean;
+}) {
   const { t } = useLocale();
   const { party } = useSession();
   const page = useCall({ call: "receipts", shipment: view.subject }).data;
+  const isEmptyInbound = view.stage === "planned" && "partner" in view.consignor;
+  const orders = timeline.flatMap(({ payload, voided_by }) =>
+    payload.kind === "logistics.shipment-planned.1" && !voided_by ? (payload.body.orders ?? []) : [],
+  );
+  const order = useSubject(isEmptyInbound ? orders[0] : null).data?.view;
   const isDone = view.stage === "delivered" && !page?.is_counting && page?.receipts.some((one) => one.party === party);
   const mayBeReturn = "partner" in view.consignor && idOf(view.consignee) === party;
   const isOfferedToUs = view.offer !== null && idOf(view.offer.to) === party;
   const isOurOutbound = idOf(view.consignor) === party && idOf(view.consignee) !== party && !isOfferedToUs;
   if (isOurOutbound && !page?.is_counting) return null;
   if (isDone || view.stage === "cancelled" || (view.stage === "planned" && !mayBeReturn)) return null;
+  // An empty shipment of a purchase has no packages to count, but the order's lines.
+  const isPurchase = order?.type === "order" && idOf(order.buyer) === party;
   const open = () => {
-    window.location.hash = countUrl(view.subject);
+    if (isPurchase) openPrefilled("marketplace.received", { shipment: view.subject }, { about: order.subject });
+    else window.location.hash = countUrl(view.subject);
   };
   return (
     <SecondaryButton size="sm" variant={isMain ? "filled" : "default"} onClick={open} data-testid="count-packages">

@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
 import { errorMessage } from "../../../api/errors";
+import type { Session } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, Link, PlainList, SecondaryButton, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { useMainPages } from "../../../shared/authority";
@@ -10,6 +11,7 @@ import { CargoStates } from "../../../shared/FreightCells";
 import { joinParts, useLocale } from "../../../shared/format";
 import { LossesBanner } from "../../../shared/Losses";
 import { RepairButton } from "../../../shared/Repair";
+import { rolesOf } from "../../../shared/roles";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 
@@ -19,6 +21,7 @@ const ONBOARDING_END_HEIGHT = 6;
 
 const formUrl = (kind: string) => routeUrl(["form", kind]);
 const ORDER = { why: "order", label: "home.new-order", href: formUrl("marketplace.order-entered") };
+const PURCHASE = { why: "purchase", label: "actions.marketplace.ordered", href: formUrl("marketplace.ordered") };
 const SHIPMENT = {
   why: "shipment",
   label: "actions.logistics.shipment-planned",
@@ -43,6 +46,15 @@ const WORK = {
   loans: { tasks: [LOAN], firstSteps: [BORROWER, LIMIT, LOAN] },
 };
 
+const BUYING = { tasks: [PURCHASE, ORDER, RECALL], firstSteps: [PRODUCT, LETTERHEAD, PURCHASE, ORDER] };
+
+/** A firm that only buys and resells starts with a purchase, where others make a lot. */
+function workOf(table: keyof typeof WORK, session: Session) {
+  const roles = rolesOf(session);
+  const onlyBuys = roles.includes("buyer") && !roles.includes("exporter") && !roles.includes("manufacturer");
+  return table === "orders" && onlyBuys ? BUYING : WORK[table];
+}
+
 /** The list that the firm works on; none for roles that only answer others. */
 function useMainTable(): keyof typeof WORK | null {
   const [first] = useMainPages();
@@ -54,7 +66,8 @@ function useMainTable(): keyof typeof WORK | null {
 export function UsualTasks({ hasMain }: { hasMain: boolean }) {
   const { t } = useLocale();
   const table = useMainTable();
-  return (table ? WORK[table].tasks : []).map(({ why, label, href }, n) => (
+  const session = useSession();
+  return (table ? workOf(table, session).tasks : []).map(({ why, label, href }, n) => (
     <Button
       key={why}
       component="a"
@@ -85,7 +98,7 @@ export function FirstSteps() {
     <section className="sr-begin" aria-label={t("home.begin")} data-testid="home-begin">
       <h2>{t("home.begin")}</h2>
       <ol>
-        {WORK[table].firstSteps.map(({ why, label, href }) => (
+        {workOf(table, session).firstSteps.map(({ why, label, href }) => (
           <li key={why}>
             <Link href={href} data-testid={`begin-${why}`}>
               {t(label)}

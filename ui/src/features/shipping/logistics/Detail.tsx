@@ -299,7 +299,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
       <Actions
         detail={{ ...detail, actions }}
         isLoading={isLoading}
-        before={<ReceiveButton view={view} isMain={isReceivingNext} />}
+        before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
         hasMain={isReceivingNext}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
         later={[...secondaryActions(view), INVOICE_KIND]}

@@ -63,6 +63,12 @@ function suggestedActions(
   const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
+  const isOpenPurchase = "partner" in view.seller && view.stage === "agreed" && !view.complete && !view.closed;
+  if (isOpenPurchase && idOf(view.buyer) === party && !awaitsUs) {
+    const steps = ["logistics.shipment-planned", "marketplace.received"];
+    const [next, ...other] = view.shipments.some((one) => !one.counted) ? steps.reverse() : steps;
+    return { next, later: [...other, "marketplace.change-offered", "contracts.offered"] };
+  }
   const later = [
     (packed || onlyReceives(view, party)) && "logistics.shipment-planned",
     (view.complete || view.closed || detail.row.status === "delivered") && "marketplace.received",
