@@ -108,7 +108,9 @@ fn site_keeps_other_pages_and_home_tells_when_it_is_out_of_date() {
     let archive = firm.call(json!({ "call": "passport-publish", "subject": "A1" }))["archive"]["content"].clone();
     let bytes = std::io::Cursor::new(decode_base64(archive.as_str().unwrap(), "").unwrap());
     let mut archive = zip::ZipArchive::new(bytes).unwrap();
-    assert!(archive.by_name(&format!("{directory}/index.html")).is_ok());
+    let page = archive.by_name(&format!("{directory}/index.html")).unwrap();
+    // Hosts tell browsers by this date whether a page has changed.
+    assert!(page.last_modified().unwrap().year() > 2020);
 }
 
 #[test]

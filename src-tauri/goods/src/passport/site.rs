@@ -45,7 +45,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     let base_url = labels::address::require_base_url(workspace, request.base_url.as_deref())?;
     let out = request.out.as_deref().map(str::trim).filter(|out| !out.is_empty());
     let folder = out.map(|out| resolve_destination(workspace, Some(out)).map_err(|error| error.at("out")));
-    let mut files = SiteFiles::new(folder.transpose()?);
+    let mut files = SiteFiles::new(folder.transpose()?, workspace.clock.now());
     await_records(workspace, &[])?;
     let wanted = wanted_goods(workspace, request, &base_url)?;
     if labels::address::base_url(workspace)?.is_none() && !wanted.is_empty() {

@@ -4,6 +4,8 @@ use base::error::{ErrorCode, Result, UserError};
 use base::files::write_file;
 use base::platform::portable_name;
 use base::replies::GeneratedFile;
+use chrono::{Datelike as _, Timelike as _};
+use ledger::Time;
 use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
 use std::path::PathBuf;
@@ -22,19 +24,31 @@ enum Target {
 pub struct SiteFiles {
     target: Target,
     paths: BTreeSet<String>,
+    /// Unpacked files keep this date. Unless it moves on, hosts tell browsers that their cached page is current.
+    modified: zip::DateTime,
 }
 
 fn archive_error(error: impl ToString) -> UserError {
     ErrorCode::ProgramFault.with("what", error)
 }
 
+/// In UTC, so that a later archive has a later date wherever it is made.
+fn archive_time(time: Time) -> Option<zip::DateTime> {
+    let utc = chrono::DateTime::from_timestamp_millis(time.millis())?;
+    let parts = [utc.month(), utc.day(), utc.hour(), utc.minute(), utc.second()];
+    let [month, day, hour, minute, second] = parts.map(|part| u8::try_from(part).ok());
+    let year = u16::try_from(utc.year()).ok()?;
+    zip::DateTime::from_date_and_time(year, month?, day?, hour?, minute?, second?).ok()
+}
+
 impl SiteFiles {
     /// Without a folder, an archive.
-    pub fn new(folder: Option<PathBuf>) -> Self {
+    pub fn new(folder: Option<PathBuf>, now: Time) -> Self {
         let archive = || Target::Archive(Box::new(ZipWriter::new(Cursor::new(Vec::new()))));
         Self {
             target: folder.map_or_else(archive, Target::Folder),
             paths: BTreeSet::new(),
+            modified: archive_time(now).unwrap_or_default(),
         }
     }
 
@@ -63,7 +77,9 @@ impl SiteFiles {
                     true => CompressionMethod::Stored,
                     false => CompressionMethod::Deflated,
                 };
-                let options = SimpleFileOptions::default().compression_method(method);
+                let options = SimpleFileOptions::default()
+                    .compression_method(method)
+                    .last_modified_time(self.modified);
                 archive.start_file(path, options).map_err(archive_error)?;
                 archive.write_all(content.as_bytes()).map_err(archive_error)
             }

@@ -97,7 +97,7 @@ fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles>
     let is_emptied = folder
         .as_ref()
         .is_some_and(|folder| !folder.join(DIRECTORY).join(SCRIPT).exists());
-    let mut files = SiteFiles::new(folder);
+    let mut files = SiteFiles::new(folder, workspace.clock.now());
     // Otherwise a host might list the directory, and so give away every address.
     files.add(&format!("{DIRECTORY}/index.html"), &content::html(&json!(null)))?;
     if all || is_emptied || target(workspace)?.as_ref() != Some(wanted) {

@@ -14,7 +14,7 @@ const readData = (page: Document): ParcelData | null =>
   JSON.parse(page.getElementById("parcel-data")?.textContent ?? "null");
 
 const fetchFile: FetchFile = async (path) => {
-  const reply = await fetch(path, { cache: "no-cache", signal: AbortSignal.timeout?.(PATIENCE) });
+  const reply = await fetch(path, { cache: "reload", signal: AbortSignal.timeout?.(PATIENCE) });
   return reply.ok ? reply.text() : null;
 };
 

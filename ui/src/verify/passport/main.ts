@@ -48,7 +48,7 @@ let domain: string | null = null;
 /** Some hosts serve a directory's page without the closing slash. */
 const fetchFile: FetchFile = async (path) => {
   const directory = `${address.origin}${address.pathname.replace(/\/(index\.html)?$/, "")}/`;
-  const reply = await fetch(new URL(path, directory), { cache: "no-cache" });
+  const reply = await fetch(new URL(path, directory), { cache: "reload" });
   // Object stores answer 403 for a file that they do not have.
   if (reply.status === 404 || reply.status === 403) return null;
   if (!reply.ok) throw new Error(`status ${reply.status}`);
@@ -132,7 +132,8 @@ function render(answer: Answer): void {
 async function reloadIfRenewed(): Promise<void> {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   if (data.server || !address.protocol.startsWith("http") || navigation?.type === "reload") return;
-  const reply = await fetch(address, { cache: "no-cache" });
+  // Not a conditional request: a host answers that by the file's date, which an upload may not have advanced.
+  const reply = await fetch(address, { cache: "reload" });
   if (reply.ok && !(await reply.text()).includes(dataText)) location.reload();
 }
 
