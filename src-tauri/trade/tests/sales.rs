@@ -64,6 +64,7 @@ fn first_order_defines_products_and_is_remembered() {
     let customer = customer(&app);
     let number = draft(&app, "sale", &customer)["number"].as_str().unwrap().to_owned();
     assert!(number.starts_with("SO-20") && number.ends_with("-0001"), "{number}");
+    assert_eq!(draft(&app, "sale", &customer)["usual"]["incoterm"], "DAP");
     let lines = vec![line(new_product("A"), 333, 385), line(new_product("B"), 3, 123_450)];
     let mut order = input("sale", &customer, lines);
     order["freight"] = json!(1);
@@ -79,6 +80,8 @@ fn first_order_defines_products_and_is_remembered() {
     let wording = "30% deposit with the order, 70% within 5 days of the B/L copy";
     assert_eq!(sheet["payment_terms"]["en"], wording);
     assert_eq!(sheet["terms"]["reference"], "4500123");
+    let options = json!({ "call": "paper-options", "subject": own(&app, "order", &number) });
+    assert_eq!(call_ok(&app, options)["language"], "de");
 
     let next = draft(&app, "sale", &customer);
     assert_eq!(next["number"], number.replace("-0001", "-0002"));

@@ -79,7 +79,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         _ => gaps.clear(),
     }
     Ok(PaperOptions {
-        language: language::proposed(workspace, &trade)?,
+        language: language::proposed(workspace, &trade, language::common(&trade))?,
         papers,
         ours,
         shipment: shipment.or(packed).filter(|_| ours),

@@ -30,11 +30,21 @@ pub(crate) fn order_draft(
 ) -> Result<OrderDraft> {
     // Terms that have not reached this device only leave the form empty.
     let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
+    let has_own_delivery = known
+        .as_ref()
+        .is_some_and(|terms| terms.incoterm.is_some() || terms.place.is_some());
     let mut usual = match known {
         _ if !is_sale(purpose) => CustomerTerms::default(),
         Some(terms) => terms,
         None => last_terms(workspace)?,
     };
+    // The terms of sea freight, which are proposed otherwise, do not fit a sale at home.
+    if let Some(customer) = party.filter(|_| is_sale(purpose) && !has_own_delivery)
+        && !matches!(usual.incoterm, Some(Incoterm::EXW | Incoterm::FCA))
+        && is_domestic(workspace, customer)?
+    {
+        (usual.incoterm, usual.place) = (Some(Incoterm::DAP), None);
+    }
     let lists = is_sale(purpose).then(|| if_here(price_lists(workspace))).transpose()?;
     let mut lists = lists.flatten().unwrap_or_default().lists;
     let price_list = lists
@@ -55,6 +65,11 @@ pub(crate) fn order_draft(
         standard_lists: Some(lists).filter(|lists| !lists.is_empty()),
         usual,
     })
+}
+
+fn is_domestic(workspace: &Workspace, customer: &PartyRef) -> Result<bool> {
+    let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
+    Ok(home.is_some() && home == names::row(workspace, &names::subject_of(customer))?.country)
 }
 
 const fn is_sale(purpose: OrderPurpose) -> bool {

@@ -93,6 +93,11 @@ describe("a pasted packing sheet", () => {
 });
 
 describe("shipping an order", () => {
+  it("proposes the road for a first delivery in our own country", () => {
+    const draft = { ...DRAFT, from: null, to: { name: "Kleve", country: "DE" } };
+    expect(["DE", "CN"].map((home) => initialValues(draft, home).mode)).toEqual(["truck", "vessel"]);
+  });
+
   it("resumes a draft without undoing later edits of the shipment", () => {
     const stored = (more: object) => initialValues({ ...DRAFT, input: { ...DRAFT.input, marks: "OLD", ...more } });
     const saved = JSON.parse(JSON.stringify({ ...resumeDraft(undefined, stored({})), origin: "VN", marks: undefined }));
