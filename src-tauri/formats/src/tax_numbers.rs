@@ -9,6 +9,11 @@ const MEMBERS: &str = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV 
 const PREFIXES: [&str; 6] = ["CHE", "CH", "GB", "NO", "TR", "RU"];
 const SUFFIXES: [&str; 5] = ["MWST", "TVA", "IVA", "TPV", "MVA"];
 
+/// Whether a country is in the EU.
+pub fn is_eu_member(country: &str) -> bool {
+    MEMBERS.split(' ').any(|member| member == country)
+}
+
 /// Its letters and digits, in upper case.
 pub fn compact(text: &str) -> String {
     spelling_key(text).to_uppercase()

@@ -11,7 +11,9 @@ use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::spelling::is_han;
+use formats::tax_numbers::is_eu_member;
 use ledger::Subject;
+use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::LocalText;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -41,16 +43,26 @@ fn is_only_chinese(name: &LocalText) -> bool {
     printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
 }
 
+fn lacks_vat_number(Consignment { seller, .. }: &Consignment) -> bool {
+    is_eu_member(&seller.country)
+        && seller
+            .identifiers
+            .iter()
+            .all(|one| one.scheme != IdentifierScheme::EuVat)
+}
+
 /// The documents of a subject.
 pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
     let (pending, subject) = (PendingView::new(workspace), parse_subject(subject)?);
     require_known(&pending, &subject)?;
-    let mut shipment = None;
+    let (mut shipment, mut is_taxed) = (None, false);
     let (papers, trade, mut gaps) = match type_of(&subject) {
         "order" => of_order(&pending, &subject)?,
         "invoice" => {
             let sheet = billing::query::invoice_sheet(workspace, &subject)?;
             shipment = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
+            let mut parts = sheet.billed.iter().flat_map(|billed| &billed.parts);
+            is_taxed = parts.any(|part| !part.calculation.taxes.is_empty());
             of_invoice(&pending, &subject, &sheet)?
         }
         "shipment" => of_shipment(workspace, &subject)?,
@@ -63,6 +75,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
             let is_away = letterhead::read(workspace).is_err_and(|error| error.code == ErrorCode::DetailsNotHere);
             let own = [
                 (Gap::OwnAddress, trade.seller.address.is_none()),
+                (Gap::OwnVatNumber, is_taxed && lacks_vat_number(&trade)),
                 (Gap::OwnName, is_only_chinese(&trade.seller.name)),
                 (Gap::Letterhead, is_away),
             ];

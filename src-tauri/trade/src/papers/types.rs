@@ -145,6 +145,8 @@ pub enum PaperGapCode {
     Bank,
     /// Our firm has no address.
     OwnAddress,
+    /// Our firm is in the EU and charges VAT, but has no VAT number.
+    OwnVatNumber,
     /// The buyer has no address.
     BuyerAddress,
     /// Our firm has only a Chinese name.

@@ -314,6 +314,8 @@ fn invoices_without_an_order_are_issued_printed_and_corrected() {
         input["about"] = json!(firm.subject("invoice", "N1-R2"));
         assert_eq!(refusal(&firm, bill(input))[0], "billing.credit-repriced");
     }
+    let options = firm.call(json!({ "call": "paper-options", "subject": firm.subject("invoice", "N1-R2") }));
+    assert!(options["gaps"].to_string().contains("own-vat-number"), "{options}");
     let paper = printed(&firm, "N1-R2");
     assert!(paper.contains("Courier") && paper.contains("109.00"), "{paper}");
     let opening = OpeningInvoice {

@@ -15494,7 +15494,7 @@ code: PaperGapCode,
  */
 subject: string, };
 
-export type PaperGapCode = "bank" | "own-address" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin";
+export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin";
 
 export type PaperGoods = { 
 /**

@@ -16,6 +16,7 @@ use crate::sales::query::customer_terms;
 use base::error::Result;
 use ledger::Time;
 use print::letterhead::Letterhead;
+use systems::parties::records::{Identifier, IdentifierScheme};
 use systems::shared::goods::PartyRef;
 use systems::view::PartyView;
 use workspace::open_ledger::Workspace;
@@ -24,7 +25,8 @@ use workspace::query::view_types::View;
 use workspace::query::{amendment, names};
 use workspace::reads::if_here;
 
-/// A firm's letterhead as of the time a document was issued, or as it is now. An address that was added since is shown.
+/// A firm's letterhead as of the time a document was issued, or as it is now. An address or VAT number
+/// that was added since is shown.
 pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -> Result<Letterhead> {
     let subject = names::subject_of(who);
     let profile = |view: Option<View>| match view {
@@ -38,7 +40,11 @@ pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -
         });
     };
     let then = issued.map(|_| amendment::view_at(workspace, &subject, issued));
-    let then = profile(then.transpose()?.flatten()).unwrap_or_else(|| current.clone());
+    let mut then = profile(then.transpose()?.flatten()).unwrap_or_else(|| current.clone());
+    let is_vat = |one: &Identifier| one.scheme == IdentifierScheme::EuVat;
+    if !then.identifiers.iter().any(is_vat) {
+        then.identifiers.extend(current.identifiers.into_iter().filter(is_vat));
+    }
     Ok(Letterhead {
         name: then.name,
         address: then.address.or(current.address),
