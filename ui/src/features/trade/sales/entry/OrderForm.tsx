@@ -4,7 +4,7 @@ import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../api/errors";
 import type { Review, Row } from "../../../../api/generated";
 import { useCall, useLastError, useSubject } from "../../../../api/hooks";
-import { Banner, ButtonRow, PageHead, SecondaryButton, Section } from "../../../../components/Blocks";
+import { Banner, ButtonRow, PageHead, SecondaryButton, Section, Warning } from "../../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../../components/focus";
 import { useShortcuts } from "../../../../components/shortcuts";
 import { useActionLabel } from "../../../../shared/actionLabel";
@@ -150,12 +150,17 @@ function KnownAddresses({ form }: { form: OrderFormState }) {
 
 function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: string; detail: OrderFormProps["detail"] }) {
   const { t } = useLocale();
-  const { values, problems, fields, purpose, set, me, products, seller, context } = form;
+  const { values, problems, fields, purpose, set, me, products, seller, context, listedCurrency } = form;
   const shared = { kind, values, problems, detail, me, set };
   const isPriced = purpose !== "enquiry";
   return (
     <>
       <Fields {...shared} fields={fields.head} />
+      {listedCurrency && listedCurrency !== values.currency && (
+        <Warning role="status">
+          {t("sales.listed-currency", { listed: listedCurrency, currency: values.currency })}
+        </Warning>
+      )}
       {isPriced ? (
         <PricedLines form={form} />
       ) : (

@@ -191,6 +191,23 @@ describe("an existing order", () => {
     });
   });
 
+  it.each([
+    [undefined, "CNY"],
+    ["EUR", "EUR"],
+  ])("is quoted in its listing's currency, or warns of the usual one (%s)", async (currency, proposed) => {
+    const offer = { picture: null, price: { amount: 950, currency: "CNY" }, price_per: 1 };
+    renderApp(READY_SESSION, url("quoted"), {
+      ...CORE,
+      open: () => M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, stage: "enquired", prices: null }),
+      "order-draft": () => ({ number: "Q-1", usual: { currency }, price_list: null }),
+      list: () => ({ rows: [{ subject: M.COVER.replace("product", "listing"), offer }], total: 1 }),
+    });
+    await waitFor(() => {
+      expect(screen.getByTestId("field-currency")).toHaveValue(proposed);
+      expect(screen.queryAllByText(/listed in CNY/)).toHaveLength(currency ? 1 : 0);
+    });
+  });
+
   it("takes a colleague's change into the open form of another", async () => {
     const detail = structuredClone(M.orderDetail());
     const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => structuredClone(detail) });

@@ -1,27 +1,43 @@
 // The prices of our listings, from which a quotation starts if the customer has no price list.
 
 import { useMemo } from "react";
-import type { Row } from "../../../../api/generated";
+import type { OrderView, Row } from "../../../../api/generated";
 import { useAllRows } from "../../../../shared/list/allRows";
 import { minorDigits } from "../../../../shared/money";
 
 /** Unit prices have four decimals. */
 const PRICE_DIGITS = 4;
 
+const productOf = (listing: string) => listing.replace(/^listing:/, "product:");
+
 /** Unit prices by product. A price in another currency, or one that would have to be rounded, is left out. */
 export function listedPrices(listings: Row[], currency: string): Map<string, number> {
   const prices = listings.flatMap(({ subject, offer }): Array<[string, number]> => {
     if (offer?.price?.currency !== currency) return [];
     const price = (offer.price.amount * 10 ** (PRICE_DIGITS - minorDigits(currency))) / offer.price_per;
-    return Number.isSafeInteger(price) ? [[subject.replace(/^listing:/, "product:"), price]] : [];
+    return Number.isSafeInteger(price) ? [[productOf(subject), price]] : [];
   });
   return new Map(prices);
 }
 
-export function useListedPrices(by: string, currency: string, enabled: boolean): Map<string, number> {
+function useListings(by: string, enabled: boolean): Row[] | undefined {
   const rows = useAllRows(
     { table: "listings", by, text: "", chip: "on-offer", sort: "number", descending: false },
     enabled,
   );
-  return useMemo(() => listedPrices((enabled && rows) || [], currency), [enabled, rows, currency]);
+  return enabled ? rows : undefined;
+}
+
+export function useListedPrices(by: string, currency: string, enabled: boolean): Map<string, number> {
+  const rows = useListings(by, enabled);
+  return useMemo(() => listedPrices(rows ?? [], currency), [rows, currency]);
+}
+
+/** The currency in which the buyer saw the goods of an enquiry priced, if there is only one. */
+export function useListedCurrency(by: string, order: OrderView | null, enabled: boolean): string | undefined {
+  const rows = useListings(by, enabled && order?.stage === "enquired") ?? [];
+  const products = new Set(order?.lines.map(({ product }) => product));
+  const asked = rows.filter(({ subject }) => products.has(productOf(subject)));
+  const [first, other] = new Set(asked.flatMap(({ offer }) => offer?.price?.currency ?? []));
+  return other ? undefined : first;
 }

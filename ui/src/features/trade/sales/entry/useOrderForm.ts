@@ -1,7 +1,7 @@
 // The state of the order form: its values with the customer's terms applied, its products and its review.
 
 import { useEffect, useMemo, useRef, useState } from "react";
-import type { CatalogProduct, Detail, OrderPurpose, Review, UserError } from "../../../../api/generated";
+import type { CatalogProduct, Detail, OrderDraft, OrderPurpose, Review, UserError } from "../../../../api/generated";
 import { useCall } from "../../../../api/hooks";
 import { call } from "../../../../api/host";
 import { useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
@@ -15,7 +15,7 @@ import { sanctionsWarnings } from "../../../../shared/signing";
 import { orderOf } from "../prefill";
 import { isBlankFee } from "./charges";
 import { isBlank, type LineContext, type LineRow, listIn, listPrices } from "./lines";
-import { useListedPrices } from "./listedPrices";
+import { useListedCurrency, useListedPrices } from "./listedPrices";
 import { withOnePaymentTerm } from "./termFields";
 import {
   assembleOrder,
@@ -121,6 +121,19 @@ function useOrderValues(props: OrderFormProps, me: string) {
   return { ...form, conflicts: useConcurrentEdits(stored, form, { rows: ["product"] }) };
 }
 
+/** Loads our listings for a quotation. Their currency is proposed if there is no usual one and nothing is priced yet. */
+function useListed(props: OrderFormProps, form: ReturnType<typeof useOrderValues>, me: string, usual?: OrderDraft) {
+  const { currency, given, rows } = form.values;
+  const listedCurrency = useListedCurrency(me, orderOf(props), usual?.price_list === null);
+  const isOpen =
+    !usual?.usual.currency && !given.includes("currency") && rows.every((row) => !row.price && !row.amount);
+  useEffect(() => {
+    if (isOpen && listedCurrency)
+      form.setValues((now) => ({ ...now, currency: listedCurrency, given: [...now.given, "currency"] }));
+  });
+  return { listed: useListedPrices(me, currency, usual?.price_list === null), listedCurrency };
+}
+
 export function useOrderForm(props: OrderFormProps) {
   const me = useSession().party ?? "";
   const { kind } = props.form;
@@ -141,7 +154,7 @@ export function useOrderForm(props: OrderFormProps) {
     if (survivor && survivor !== party) form.setValues((now) => ({ ...now, [side]: survivor }));
   });
   const list = side === "buyer" ? listIn(usual, values.currency) : undefined;
-  const listed = useListedPrices(me, values.currency, purpose === "quotation" && usual?.price_list === null);
+  const { listed, listedCurrency } = useListed(props, form, me, purpose === "quotation" ? usual : undefined);
   const isTaxed = Boolean(values.vat?.trim());
   const context = useMemo<LineContext>(() => {
     const numbers = new Map(products.map(({ subject, number }) => [subject, number]));
@@ -188,7 +201,7 @@ export function useOrderForm(props: OrderFormProps) {
   };
   const problems = form.shown(assembled.problems).map((problem) => atFormField(problem, side));
   const state = { purpose, side, seller, products, usual, context, fields, assembled, problems, review };
-  return { ...form, ...state, me, set, submit, setReview };
+  return { ...form, ...state, listedCurrency, me, set, submit, setReview };
 }
 
 export type OrderFormState = ReturnType<typeof useOrderForm>;
