@@ -224,3 +224,9 @@ it("shows a field that a colleague changed too, and saves it only through the re
   expect(screen.getByTestId("changed-meanwhile")).toHaveTextContent("Just saved by Li Na");
   expect(requestsOf(transport, "sign")).toEqual([]);
 });
+
+it("warns of our country as the origin of a lot that was made abroad", async () => {
+  const lot = { place: { name: "Duisburg", country: "DE" } };
+  renderApp(READY_SESSION, `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`);
+  expect(await screen.findByTestId("origin-differs")).toHaveTextContent(/China.*Germany/);
+});

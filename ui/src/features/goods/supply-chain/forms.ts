@@ -8,7 +8,7 @@ import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY } from "../../../shared/form/co
 import { decimalToInput } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext } from "../../../shared/form/spec";
 import { kindOf, viewOf } from "../../../shared/payload";
-import { AwaitedStock } from "./AwaitedStock";
+import { LotWarnings } from "./LotWarnings";
 import { MassBalance } from "./MassBalance";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
 import { serialNumberField } from "./SerialField";
@@ -97,7 +97,7 @@ const lotForm: Form = {
   // They belong to other records of the same signature.
   fixed: () => ({ materials: undefined, difference: undefined }),
   reviewCall: lotReviewCall,
-  Extra: AwaitedStock,
+  Extra: LotWarnings,
 };
 
 const serialForm: Form = {

@@ -16,7 +16,7 @@ export const MATERIALS_FIELD: Field = {
     { path: "number", type: "text", optional: true, label: "materials.number", from: ["lots"] },
     { path: "quantity", type: "quantity", optional: true, label: "materials.quantity" },
     { path: "supplier", type: "text", optional: true, label: "materials.supplier" },
-    { path: "origin", type: "country", optional: true },
+    { path: "origin", type: "country", optional: true, label: "materials.origin" },
     { path: "received", type: "quantity", optional: true, label: "materials.received" },
   ],
 };
