@@ -26,6 +26,11 @@ export function parseRoute(hash: string): Route {
   return { parts, query: new URLSearchParams(query) };
 }
 
+export function routeTarget(hash: string): RouteTarget {
+  const { parts, query } = parseRoute(hash);
+  return { parts, query: Object.fromEntries(query) };
+}
+
 export function useRoute(): Route {
   const hash = useSyncExternalStore(subscribe, () => window.location.hash);
   return parseRoute(hash);

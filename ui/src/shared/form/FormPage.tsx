@@ -17,7 +17,7 @@ import { shortId, useLocale } from "../format";
 import { type Body, buildPayload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
 import { ReviewScreen } from "../ReviewScreen";
-import { parseRoute, type RouteTarget, replaceRoute } from "../route";
+import { type RouteTarget, replaceRoute, routeTarget } from "../route";
 import { revealUnpicked } from "../SearchSelect";
 import { useSession } from "../session";
 import { hasWarnings, useSigning } from "../signing";
@@ -181,8 +181,7 @@ function useReview(save: () => Promise<void>) {
 /** The route to open when the form is done. */
 function exitTarget({ origin, about, start, form }: FormBodyProps): RouteTarget {
   if (!origin.back) return { parts: about && start.detail ? ["subject", about] : form.home };
-  const { parts, query } = parseRoute(origin.back);
-  return { parts, query: Object.fromEntries(query) };
+  return routeTarget(origin.back);
 }
 
 /** The route to open after signing: the page of the created subject if there is one. */

@@ -15,10 +15,10 @@ import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useReplaced } from "../../../shared/correction/context";
 import { FormFooter } from "../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../shared/form/FormPage";
-import { openForm } from "../../../shared/form/open";
 import type { FormPageProps } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { navigate } from "../../../shared/route";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { dayText, subjectOf, TextField, useTyped } from "./inputs";
@@ -40,11 +40,18 @@ function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
   );
 }
 
+type FieldsProps = PartProps & { saveDraft(): Promise<void> };
+
 /** What the proposed due date counts from, and a warning if the agreed deposit is not recorded. */
-function TermsNotes({ draft, typed }: PartProps) {
+function TermsNotes({ draft, typed, saveDraft }: FieldsProps) {
   const { t, f } = useLocale();
   const { departure, deposit_open: amount } = draft;
   const orders = draft.orders.filter(({ chosen }) => chosen).map(({ row }) => row);
+  const recordDeposit = async (about: string) => {
+    // Saving puts the draft into the address to which the deposit returns.
+    await saveDraft();
+    navigate(["form", DEPOSIT_KIND], { about, back: window.location.hash });
+  };
   const missing = t("billing.deposit-missing", { amount: f.money({ amount, currency: draft.billed.currency }) });
   return (
     <>
@@ -55,11 +62,7 @@ function TermsNotes({ draft, typed }: PartProps) {
         <Banner tone="late" id="deposit-missing" title={missing}>
           <ButtonRow>
             {orders.map(({ subject, number }) => (
-              <SecondaryButton
-                key={subject}
-                onClick={() => openForm(DEPOSIT_KIND, subject)}
-                data-testid="record-deposit"
-              >
+              <SecondaryButton key={subject} onClick={() => recordDeposit(subject)} data-testid="record-deposit">
                 {joinParts(t(`actions.${DEPOSIT_KIND}`), orders.length > 1 && number)}
               </SecondaryButton>
             ))}
@@ -109,7 +112,7 @@ function PrintedFields({ draft, typed, problems, set }: PartProps) {
   );
 }
 
-function BillingFields(part: PartProps) {
+function BillingFields(part: FieldsProps) {
   const { t, f } = useLocale();
   const { credits, replaces, draft, typed, problems, set } = part;
   const reason = typed.reason ?? draft.billed.reason;
@@ -209,7 +212,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
     <div className="sr-form" ref={formRef} data-testid={`form-${kind}`}>
       <PageHead title={t(`actions.${kind}`)} subtitle={joinParts(f.local(draft.customer), target)} />
       <ErrorBanner error={general ?? form.draft.failed} />
-      <BillingFields {...task} {...{ draft, typed }} problems={shown} set={set} />
+      <BillingFields {...task} {...{ draft, typed }} problems={shown} set={set} saveDraft={form.draft.save} />
       <FormFooter {...footer} pinned onReview={submit} />
     </div>
   );

@@ -164,7 +164,7 @@ function RecordWarnings({ review }: { review: Review }) {
 export function ReceiptForm(props: FormPageProps & { about: string; currency?: string; rejected?: number }) {
   const { t } = useLocale();
   const [{ about }, corrects, signing] = [props, useReplaced()?.corrects, useSigning()];
-  const { typed, set, footer, ...form } = useTyped<ReceiptValues>(props, about);
+  const { typed, set, footer, exit, ...form } = useTyped<ReceiptValues>(props, about);
   const [search, onSearch] = useState("");
   const [review, setReview] = useState<Review | null>(null);
   const currency = typed.currency ?? props.currency ?? "USD";
@@ -185,14 +185,14 @@ export function ReceiptForm(props: FormPageProps & { about: string; currency?: s
       return [];
     }
     await form.draft.close((id) => signing.sign({ review: prepared.review, draft: id, kind, count: 1 }));
-    replaceRoute(["subject", about]);
+    replaceRoute(exit.parts, exit.query);
     return [];
   };
   const submit = (atOnce: boolean) =>
     malformed.length > 0 ? focusFirstInvalid(formRef.current) : form.submit(() => send(atOnce));
   useShortcuts({ "ctrl+enter": () => submit(false), ...(isRoutine && { "ctrl+s": () => submit(true) }) }, !review);
   if (review) {
-    const shown = { review, kind, names: {}, draft: form.draft.id.current, after: ["subject", about] };
+    const shown = { review, kind, names: {}, draft: form.draft.id.current, after: exit.parts, query: exit.query };
     return <ReviewScreen {...shown} summary={<RecordWarnings review={review} />} onBack={() => setReview(null)} />;
   }
   if (!draft) return asked.isError ? <QueryError query={asked} /> : <LoadingSkeleton />;

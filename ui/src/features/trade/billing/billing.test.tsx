@@ -197,6 +197,25 @@ describe("payment form", () => {
     expect(requestsOf(transport, "sign")).toEqual([]);
   });
 
+  it("returns from a deposit to the invoice, with what was typed there", async () => {
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+      drafts: (): unknown =>
+        requestsOf(transport, "save-draft")
+          .slice(-1)
+          .map((saved) => ({ ...saved, id: "d1" })),
+      "billing-draft": draft,
+      "bank-accounts": () => [],
+      open: () => M.orderDetail(),
+      billing: () => ({ order: { currency: "EUR", deposit_received: 0, deposit_used: 0 }, invoices: [], bank: null }),
+      "receipt-draft": receiptDraft,
+      "receipt-review": () => review({}),
+    });
+    await userEvent.type(await screen.findByTestId("field-number"), "7");
+    await userEvent.click(screen.getByTestId("record-deposit"));
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("field-number")).toHaveValue("INV-17");
+  });
+
   it("signs a keyless customer's payment in one step, less the bank's charges", async () => {
     const user = userEvent.setup();
     const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };

@@ -9,7 +9,7 @@ import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
-import { replaceRoute } from "../../../shared/route";
+import { replaceRoute, routeTarget } from "../../../shared/route";
 
 /** Marks the values of a draft as those of these forms, and not of the record's plain form. */
 const MARK = "billing";
@@ -27,13 +27,14 @@ export function useTyped<T extends object>(props: FormPageProps, about: string) 
   const form = useCallForm<FormValues>(props.form.kind, { about }, props.draft, saved ?? { [MARK]: true });
   const set = (change: Partial<T>) => form.change((before) => ({ ...before, ...change }));
   const mayDiscard = form.draft.saved !== null || props.draft !== null;
+  const exit = props.back ? routeTarget(props.back) : { parts: ["subject", about] };
   const footer = {
     busy: form.busy,
     draft: form.draft,
     mayDiscard,
-    onDiscarded: () => replaceRoute(["subject", about]),
+    onDiscarded: () => replaceRoute(exit.parts, exit.query),
   };
-  return { ...form, typed: form.values as Partial<T>, set, footer };
+  return { ...form, typed: form.values as Partial<T>, set, footer, exit };
 }
 
 /** Parses typed fields and collects their errors. An untouched field gives `undefined`. */

@@ -21,7 +21,7 @@ import { idOf, useLocale } from "../../../../shared/format";
 import { preferredCurrency } from "../../../../shared/money";
 import type { SubjectNames } from "../../../../shared/RecordBody";
 import { ReviewScreen } from "../../../../shared/ReviewScreen";
-import { parseRoute, type RouteTarget, replaceRoute } from "../../../../shared/route";
+import { type RouteTarget, replaceRoute, routeTarget } from "../../../../shared/route";
 import { useSession } from "../../../../shared/session";
 import { useSigning } from "../../../../shared/signing";
 import { hasKeylessSide } from "../OrderChange";
@@ -95,10 +95,7 @@ function productNames(form: OrderFormState, review: Review): SubjectNames {
 }
 
 function exitTarget({ origin, detail, form }: OrderFormProps, review?: Review): RouteTarget {
-  if (origin.back) {
-    const { parts, query } = parseRoute(origin.back);
-    return { parts, query: Object.fromEntries(query) };
-  }
+  if (origin.back) return routeTarget(origin.back);
   const written = review?.records
     .flatMap(({ subjects }) => subjects)
     .filter(({ type }) => type === "order")
