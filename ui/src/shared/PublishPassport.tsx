@@ -7,6 +7,7 @@ import type { PassportStatus } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { ButtonRow, Hint, Paragraph, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
+import { ChinesePassportNames } from "./ChineseNames";
 import { useLocale } from "./format";
 import { saveFiles, useIsSaved } from "./saving";
 
@@ -31,6 +32,7 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
   const target = { name: sent?.out, url: status.base_url };
   return (
     <div className="sr-stack">
+      <ChinesePassportNames subject={subject} />
       <Hint>{t("passport.publish-why")}</Hint>
       <TextInput
         label={t("passport.base-url")}

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Detail, SerialsPage } from "../../../api/generated";
-import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 
 const SUBJECT = `product:${ME}:A-1`;
@@ -96,4 +96,20 @@ it("moves on to the next serial numbers only when the file is saved", async () =
     await userEvent.click(screen.getByTestId("labels-back"));
   }
   expect(requestsOf(transport, "labels").map(({ request }) => request.from)).toEqual(["", "", "SN000101"]);
+});
+
+it("warns of a material with only a Chinese name before it leads on to publishing", async () => {
+  const [detail, material] = [lotDetail(lotRow(0).subject), { ...lotRow(1), name: { zh: "铝灯体" } }];
+  if (detail.view.type === "lot")
+    detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(detail.row.subject)}`, {
+    open: () => ({ ...detail, names: { ...detail.names, [material.subject]: material } }),
+    serials: () => ({ ...PAGE, base_url: "https://a.example" }),
+    "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
+    "serials-issue": () => ({ record: RECORD, count: 500, first: "SN000001", last: "SN000500", can_withdraw: true }),
+    labels: () => ({ file: { name: "labels.pdf", path: null, content: "e30=", size: 2 }, count: 500, next: null }),
+    passport: () => ({ base_url: null, folder: null, published: null, shipments: [] }),
+  });
+  for (const id of ["labels", "labels-save"]) await userEvent.click(await screen.findByTestId(id));
+  expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
 });

@@ -2,11 +2,11 @@
 
 import { Checkbox } from "@mantine/core";
 import { useState } from "react";
-import type { LocalText, PassportShipment } from "../../../api/generated";
+import type { PassportShipment } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
-import { ChineseNames } from "../../../shared/ChineseNames";
+import { ChinesePassportNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
@@ -49,11 +49,9 @@ function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShi
 interface PassportProps {
   subject: string;
   owner: string;
-  /** The names that the passport shows: of the goods and their materials. */
-  goods: Array<LocalText | undefined>;
 }
 
-export function PassportSection({ subject, owner, goods }: PassportProps) {
+export function PassportSection({ subject, owner }: PassportProps) {
   const { t, f } = useLocale();
   const isOurs = useSession().party === owner;
   const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
@@ -99,11 +97,10 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
           </ButtonRow>
         </WhenUnlocked>
         {isSaved && <Hint role="status">{t("passport.file-use")}</Hint>}
-        {file.data && <ChineseNames goods={goods} />}
+        {file.data && <ChinesePassportNames subject={subject} />}
         <ErrorBanner error={file.error} />
       </div>
       <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
-        <ChineseNames goods={goods} />
         <PublishPassport subject={subject} />
         <HelpTopic page="passport" />
       </Dialog>

@@ -186,7 +186,6 @@ export function GoodsDetail({ detail, full }: DetailProps) {
   const { view, names, row } = detail;
   if (view.type === "disclosed") return <DisclosedDetail detail={detail} full={full} />;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
-  const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
   const hasFailed = view.inspections[0]?.outcome === "failed";
   const isSaleable = !row.recalled && row.status !== "cancelled";
   const isDuplicated = view.type === "item" && view.claims > 1;
@@ -221,7 +220,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       {view.type !== "item" && <StockSection key={row.subject} subject={row.subject} />}
       <SeriesSection subject={row.subject} owner={view.owner} />
       {view.type === "product" && <UsualPackingSection view={view} />}
-      <PassportSection subject={row.subject} owner={view.owner} goods={[row.name, ...materials]} />
+      <PassportSection subject={row.subject} owner={view.owner} />
       {view.type !== "item" && <SightingsSection subject={row.subject} />}
       <ConformitySections detail={detail} />
       <Inspections inspections={view.inspections} names={names} />
