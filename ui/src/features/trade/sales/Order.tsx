@@ -16,7 +16,13 @@ import { RowStates, StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
-import { OrderBankNotice, OrderBilling, OrderRejectedNotice, useIsBilledOut } from "../billing/OrderBilling";
+import {
+  OrderBankNotice,
+  OrderBilling,
+  OrderRejectedNotice,
+  useAwaitsDeposit,
+  useIsBilledOut,
+} from "../billing/OrderBilling";
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { InvoiceReminder } from "./InvoiceReminder";
 import { OrderLines, quantityInTransit } from "./Lines";
@@ -29,6 +35,7 @@ import { OrderStepper } from "./Steps";
 import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, useOrderTermsFacts } from "./Terms";
 
 const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
+const EARLY_TITLES: Record<string, string> = { enquired: "sales.enquiry", quoted: "papers.quotation" };
 
 /** Describes the days left until the delivery date, or the days overdue. */
 function useDeliveryCountdown(): (view: OrderView) => string | null {
@@ -143,6 +150,13 @@ function ProposedChange({ detail, view }: DetailProps & { view: OrderView }) {
   );
 }
 
+/** The seller is not asked to ship before the agreed deposit has come. */
+function OrderTurn({ detail, view }: DetailProps & { view: OrderView }) {
+  const awaitsDeposit = useAwaitsDeposit(view) && !view.shipments.length;
+  const owed = detail.owed?.filter(({ kind }) => !awaitsDeposit || kind !== "logistics.shipment-planned");
+  return <AwaitingAction detail={{ ...detail, owed }} />;
+}
+
 export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
@@ -161,7 +175,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   return (
     <DetailPage subject={detail.row.subject}>
       <PageHead
-        title={`${t(view.stage === "quoted" ? "papers.quotation" : role === "buying" ? "papers.purchase-order" : "types.order")} ${view.number}`}
+        title={`${t(EARLY_TITLES[view.stage] ?? (role === "buying" ? "papers.purchase-order" : "types.order"))} ${view.number}`}
         subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
       >
         {placed && <CorrectEntry entry={placed} size="sm" />}
@@ -173,7 +187,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <UnconfirmedNotice detail={detail} />
       <OneSidedPurchase {...props} />
       <OrderStepper view={view} isDelivered={detail.row.status === "delivered"} />
-      <AwaitingAction detail={detail} />
+      <OrderTurn {...props} />
       <Actions
         detail={{ ...detail, actions }}
         isLoading={isLoading}

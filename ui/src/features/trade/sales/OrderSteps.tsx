@@ -39,13 +39,15 @@ export function OrderSteps({ view, isDelivered }: { view: OrderView; isDelivered
   const step = !isDelivered && stepOf(view);
   return (
     <>
-      <SecondaryButton
-        size="sm"
-        onClick={() => openPrefilled(kind, REPEAT, { about: view.subject })}
-        data-testid="order-repeat"
-      >
-        {t("sales.repeat")}
-      </SecondaryButton>
+      {view.stage !== "enquired" && (
+        <SecondaryButton
+          size="sm"
+          onClick={() => openPrefilled(kind, REPEAT, { about: view.subject })}
+          data-testid="order-repeat"
+        >
+          {t("sales.repeat")}
+        </SecondaryButton>
+      )}
       {step && (
         <SecondaryButton size="sm" onClick={() => openStep(step, [view.subject])} data-testid={`order-${step}`}>
           {t(`sales.step.${step}`)}

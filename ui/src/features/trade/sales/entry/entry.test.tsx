@@ -393,3 +393,11 @@ it("reviews no order while a picker holds the earlier choice instead of the type
   expect(await reviewedInput(transport)).toMatchObject({ currency: "USD" });
   expect(requestsOf(transport, "order-review")).toHaveLength(1);
 });
+
+it("names an enquiry as such, and does not offer to repeat it", async () => {
+  const open = () => M.orderDetail({ stage: "enquired", prices: null });
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open });
+  await screen.findByTestId("order-steps");
+  expect(screen.queryByTestId("order-repeat")).toBeNull();
+  expect(screen.getByRole("heading", { name: /^Enquiry / })).toBeInTheDocument();
+});
