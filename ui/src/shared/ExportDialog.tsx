@@ -133,6 +133,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
         <PaperWarnings warnings={warnings} />
         {file && <EmbeddedEvidence file={file} />}
         {file?.disclosure && <DisclosureSummary disclosure={file.disclosure} />}
+        {containsEvidence(call, file) && <HowToOpen />}
         <ButtonRow className="sr-actions sr-export-buttons">
           {file && (
             <Button {...(shouldRevise ? OTHER_BUTTON : MAIN_BUTTON)} onClick={confirm} data-testid="export-confirm">
@@ -148,7 +149,6 @@ export function ExportDialog(props: { exporter: ExportState }) {
             {t("exports.cancel")}
           </Button>
         </ButtonRow>
-        {containsEvidence(call, file) && <HowToOpen />}
       </div>
     </Dialog>
   );
