@@ -18,15 +18,13 @@ import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import type { Invitation } from "./invitation";
 
-const FIELDS: Field[] = [
+const TRADE_ROLES = ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"];
+
+const profileFields = (roles: string[]): Field[] => [
   { path: "name", type: "local", abroad: true },
   { path: "country", type: "country" },
   { path: "address", type: "text", optional: true, wide: true },
-  {
-    path: "roles",
-    type: "many",
-    options: ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"],
-  },
+  { path: "roles", type: "many", options: roles },
 ];
 
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
@@ -136,7 +134,7 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
   const values = { roles, visibility: "listed", ...entered };
   const set = ({ roles: next, ...rest }: FormValues) => setEntered(next === roles ? rest : { ...rest, roles: next });
   // A founder's name is that of its validator, and a solo ledger has no other readers.
-  const fields = joins ? [...FIELDS, VISIBILITY] : FIELDS;
+  const fields = joins ? [...profileFields([...TRADE_ROLES, "authority"]), VISIBILITY] : profileFields(TRADE_ROLES);
   const assembled = assembleBody(fields, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const isAboutProfile = error?.field?.startsWith("profile.");
