@@ -63,13 +63,22 @@ export function ConformityWarning({ query }: { query: ConformityQuery }) {
   const distinct = new Map(all.filter((one) => one.problems).map((one) => [one.goods.product + one.problems, one]));
   const [first] = distinct.values();
   if (!data || !first) return null;
+  const shown = [...distinct.values()].slice(0, MAX_WARNINGS);
   const title = t("conformity.warning", { market: text.market(first.market.market), day: f.date(data.day) });
   return (
     <Banner tone="late" title={title} id="conformity-warning">
       <PlainList>
-        {[...distinct].slice(0, MAX_WARNINGS).map(([key, { goods, problems }]) => (
-          <li key={key}>
-            <Link href={subjectUrl(goods.product)}>{f.local(goods.name) || goods.number}</Link> {problems}
+        {[...new Set(shown.map((one) => one.problems))].map((problems) => (
+          <li key={problems}>
+            {shown
+              .filter((one) => one.problems === problems)
+              .map(({ goods }, n) => (
+                <span key={goods.product}>
+                  {n > 0 && " · "}
+                  <Link href={subjectUrl(goods.product)}>{f.local(goods.name) || goods.number}</Link>
+                </span>
+              ))}{" "}
+            {problems}
           </li>
         ))}
       </PlainList>

@@ -88,6 +88,9 @@ function ContainerRows({
   const [{ t, f }, describe] = [useLocale(), useStatusText()];
   const [unfolded, setUnfolded] = useState(isOnly);
   const last = row.history.at(-1);
+  // The core calls all cargo booked that has not moved.
+  const isUnreported =
+    row.status === "booked" && !row.container && !row.conveyance && row.history.every(({ kind }) => kind === "packed");
   return (
     <>
       <tr
@@ -98,7 +101,7 @@ function ContainerRows({
         <td>
           <strong>
             {joinParts(
-              t(`containers.status.${row.status}`),
+              t(isUnreported ? "containers.not-moved" : `containers.status.${row.status}`),
               ...new Set(row.holds.map((hold) => t(`tracking.kinds.${hold.kind}`))),
             )}
           </strong>
