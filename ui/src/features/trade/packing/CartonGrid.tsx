@@ -48,7 +48,7 @@ function useColumns({ find, values }: CartonGridProps, list: string): GridColumn
       column("size", 100, {}),
       column("pallet", 56),
       column("container", 76, {}),
-      column("lot", 72, { placeholder: (row) => row.product && t("packing.automatic") }),
+      column("lot", 72, { placeholder: (row) => row.product && t("packing.oldest-lot") }),
     ];
   }, [t, f, find, carton, list, hasOrders]);
 }
