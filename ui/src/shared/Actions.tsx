@@ -176,8 +176,10 @@ function ActionBar(props: ActionsProps) {
   const open = (kind: string) =>
     step?.kind === kind ? openTourStep(step) : (kind === edit?.kind ? openEditForm : openForm)(kind, subject);
   const isProofMain = next === PROOF_OF_ORIGIN && !step;
-  const [first, ...others] = allowed;
-  // An unlikely action gets no button of its own.
+  // An unlikely action gets no button of its own, unless the page would have none.
+  const isAllUnlikely = allowed.every(({ kind }) => later.includes(kind) && sortKey(kind) >= 0);
+  const first = props.hasMain && isAllUnlikely ? undefined : allowed[0];
+  const others = allowed.filter((a) => a !== first);
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
   const main = first && !props.hasMain && !isProofMain && sortKey(first.kind) < ACTION_ORDER.length && first;
   const more = second ? others.slice(1) : others;

@@ -30,12 +30,19 @@ export function useAwaitsDeposit(view: OrderView): boolean {
   return sells && isMissing && view.stage === "agreed";
 }
 
-/** Whether the order has ended with nothing left to invoice. A shipment's contents may be unrecorded. */
+/** Whether the order has nothing left to invoice. A shipment's contents may be unrecorded. */
 export function useIsBilledOut(view: OrderView): boolean {
   const { page, isLive } = useOrderBilling(view);
-  return (
-    !isLive && page?.order?.uninvoiced === 0 && (view.invoices.length > 0 || !view.shipments.length || !!page.returns)
-  );
+  if (page?.order?.uninvoiced !== 0) return false;
+  if (isLive) return page.order.invoiced > 0;
+  return view.invoices.length > 0 || !view.shipments.length || !!page.returns;
+}
+
+/** The first unpaid invoice of a fully invoiced sale to a customer without a key, whose payments only we record. */
+export function useUnpaidInvoice(view: OrderView) {
+  const { page, sells } = useOrderBilling(view);
+  if (!useIsBilledOut(view) || !sells || "party" in view.buyer) return undefined;
+  return page?.invoices.find(({ balance, lender }) => !lender && (balance?.open ?? 0) > 0);
 }
 
 /** What a customer without a key has sent back. */

@@ -182,6 +182,18 @@ function receiptDraft({ input: { charges = 0 } }: { input: CashReceiptInput }): 
 }
 
 describe("payment form", () => {
+  it("is the next step of an order that is invoiced in full", async () => {
+    const sides = { seller: { party: ME }, buyer: { partner: `partner:${ME}:K1` } };
+    const detail = M.orderDetail({ ...sides, stage: "agreed", invoices: [M.INVOICE_VIEW] });
+    const order = { currency: "EUR", total: 100_000, invoiced: 100_000, uninvoiced: 0, deposits: [] };
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+      open: () => ({ ...detail, owed: [], actions: [{ kind: "marketplace.invoiced", refused: null }] }),
+      billing: () => ({ ...invoicePage({})(), order }),
+    });
+    expect(await screen.findByTestId("next-payment")).toHaveTextContent(M.INVOICE_VIEW.number);
+    expect(screen.queryByTestId("action-marketplace.invoiced")).toBeNull();
+  });
+
   it("does not sign in one step what may repeat a rejected payment", async () => {
     const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
     const consequences = [{ code: "consequence.billing-rejected", values: {}, names: {} }];

@@ -1,4 +1,4 @@
-// The seller's next steps that are no records of the order: pro forma invoice, deposit, and credit note after a return.
+// The seller's next steps that are no records of the order: pro forma invoice, deposit, payment and credit note.
 
 import { Button } from "@mantine/core";
 import { type ReactNode, useEffect, useState } from "react";
@@ -10,7 +10,7 @@ import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { useExport } from "../../../shared/useExport";
 import { DEPOSIT_KIND } from "../billing/kinds";
-import { useAwaitsDeposit, useReturns } from "../billing/OrderBilling";
+import { useAwaitsDeposit, useReturns, useUnpaidInvoice } from "../billing/OrderBilling";
 
 /** After this long the buttons are shown even if they may still move. */
 const MAX_BUTTON_WAIT_MS = 3000;
@@ -28,7 +28,10 @@ export function useAwaitsButtons(subject: string): boolean {
 }
 
 /** The buttons of these steps, and whether one of them is the page's main button. */
-export function useSellerSteps(view: OrderView): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {
+export function useSellerSteps(
+  view: OrderView,
+  isOurTurn: boolean,
+): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {
   const { t } = useLocale();
   const { party, locked } = useSession();
   const { subject, prices, stage } = view;
@@ -38,11 +41,18 @@ export function useSellerSteps(view: OrderView): { before?: ReactNode; hasMain?:
   const awaitsDeposit = useAwaitsDeposit(view) && !locked;
   const exporter = useExport();
   const toCredit = useReturns(view)?.to_credit;
-  const invoice = view.invoices.find((one) => toCredit?.includes(one.subject));
+  const credited = view.invoices.find((one) => toCredit?.includes(one.subject));
+  const unpaid = useUnpaidInvoice(view);
+  const invoice = credited ?? (isOurTurn ? undefined : unpaid);
   if (invoice && !locked) {
+    const kind = credited ? "marketplace.credited" : "marketplace.payment-confirmed";
     const before = (
-      <Button size="sm" onClick={() => openForm("marketplace.credited", invoice.subject)} data-testid="next-credit">
-        {joinParts(t("actions.marketplace.credited"), invoice.number)}
+      <Button
+        size="sm"
+        onClick={() => openForm(kind, invoice.subject)}
+        data-testid={credited ? "next-credit" : "next-payment"}
+      >
+        {joinParts(t(`actions.${kind}`), invoice.number)}
       </Button>
     );
     return { before, hasMain: true };

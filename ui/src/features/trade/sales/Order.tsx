@@ -161,7 +161,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
   const { detail, view } = props;
-  const sellerSteps = useSellerSteps(view);
+  const sellerSteps = useSellerSteps(view, !!detail.owed?.some((one) => idOf(one.by) === party));
   const isLoading = useAwaitsButtons(view.subject);
   const isBilledOut = useIsBilledOut(view);
   const actions = detail.actions.filter(({ kind }) => !isBilledOut || kind !== "marketplace.invoiced");
