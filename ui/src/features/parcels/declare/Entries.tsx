@@ -94,7 +94,10 @@ export function Entries(props: Props) {
       <TextInput key={name} {...common} placeholder={group === "import" ? t(`filings.examples.${name}`, "") : ""} />
     );
   };
-  const groups = shownGroups(preview.entries, showsAll).filter(([{ group }]) => group !== "goods");
+  // Until a new scope is saved, the preview still asks for the side that it leaves out.
+  const scope = Object.values(typed).find((texts) => texts.scope)?.scope;
+  const leftOut = scope === "export" ? "import" : scope === "import" && "export";
+  const groups = shownGroups(preview.entries, showsAll).filter(([{ group }]) => group !== "goods" && group !== leftOut);
   return (
     <>
       {groups.map((entries) => {
