@@ -58,7 +58,8 @@ export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: st
     list.append(element("dt", {}, i18n.translate("withheld")), element("dd", { class: "soft" }, withheld));
   }
   section.append(list);
-  for (const { what, ...values } of summary.attested?.notices ?? []) {
+  for (const { what, day, standard } of summary.attested?.notices ?? []) {
+    const values = { day: utcDayText(i18n, day), standard };
     const text = i18n.find(`notice.${what}`, values) ?? i18n.translate("notice.other", values);
     section.append(element("p", { class: what.startsWith("correction") ? "soft" : "warning" }, text));
   }
@@ -66,10 +67,16 @@ export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: st
   return section;
 }
 
+const utcDayText = (i18n: Translator, day: string) => day && dayText(i18n, { time: day, offset: 0 });
+
 /** Corrected details are marked in the journey. */
 function correctionNotes(i18n: Translator, { corrections = [] }: EvidenceSummary): HTMLElement[] {
   const texts = corrections.flatMap(({ what, day, lot, origin }) => {
-    const values = { day, lot: numberOf(lot ?? "") ?? "", country: origin ? countryName(i18n, origin) : "" };
+    const values = {
+      day: utcDayText(i18n, day),
+      lot: numberOf(lot ?? "") ?? "",
+      country: origin ? countryName(i18n, origin) : "",
+    };
     return what === "details" ? [] : i18n.translate(`corrected.${what}`, values);
   });
   return [...new Set(texts)].map((text) => element("p", { class: "soft" }, text));
