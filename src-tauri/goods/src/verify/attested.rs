@@ -109,6 +109,7 @@ pub fn summary_lines(summary: &AttestedSummary, language: Language) -> Vec<Strin
     }
     let more = (summary.goods_count as usize).saturating_sub(summary.goods.len());
     lines.extend((more > 0).then(|| text("disclosed.more", &[("n", &more.to_string())])));
+    lines.extend((!lines.is_empty()).then(|| text("disclosed.may-be-seller", &[])));
     for notice in &summary.notices {
         let (kind, day) = (serde_json::json!(notice.kind), notice.since.to_string());
         let hidden = if notice.hidden { "-hidden" } else { "" };
@@ -141,7 +142,8 @@ fn goods_lines(goods: &DisclosedGoods, language: Language) -> Vec<String> {
     });
     let materials = facts.materials.iter().map(|one| material_text(one, language));
     let answers = [
-        ("maker", Some(local(&goods.maker))),
+        // Scripts read this label.
+        ("made-by", Some(local(&goods.maker))),
         ("place", town.map(|town| local(&localised_name(&town)))),
         (
             "origin",

@@ -44,7 +44,7 @@ function openPage(goods: DisclosedGoods, recalls: Detail["inherited_recalls"] = 
 it("shows maker, place and materials, and what is withheld", async () => {
   openPage(GOODS);
   await screen.findByTestId("no-recall");
-  for (const text of ["Made byMinghui", "Made inNingbo", "Chile · Copper wire", "WithheldSuppliers"])
+  for (const text of ["Maker or sellerMinghui", "Made inNingbo", "Chile · Copper wire", "WithheldSuppliers"])
     expect(document.body).toHaveTextContent(text);
   expect(await axeViolations()).toEqual([]);
 });
