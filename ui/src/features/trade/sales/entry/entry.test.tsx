@@ -73,7 +73,7 @@ async function reviewedInput(transport: MockTransport): Promise<OrderInput | und
 
 async function openSale(overrides: MockTransport["overrides"] = {}) {
   const transport = renderApp(READY_SESSION, SALE_URL, { ...CORE, ...overrides });
-  await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue("EUR"), { timeout: 10_000 });
+  await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue("EUR"));
   type("delivery.by", "2099-01-20");
   return transport;
 }
