@@ -13,11 +13,13 @@ use systems::marketplace::records::Received;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
+use systems::view::Stage;
 use systems::{Payload, State};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -33,6 +35,9 @@ pub struct ReceiptStock {
     pub origin: String,
     /// The supplier's lot numbers, by product. Other lots take the shipment's number.
     pub numbers: BTreeMap<String, String>,
+    /// The day on which they were made; without it, the time of the receipt.
+    #[ts(optional)]
+    pub made_on: Option<String>,
 }
 
 /// Details about a shipment: the lots that its receipts have made.
@@ -61,6 +66,10 @@ pub(super) fn book(
 ) -> Result<()> {
     let mut booked = details::read::<BookedLots>(workspace, &receipt.shipment)?.unwrap_or_default();
     booked.0.retain(|earlier| earlier.order != receipt.order);
+    let made = match &stock.made_on {
+        Some(day) => days::start_of(days::parse_day(day, "lines.made_on")?)?,
+        None => receipt.at.clone(),
+    };
     let (fallback, mut taken, mut changes) = (number_of(&receipt.shipment), BTreeSet::new(), Vec::new());
     for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
         if received <= rejected {
@@ -83,7 +92,7 @@ pub(super) fn book(
             quantity: Quantity::from_millionths(received - rejected, line.received.unit),
             net_grams: None,
             place: place.clone(),
-            at: receipt.at.clone(),
+            at: made.clone(),
             origin: stock.origin.clone(),
             maker: Some(supplier.clone()),
             serials: None,
@@ -171,6 +180,13 @@ impl BusinessSystem for ReceiptLots {
             let booked = if_here(details::read::<BookedLots>(workspace, shipment))?;
             let mut booked = booked.flatten().unwrap_or_default();
             let accepted = standing_receipts(workspace, order)?.remove(key).unwrap_or_default();
+            let state = workspace.pending_state(shipment)?;
+            if accepted.is_empty()
+                && matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered)
+            {
+                let effect = effect_message("consequence.purchase-stays-delivered", []);
+                correction.explain(effect.with_value("number", number_of(shipment)));
+            }
             let count = booked.0.len();
             for (product, _) in products.iter().filter(|(_, change)| **change != 0) {
                 let is_its_lot = |lot: &BookedLot| lot.order == *order && lot.product == *product;

@@ -37,7 +37,7 @@ impl Purchase {
     }
 
     fn new_lots(&self) -> Value {
-        json!({ "origin": "VN", "numbers": { self.buyer.subject("product", "LAMP"): "KQ-7" } })
+        json!({ "origin": "VN", "made_on": "2025-11-03", "numbers": { self.buyer.subject("product", "LAMP"): "KQ-7" } })
     }
 
     fn stock(&self) -> i64 {
@@ -62,6 +62,7 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
     sign(buyer, &purchase.review("IN-1", 6, None, &lots));
     assert_eq!(purchase.stock(), 4);
     let lot = open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"].take();
+    assert!(lot.to_string().contains("2025-11-0"), "{lot}");
     assert_eq!(
         json!([lot["origin"], lot["maker"]["partner"]]),
         json!(["VN", purchase.supplier])
@@ -75,7 +76,9 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
     assert_eq!(purchase.stock(), 58);
     sign(buyer, &buyer.call(purchase.void(60)));
     assert_eq!(purchase.stock(), 4);
-    sign(buyer, &buyer.call(purchase.void(6)));
+    let review = buyer.call(purchase.void(6));
+    assert_eq!(review["correction"][0]["code"], "consequence.purchase-stays-delivered");
+    sign(buyer, &review);
     assert_eq!(purchase.stock(), 0);
 
     sign(buyer, &purchase.review("IN-1", 62, None, &lots));

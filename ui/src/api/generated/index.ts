@@ -18432,7 +18432,11 @@ origin: string,
 /**
  * The supplier's lot numbers, by product. Other lots take the shipment's number.
  */
-numbers: { [key in string]: string }, };
+numbers: { [key in string]: string }, 
+/**
+ * The day on which they were made; without it, the time of the receipt.
+ */
+made_on?: string, };
 
 export type ReceivedLine = { 
 /**

@@ -97,6 +97,7 @@ function LotCell({ value, set, path, at, name }: CustomFieldProps & { at: number
     <td>
       <TextInput
         aria-label={`${t("stock.receipt-lot")}: ${name}`}
+        miw={160}
         placeholder={shortId(count.shipment ?? "")}
         value={count.rows[at]?.lot ?? ""}
         onChange={(event) => setLot(event.currentTarget.value)}

@@ -5,16 +5,25 @@ import { errorMessage } from "../../../api/errors";
 import type { UserError } from "../../../api/generated";
 import { CountryField } from "../../../shared/form/Fields";
 import { useLocale } from "../../../shared/format";
+import { Parser } from "../billing/inputs";
 
 export interface Booking {
   addsLots: boolean;
   origin?: string;
+  /** As typed. */
+  madeOn?: string;
   /** As typed; absent if the shipment states them. */
   packages?: string;
 }
 
-export function bookingErrors({ addsLots, origin, packages }: Booking, path: string): UserError[] {
-  const errors: UserError[] = [];
+export function parseMadeOn({ addsLots, madeOn }: Booking, path: string) {
+  const parser = new Parser();
+  const day = addsLots && madeOn?.trim() ? parser.day(`${path}.made_on`, madeOn) : undefined;
+  return { day, errors: parser.problems };
+}
+
+export function bookingErrors(booking: Booking, path: string): UserError[] {
+  const [{ addsLots, origin, packages }, { errors }] = [booking, parseMadeOn(booking, path)];
   const add = (code: string, member: string) =>
     errors.push({ code, field: `${path}.${member}`, values: {}, retry: false });
   if (addsLots && !origin) add("required", "origin");
@@ -63,6 +72,17 @@ export function BookingFields(props: {
             value={booking.packages}
             onChange={(event) => set({ ...booking, packages: event.currentTarget.value.normalize("NFKC").trim() })}
             data-testid={`field-${path}.packages`}
+          />
+        )}
+        {booking.addsLots && (
+          <TextInput
+            label={t("stock.receipt-made")}
+            description={t("stock.receipt-made-why")}
+            inputWrapperOrder={["label", "input", "description", "error"]}
+            error={errorOf("made_on")}
+            value={booking.madeOn ?? ""}
+            onChange={(event) => set({ ...booking, madeOn: event.currentTarget.value })}
+            data-testid={`field-${path}.made_on`}
           />
         )}
       </SimpleGrid>

@@ -14,6 +14,7 @@ import { DELIVERY_FIELD, LINES_FIELD, PERIODS_FIELD, PRICE_LIST_KIND, PRICES_FIE
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, hasKeylessSide, initialAnswer } from "./OrderChange";
 import { fieldCommitment, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
+import { parseMadeOn } from "./ReceiptBooking";
 import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
@@ -220,7 +221,9 @@ const receiptForm: Form = {
       receipt: body as unknown as GoodsReceived,
       private: record.private,
       packages: Number(booking?.packages) || undefined,
-      stock: booking?.addsLots ? { origin: booking.origin ?? "", numbers } : undefined,
+      stock: booking?.addsLots
+        ? { origin: booking.origin ?? "", numbers, made_on: parseMadeOn(booking, "lines").day }
+        : undefined,
     };
   },
 };

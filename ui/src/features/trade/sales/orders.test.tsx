@@ -291,8 +291,9 @@ describe("prefilled forms:", () => {
     await userEvent.click(screen.getByTestId("review"));
     expect(screen.getByTestId("field-lines.packages")).toBeInvalid();
     await userEvent.type(screen.getByTestId("field-lines.packages"), "55");
+    await userEvent.type(screen.getByTestId("field-lines.made_on"), "2025-11-03");
     await userEvent.click(screen.getByTestId("review"));
-    const stock = { origin: "CN", numbers: { [M.TOWEL]: "KQ-7" } };
+    const stock = { origin: "CN", made_on: "2025-11-03", numbers: { [M.TOWEL]: "KQ-7" } };
     await waitFor(() =>
       expect(requestsOf(transport, "review-purchase-receipt")).toMatchObject([{ packages: 55, stock }]),
     );
