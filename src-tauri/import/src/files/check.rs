@@ -132,13 +132,13 @@ impl<'a> Checker<'a> {
         self.workspace.node.with_confirmed(|tables| {
             for row in rows {
                 for (container, number) in busy_containers::named_by(tables, &row.payload, &self.party, now)? {
-                    let values = [("container", container.as_str()), ("number", &number)];
+                    let values = [("value", container.as_str()), ("number", &number)];
                     warnings.push(RowProblem {
                         row: row.row,
                         id: row.id.clone(),
                         field: "container".to_owned(),
                         code: "import.container-elsewhere".to_owned(),
-                        reason: i18n::translate(self.language, "consequences.container-elsewhere", &values),
+                        reason: i18n::translate(self.language, "import.container-elsewhere", &values),
                         value: container,
                     });
                 }
