@@ -32,7 +32,7 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { Row, TimelineEntry } from "../api/generated";
+import type { Row, TimelineEntry, TradeFacts } from "../api/generated";
 import { Chip, SourceRings, type Tone } from "../components/Chip";
 import { currentTime } from "./clock";
 import { useLocale } from "./format";
@@ -224,7 +224,8 @@ const EXPIRING_STATUSES: Record<string, readonly string[]> = {
 };
 
 /** A row's status now. The stored status dates from the subject's last record and may have expired since. */
-function currentStatus(row: Row): string {
+function currentStatus(row: RowWithFacts): string {
+  if (row.trade?.with_rejections) return "with-rejections";
   const isPastDue = row.due !== null && new Date(row.due).getTime() < currentTime().getTime();
   return isPastDue && EXPIRING_STATUSES[row.type]?.includes(row.status) ? "expired" : row.status;
 }
@@ -269,8 +270,14 @@ function useProblemChips(row: Row): ReactNode[] {
   ].filter(Boolean);
 }
 
+type RowWithFacts = Row & { trade?: TradeFacts };
+
+/** The type by which the status is worded. Without its facts, an order is not known to be received in full. */
+const wordingType = (row: RowWithFacts) =>
+  row.type === "order" && row.status === "received" && !row.trade ? undefined : row.type;
+
 interface RowStatesProps {
-  row: Row;
+  row: RowWithFacts;
   /** Only the status and the most serious problem. */
   brief?: boolean;
   /** For a cell that holds one chip whole: problems come first, and an unconfirmed record is only an icon. */
@@ -315,7 +322,7 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
       {!status && !(state === "ok" && (hasProblem || row.pending)) && (
         <StateChip
           state={state}
-          subjectType={row.type}
+          subjectType={wordingType(row)}
           place={showPlace ? f.localPart(f.local(row.place)) : undefined}
           hasProblem={hasProblem}
         />

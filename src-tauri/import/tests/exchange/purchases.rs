@@ -100,3 +100,19 @@ fn a_receipt_without_lots_and_its_recount_say_that_stock_is_unchanged() {
         assert_eq!(purchase.stock(), 0);
     }
 }
+
+#[test]
+fn the_list_names_rejections_until_they_are_replaced() {
+    let purchase = Purchase::new();
+    let list = json!({ "call": "list", "table": "orders", "text": "", "chip": "all", "sort": "at",
+        "descending": true, "offset": 0, "limit": 9, "trade": true });
+    for (shipment, received, expected) in [("IN-1", 100, json!(true)), ("IN-2", 4, Value::Null)] {
+        sign(
+            &purchase.buyer,
+            &purchase.review(shipment, received, None, &Value::Null),
+        );
+        let listed = purchase.buyer.call(list.clone());
+        assert_eq!(listed["rows"][0]["status"], "received");
+        assert_eq!(listed["trade"][0]["with_rejections"], expected);
+    }
+}

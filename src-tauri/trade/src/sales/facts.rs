@@ -60,7 +60,13 @@ pub(crate) fn of_view(
         view.lines.len(),
     )?;
     let days_late = due_day(row).and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
+    let is_short = view.lines.iter().any(|line| {
+        let [ordered, received, rejected] =
+            [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
+        rejected > 0 && received - rejected < ordered
+    });
     Ok(TradeFacts {
+        with_rejections: (row.status == "received" && is_short).then_some(true),
         unreadable: (view.prices.is_some() && prices.is_none()).then(|| ErrorCode::DetailsNotHere.into()),
         date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
         amount: prices.filter(|_| !view.void).map(|prices| Money {

@@ -22582,6 +22582,10 @@ date?: string,
  */
 under_way?: boolean, 
 /**
+ * True for an order whose status is `received` although rejected goods leave it short.
+ */
+with_rejections?: boolean, 
+/**
  * The day on which a shipment departed.
  */
 departed?: string, 

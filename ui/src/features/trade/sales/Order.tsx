@@ -12,7 +12,7 @@ import { daysFromToday, idOf, nameOf, useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
 import { PartyLink } from "../../../shared/RecordBody";
 import { SanctionsHits } from "../../../shared/SanctionsHits";
-import { RowStates, StateChip } from "../../../shared/State";
+import { RowStates } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
@@ -102,7 +102,7 @@ function OrderStates({ view, detail: { row } }: DetailProps & { view: OrderView 
     ({ ordered, received, rejected }) =>
       rejected.value > 0 && subtractQuantity(ordered, subtractQuantity(received, rejected)).value > 0,
   );
-  return <RowStates row={row} status={row.status === "received" && isShort && <StateChip state="with-rejections" />} />;
+  return <RowStates row={{ ...row, trade: { with_rejections: row.status === "received" && isShort } }} />;
 }
 
 function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
