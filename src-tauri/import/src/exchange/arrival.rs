@@ -122,8 +122,8 @@ pub(super) fn review(
         );
     }
     plan.add(workspace, vec![(Payload::GoodsReceived(receipt.clone()), private)])?;
-    if let Some((stock, leg)) = stock.filter(|_| is_first).zip(view.legs.first()) {
-        receipt_lots::book(workspace, &mut plan, receipt, stock, (&view.consignor, &leg.from))?;
+    if let Some(stock) = stock.filter(|_| is_first) {
+        receipt_lots::book(workspace, &mut plan, receipt, stock)?;
     }
     plan.review(workspace)
 }

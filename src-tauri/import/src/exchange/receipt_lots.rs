@@ -2,7 +2,7 @@
 
 use super::contents::bought_in;
 use super::lots::free_number;
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use goods::supply_chain::corrections::restate_lot;
 use goods::supply_chain::lot_numbers::{qualified_number, stored_number};
 use goods::supply_chain::suppliers::own_subject;
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::records::Received;
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::{PartyRef, Place, Quantity};
+use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::supply_chain::records::LotMade;
 use systems::view::Stage;
 use systems::{Payload, State};
@@ -22,9 +22,10 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Change, Details};
 use workspace::signing::correction::{Correction, Step};
 
 /// How the accepted goods of a receipt are booked.
@@ -40,13 +41,20 @@ pub struct ReceiptStock {
     pub made_on: Option<String>,
 }
 
-/// Details about a shipment: the lots that its receipts have made.
+/// Details about a shipment: the lots that its receipts have made, by order.
 #[derive(Default, Serialize, Deserialize)]
-struct BookedLots(Vec<BookedLot>);
+struct BookedLots(Vec<(Subject, Booking)>);
+
+/// Keeps the origin and the time of making for the lots that a correction adds.
+#[derive(Serialize, Deserialize)]
+struct Booking {
+    origin: String,
+    at: EventTime,
+    lots: Vec<BookedLot>,
+}
 
 #[derive(Serialize, Deserialize)]
 struct BookedLot {
-    order: Subject,
     product: Subject,
     lot: Subject,
 }
@@ -62,46 +70,72 @@ pub(super) fn book(
     plan: &mut Correction,
     receipt: &Received,
     stock: &ReceiptStock,
-    (supplier, place): (&PartyRef, &Place),
 ) -> Result<()> {
     let mut booked = details::read::<BookedLots>(workspace, &receipt.shipment)?.unwrap_or_default();
-    booked.0.retain(|earlier| earlier.order != receipt.order);
     let made = match &stock.made_on {
         Some(day) => days::start_of(days::parse_day(day, "lines.made_on")?)?,
         None => receipt.at.clone(),
     };
-    let (fallback, mut taken, mut changes) = (number_of(&receipt.shipment), BTreeSet::new(), Vec::new());
-    for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
-        if received <= rejected {
-            continue;
-        }
-        let stated = stock.numbers.get(product.as_str()).map(|number| number.trim());
-        let stated = stated.filter(|number| !number.is_empty()).unwrap_or(&fallback);
-        let mut number = free_number(workspace, &stored_number(workspace, product, stated, false)?)?;
-        if !taken.insert(number.clone()) {
-            number = free_number(workspace, &qualified_number(stated, &number_of(product)))?;
-        }
-        booked.0.push(BookedLot {
-            order: receipt.order.clone(),
-            product: product.clone(),
-            lot: own_subject(workspace, "lot", &number)?,
-        });
-        let lot = LotMade {
-            number,
-            product: product.clone(),
-            quantity: Quantity::from_millionths(received - rejected, line.received.unit),
-            net_grams: None,
-            place: place.clone(),
-            at: made.clone(),
-            origin: stock.origin.clone(),
-            maker: Some(supplier.clone()),
-            serials: None,
-            brought: None,
-        };
-        changes.push((Payload::LotMade(lot), PrivateValues::new()));
-    }
+    let mut booking = Booking {
+        origin: stock.origin.clone(),
+        at: made,
+        lots: Vec::new(),
+    };
+    let lines = receipt.lines.iter().zip(receipt.quantity_deltas());
+    let goods = lines.filter(|(_, (_, received, rejected))| received > rejected).map(
+        |(line, (product, received, rejected))| {
+            (
+                product.clone(),
+                Quantity::from_millionths(received - rejected, line.received.unit),
+            )
+        },
+    );
+    let mut changes = booking.add_lots(workspace, &receipt.shipment, goods.collect(), &stock.numbers)?;
+    booked.0.retain(|(order, _)| *order != receipt.order);
+    booked.0.push((receipt.order.clone(), booking));
     changes.push(details::change(workspace, &receipt.shipment, &booked)?);
     plan.add(workspace, changes).map(drop)
+}
+
+impl Booking {
+    /// Notes a lot of each product, and returns the records that make them.
+    fn add_lots(
+        &mut self,
+        workspace: &Workspace,
+        shipment: &Subject,
+        goods: Vec<(Subject, Quantity)>,
+        numbers: &BTreeMap<String, String>,
+    ) -> Result<Vec<Change>> {
+        let view = shipment_view(&PendingView::new(workspace), shipment)?;
+        let leg = view.legs.first().ok_or_else(|| ErrorCode::SalesMissing.at("legs"))?;
+        let (fallback, mut taken, mut changes) = (number_of(shipment), BTreeSet::new(), Vec::new());
+        for (product, quantity) in goods {
+            let stated = numbers.get(product.as_str()).map(|number| number.trim());
+            let stated = stated.filter(|number| !number.is_empty()).unwrap_or(&fallback);
+            let mut number = free_number(workspace, &stored_number(workspace, &product, stated, false)?)?;
+            if !taken.insert(number.clone()) {
+                number = free_number(workspace, &qualified_number(stated, &number_of(&product)))?;
+            }
+            self.lots.push(BookedLot {
+                product: product.clone(),
+                lot: own_subject(workspace, "lot", &number)?,
+            });
+            let lot = LotMade {
+                number,
+                product,
+                quantity,
+                net_grams: None,
+                place: leg.from.clone(),
+                at: self.at.clone(),
+                origin: self.origin.clone(),
+                maker: Some(view.consignor.clone()),
+                serials: None,
+                brought: None,
+            };
+            changes.push((Payload::LotMade(lot), PrivateValues::new()));
+        }
+        Ok(changes)
+    }
 }
 
 /// Accepted millionths of each product, by order and shipment.
@@ -150,6 +184,56 @@ fn follow(workspace: &Workspace, correction: &mut Correction, booked: &BookedLot
     restate_lot(workspace, correction, &booked.lot, Some(quantity), None).map(|()| true)
 }
 
+/// The unit in which the receipts of a correction count a product.
+fn unit_of(correction: &Correction, product: &Subject) -> Option<Unit> {
+    correction.added.iter().chain(&correction.voided).find_map(|step| {
+        let Payload::GoodsReceived(receipt) = &step.payload else {
+            return None;
+        };
+        let line = receipt.lines.iter().find(|line| line.product == *product)?;
+        Some(line.received.unit)
+    })
+}
+
+/// Restates, voids or adds the lots of these products. Returns those whose stock stays as it is.
+fn follow_all<'a>(
+    workspace: &Workspace,
+    correction: &mut Correction,
+    (order, shipment): &(Subject, Subject),
+    products: Vec<&'a Subject>,
+    accepted: &BTreeMap<Subject, i64>,
+) -> Result<Vec<&'a Subject>> {
+    let booked = if_here(details::read::<BookedLots>(workspace, shipment))?;
+    let mut booked = booked.flatten().unwrap_or_default();
+    let Some((_, booking)) = booked.0.iter_mut().find(|(of, _)| of == order) else {
+        return Ok(products);
+    };
+    let (count, mut unchanged, mut added) = (booking.lots.len(), Vec::new(), Vec::new());
+    for product in products {
+        let quantity = accepted.get(product).copied().unwrap_or(0);
+        if let Some(lot) = booking.lots.iter().find(|lot| lot.product == *product) {
+            if !follow(workspace, correction, lot, quantity)? {
+                unchanged.push(product);
+            } else if quantity == 0 {
+                // The number of a void lot may go to other goods.
+                booking.lots.retain(|lot| lot.product != *product);
+            }
+        } else if let Some(unit) = unit_of(correction, product).filter(|_| quantity > 0) {
+            added.push((product.clone(), Quantity::from_millionths(quantity, unit)));
+        } else {
+            unchanged.push(product);
+        }
+    }
+    if booking.lots.len() < count || !added.is_empty() || accepted.is_empty() {
+        let mut changes = booking.add_lots(workspace, shipment, added, &BTreeMap::new())?;
+        // After the void of all receipts, the next decides anew whether it books stock.
+        booked.0.retain(|(of, _)| of != order || !accepted.is_empty());
+        changes.push(details::change(workspace, shipment, &booked)?);
+        correction.add(workspace, changes)?;
+    }
+    Ok(unchanged)
+}
+
 /// Carries a recount, void or replacement of a receipt over to its lots, or says that stock stays as it is.
 pub struct ReceiptLots;
 
@@ -177,8 +261,6 @@ impl BusinessSystem for ReceiptLots {
             if !is_purchase || (is_undelivered && !bought_in(workspace, shipment)?.is_empty()) {
                 continue;
             }
-            let booked = if_here(details::read::<BookedLots>(workspace, shipment))?;
-            let mut booked = booked.flatten().unwrap_or_default();
             let accepted = standing_receipts(workspace, order)?.remove(key).unwrap_or_default();
             let state = workspace.pending_state(shipment)?;
             if accepted.is_empty()
@@ -187,20 +269,10 @@ impl BusinessSystem for ReceiptLots {
                 let effect = effect_message("consequence.purchase-stays-delivered", []);
                 correction.explain(effect.with_value("number", number_of(shipment)));
             }
-            let count = booked.0.len();
-            for (product, _) in products.iter().filter(|(_, change)| **change != 0) {
-                let is_its_lot = |lot: &BookedLot| lot.order == *order && lot.product == *product;
-                let quantity = accepted.get(product).copied().unwrap_or(0);
-                let lot = booked.0.iter().find(|lot| is_its_lot(lot));
-                if !lot.map_or(Ok(false), |lot| follow(workspace, correction, lot, quantity))? {
-                    unchanged.insert(number_of(product));
-                }
-                // The number of a void lot may go to other goods.
-                booked.0.retain(|lot| quantity != 0 || !is_its_lot(lot));
-            }
-            if booked.0.len() < count {
-                correction.add(workspace, vec![details::change(workspace, shipment, &booked)?])?;
-            }
+            let changed = products.iter().filter(|(_, change)| **change != 0);
+            let changed = changed.map(|(product, _)| product).collect();
+            let left = follow_all(workspace, correction, key, changed, &accepted)?;
+            unchanged.extend(left.into_iter().map(number_of));
         }
         if !unchanged.is_empty() {
             let products = formats::table::join_names(unchanged.into_iter());

@@ -116,3 +116,23 @@ fn the_list_names_rejections_until_they_are_replaced() {
         assert_eq!(listed["trade"][0]["with_rejections"], expected);
     }
 }
+
+#[test]
+fn goods_that_only_a_recount_accepts_get_a_lot() {
+    let purchase = Purchase::new();
+    let buyer = &purchase.buyer;
+    sign(buyer, &purchase.review("IN-1", 2, None, &purchase.new_lots()));
+    assert_eq!(purchase.stock(), 0, "both are rejected");
+    sign(buyer, &purchase.review("IN-1", 20, Some(2), &Value::Null));
+    assert_eq!(purchase.stock(), 18);
+    assert_eq!(
+        open(buyer, &json!(buyer.subject("lot", "IN-1")))["view"]["origin"],
+        "VN"
+    );
+
+    for received in [20, 2] {
+        sign(buyer, &buyer.call(purchase.void(received)));
+    }
+    sign(buyer, &purchase.review("IN-1", 30, None, &Value::Null));
+    assert_eq!(purchase.stock(), 0, "this receipt books nothing");
+}
