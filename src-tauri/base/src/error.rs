@@ -728,6 +728,7 @@ error_codes! {
     SupplierInvoiceGone = "supplier-invoice.gone",
     SupplierInvoiceInTheWay = "supplier-invoice.in-the-way",
     SupplierInvoiceNoPurchase = "supplier-invoice.no-purchase",
+    SupplierInvoicePart = "supplier-invoice.part",
     SupplierInvoiceTwice = "supplier-invoice.twice",
     TemperatureDamaged = "temperature.damaged",
     TemperatureLimits = "temperature.limits",

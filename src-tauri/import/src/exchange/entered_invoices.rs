@@ -111,13 +111,19 @@ pub(super) fn checked(input: SupplierInvoiceInput) -> Result<StatedInvoice> {
     if !super::invoices::is_currency(&total.currency) {
         return Err(ErrorCode::SalesCurrency.at("total").with("value", &total.currency));
     }
+    let (credited, paid) = (input.credited.unwrap_or(0), input.paid.unwrap_or(0));
+    for (field, amount) in [("credited", credited), ("paid", paid)] {
+        if !(0..=total.amount).contains(&amount) {
+            return Err(ErrorCode::SupplierInvoicePart.at(field));
+        }
+    }
     Ok(StatedInvoice {
         number,
         day: day.to_string(),
         due: due.to_string(),
         currency: total.currency,
         total: total.amount,
-        credited: 0,
-        open: total.amount,
+        credited,
+        open: total.amount - credited - paid,
     })
 }

@@ -154,8 +154,8 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
                 let mark = details::read::<PaidMark>(workspace, &key_of(workspace, &partner, number)?)?;
                 let paid = entered
                     .iter()
-                    .find(|entry| entry.is_paid && has_number(&entry.invoice, number));
-                let paid = mark.map(|mark| mark.amount).or(paid.map(|entry| entry.invoice.open));
+                    .find(|entry| (entry.is_paid || entry.invoice.open <= 0) && has_number(&entry.invoice, number));
+                let paid = mark.map(|mark| mark.amount).or(paid.map(|entry| entry.invoice.total));
                 entered.retain(|entry| !has_number(&entry.invoice, number));
                 found.push(SupplierInvoice {
                     order: order.to_string(),

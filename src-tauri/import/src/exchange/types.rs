@@ -164,6 +164,12 @@ pub struct SupplierInvoiceInput {
     pub due: String,
     /// What it asks for this purchase.
     pub total: Money,
+    /// What credit notes take off, in minor units.
+    #[ts(optional)]
+    pub credited: Option<i64>,
+    /// The sum of our part payments, in minor units.
+    #[ts(optional)]
+    pub paid: Option<i64>,
 }
 
 /// An invoice that we have from a supplier's file, or have entered.

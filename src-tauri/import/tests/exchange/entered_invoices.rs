@@ -47,6 +47,21 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
         assert_eq!(refusal(&call), code);
     }
 
+    let in_part = |paid: i64| {
+        let mut call = entry(first, "R-1", 900);
+        (call["replaces"], call["invoice"]["credited"], call["invoice"]["paid"]) =
+            (json!("R-1"), json!(100), json!(paid));
+        call
+    };
+    for paid in [-1, 901] {
+        assert_eq!(refusal(&in_part(paid)), "supplier-invoice.part");
+    }
+    for (paid, open) in [(900, -100), (800, 0), (300, 500)] {
+        buyer.call(in_part(paid));
+        assert_eq!(list()["rows"][0]["invoice"]["open"], open);
+        assert_eq!(reminds(), open > 0);
+    }
+
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": first, "number": "R-1", "paid": true }));
     let mut corrected = entry(first, "R-7", 950);
     corrected["replaces"] = json!("R-1");

@@ -22095,7 +22095,15 @@ due: string,
 /**
  * What it asks for this purchase.
  */
-total: Money, };
+total: Money, 
+/**
+ * What credit notes take off, in minor units.
+ */
+credited?: number, 
+/**
+ * The sum of our part payments, in minor units.
+ */
+paid?: number, };
 
 export type SupplierInvoicePage = { 
 /**

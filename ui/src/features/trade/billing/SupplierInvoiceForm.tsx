@@ -1,6 +1,6 @@
 // Enters, corrects and removes the invoice of a supplier that sends no files.
 
-import { Button } from "@mantine/core";
+import { Button, SimpleGrid } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { StatedInvoice, UserError } from "../../../api/generated";
@@ -14,7 +14,9 @@ import { CURRENCIES } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { dayText, moneyText, Parser, TextField } from "./inputs";
 
-const FIELDS = ["number", "day", "due", "total"] as const;
+const REQUIRED = ["number", "day", "due", "total"] as const;
+const PARTS = ["paid", "credited"] as const;
+const FIELDS = [...REQUIRED, ...PARTS];
 
 interface Props {
   order: string;
@@ -23,20 +25,25 @@ interface Props {
   replaces?: StatedInvoice;
 }
 
-const startValues = ({ currency, replaces }: Props) => ({
+const amountText = (amount: number | undefined, currency: string) => (amount ? moneyText(amount, currency) : "");
+
+const storedValues = ({ currency, replaces }: Props) => ({
   number: replaces?.number ?? "",
   day: dayText(replaces?.day ?? null),
   due: dayText(replaces?.due ?? null),
-  total: replaces ? moneyText(replaces.total, currency) : "",
+  total: amountText(replaces?.total, currency),
+  paid: amountText(replaces && replaces.total - replaces.credited - replaces.open, currency),
+  credited: amountText(replaces?.credited, currency),
   currency,
 });
 
-function parse(typed: ReturnType<typeof startValues>) {
+function parse(typed: ReturnType<typeof storedValues>) {
   const parser = new Parser();
-  for (const name of FIELDS) if (!typed[name].trim()) parser.fail(name, "required");
+  for (const name of REQUIRED) if (!typed[name].trim()) parser.fail(name, "required");
   const total = { amount: parser.money("total", typed.total, typed.currency) ?? 0, currency: typed.currency };
   const [day = "", due = ""] = [parser.day("day", typed.day), parser.day("due", typed.due)];
-  return { invoice: { number: typed.number, day, due, total }, problems: parser.problems };
+  const [paid, credited] = PARTS.map((name) => parser.money(name, typed[name], typed.currency));
+  return { invoice: { number: typed.number, day, due, total, paid, credited }, problems: parser.problems };
 }
 
 function RemoveButton({ number, onRemove }: { number: string; onRemove(): void }) {
@@ -55,12 +62,14 @@ function RemoveButton({ number, onRemove }: { number: string; onRemove(): void }
 
 function InvoiceForm(props: Props & { onSaved(): void }) {
   const { t } = useTranslation();
-  const [typed, setTyped] = useState(startValues(props));
+  // Untouched fields follow what a colleague saves meanwhile.
+  const [edits, setEdits] = useState({});
+  const typed = { ...storedValues(props), ...edits };
   const [unparsed, setUnparsed] = useState<UserError[]>([]);
   const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save">(props.onSaved);
   const request = { call: "supplier-invoice-save", order: props.order, replaces: props.replaces?.number } as const;
   const set = (change: Record<string, string>) => {
-    setTyped({ ...typed, ...change });
+    setEdits({ ...edits, ...change });
     setUnparsed(unparsed.filter(({ field }) => !(field && field in change)));
     if (error) reset();
   };
@@ -70,19 +79,24 @@ function InvoiceForm(props: Props & { onSaved(): void }) {
     if (!problems.length && !isPending) mutate({ ...request, invoice, allow_repeat: allowRepeat });
   };
   const problems = error ? [error] : unparsed;
+  const field = (name: (typeof FIELDS)[number]) => (
+    <TextField key={name} label={t(`supplier-invoice.${name}`)} value={typed[name]} {...{ name, problems, set }} />
+  );
   return (
     <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
       <Hint>{t("supplier-invoice.why")}</Hint>
-      {FIELDS.map((name) => (
-        <TextField key={name} label={t(`supplier-invoice.${name}`)} value={typed[name]} {...{ name, problems, set }} />
-      ))}
-      <Select
-        label={t("import.fields.currency")}
-        data={[...new Set([props.currency, ...CURRENCIES])]}
-        value={typed.currency}
-        onChange={(currency) => currency && set({ currency })}
-        allowDeselect={false}
-      />
+      {field("number")}
+      <SimpleGrid cols={2}>
+        {(["day", "due", "total"] as const).map(field)}
+        <Select
+          label={t("import.fields.currency")}
+          data={[...new Set([props.currency, ...CURRENCIES])]}
+          value={typed.currency}
+          onChange={(currency) => currency && set({ currency })}
+          allowDeselect={false}
+        />
+        {PARTS.map(field)}
+      </SimpleGrid>
       <ErrorBanner error={FIELDS.every((name) => name !== error?.field) && error} />
       <ButtonRow>
         <Button type="submit" loading={isPending} data-testid="supplier-invoice-save">
@@ -108,7 +122,7 @@ export function SupplierInvoiceButton(props: Props) {
   return (
     <WhenUnlocked>
       <SecondaryButton onClick={() => setOpened(true)} data-testid={`supplier-invoice-${action}`}>
-        {props.replaces ? t("correct.action") : title}
+        {props.replaces ? t("supplier-invoice.edit") : title}
       </SecondaryButton>
       <Dialog opened={opened} onClose={close} title={title} closeOnClickOutside={false}>
         <InvoiceForm {...props} onSaved={close} />

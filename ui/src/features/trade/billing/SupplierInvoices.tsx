@@ -103,7 +103,9 @@ export function SupplierInvoices({
         </tbody>
       </BillTable>
       <Pager offset={offset} size={limit} total={total} onTurn={setOffset} />
-      <Hint>{t("partner-file.invoices")}</Hint>
+      <Hint>
+        {t("partner-file.invoices")} {rows.some((row) => row.is_entered) && t("supplier-invoice.parts")}
+      </Hint>
     </>
   );
 }

@@ -17,15 +17,17 @@ export function usePurchaseInvoices(view: OrderView) {
   );
   const rows = data?.rows ?? [];
   const invoiced = rows.reduce((sum, { invoice }) => sum + invoice.total - invoice.credited, 0);
+  // What is credited in part is not invoiced again.
+  const charged = rows.reduce((sum, { invoice }) => sum + (invoice.credited < invoice.total ? invoice.total : 0), 0);
   // A file's invoice may cover other orders too.
   const isComparable =
     data && balance && rows.every((row) => row.is_entered && row.invoice.currency === balance.currency);
   // A paid deposit does not settle the purchase, and a supplier need not charge for a surplus.
-  const isCovered = isComparable ? invoiced >= Math.min(balance.total, balance.uninvoiced) : view.complete;
+  const isCovered = isComparable ? charged >= Math.min(balance.total, balance.uninvoiced) : view.complete;
   return {
     applies,
     rows,
-    sums: isComparable ? { invoiced, uninvoiced: Math.max(balance.uninvoiced - invoiced, 0) } : undefined,
+    sums: isComparable ? { invoiced, uninvoiced: Math.max(balance.uninvoiced - charged, 0) } : undefined,
     isPaid: invoiced > 0 && isCovered && data?.open.length === 0,
   };
 }

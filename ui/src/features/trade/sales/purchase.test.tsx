@@ -10,7 +10,7 @@ import * as M from "./fixtures";
 
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
 
-function renderPaid(total: number) {
+function renderPaid(total: number, parts = {}) {
   const order = { currency: "EUR", total: 900, invoiced: 0, uninvoiced: 900, deposits: [] };
   const invoice = {
     number: "R-1",
@@ -20,6 +20,7 @@ function renderPaid(total: number) {
     total,
     credited: 0,
     open: total,
+    ...parts,
   };
   const rows = [{ invoice, order: M.ORDER, is_entered: true, is_marked_paid: true }];
   return renderApp(READY_SESSION, subjectUrl(M.ORDER), {
@@ -63,6 +64,17 @@ it("shows a paid purchase as paid, and removes its invoice", async () => {
   fireEvent.click(screen.getByText("Remove invoice R-1"));
   const removal = { call: "supplier-invoice-save", order: M.ORDER, replaces: "R-1" };
   await waitFor(() => expect(requestsOf(transport, "supplier-invoice-save")).toEqual([removal]));
+});
+
+it("keeps a part payment when a credit note is added", async () => {
+  const transport = renderPaid(900, { credited: 100, open: 500 });
+  fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
+  expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("done");
+  fireEvent.change(await screen.findByTestId("field-credited"), { target: { value: "2" } });
+  fireEvent.click(screen.getByTestId("supplier-invoice-save"));
+  await waitFor(() =>
+    expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([{ invoice: { paid: 300, credited: 200 } }]),
+  );
 });
 
 it("shows rejected goods and a pending return, and records the supplier's approval", async () => {
