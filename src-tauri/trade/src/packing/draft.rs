@@ -15,7 +15,7 @@ use formats::incoterms::names_origin;
 use ledger::Subject;
 use systems::logistics::records::Leg;
 use systems::marketplace::records::Delivery;
-use systems::shared::goods::{LocalText, Mode, Place, Quantity};
+use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
 use systems::shared::order_terms::Incoterm;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
@@ -139,10 +139,17 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
 }
 
 /// The last route if it fits the order; else one leg between the order's place and the last route's other end.
-fn propose_route(delivery: Option<&Delivery>, last: &[Leg], is_same_customer: bool, draft: &mut PackingDraft) {
+fn propose_route(
+    delivery: Option<&Delivery>,
+    last: &[Leg],
+    is_same_customer: bool,
+    is_domestic: bool,
+    draft: &mut PackingDraft,
+) {
     draft.from = last.first().map(|leg| leg.from.clone());
     draft.to = last.last().filter(|_| is_same_customer).map(|leg| leg.to.clone());
-    let mut mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
+    let last_mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
+    let mut mode = if is_domestic { Mode::Truck } else { last_mode };
     let mut fits = is_same_customer;
     if let Some(Delivery { incoterm, place, .. }) = delivery {
         let starts = names_origin(*incoterm);
@@ -155,6 +162,7 @@ fn propose_route(delivery: Option<&Delivery>, last: &[Leg], is_same_customer: bo
             mode = Mode::Vessel;
         }
     }
+    draft.mode = Some(mode);
     let undated = |from: &Place, to: &Place, mode| Leg {
         from: from.clone(),
         to: to.clone(),
@@ -230,7 +238,11 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
     if target.existing.is_none() {
         let legs = last.as_ref().map_or(&[][..], |(_, view)| &view.legs);
         let delivery = order.and_then(|order| order.delivery.as_ref());
-        propose_route(delivery, legs, to_customer.is_some(), draft);
+        let country = |firm: &PartyRef| names::row(workspace, &names::subject_of(firm)).map(|row| row.country);
+        let stated = delivery.filter(|delivery| !names_origin(delivery.incoterm));
+        let stated = stated.and_then(|delivery| delivery.place.country.clone());
+        let is_domestic = stated.or(country(&target.consignee)?) == country(&PartyRef::Party(workspace.party()))?;
+        propose_route(delivery, legs, to_customer.is_some(), is_domestic, draft);
     }
     let references = order_references(workspace, &target.order_subjects()?)?;
     let reference = order.and(references.first());
@@ -309,6 +321,7 @@ pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&
         },
         from: None,
         to: None,
+        mode: None,
         consignee: names::display_name(workspace, &target.consignee)?,
         orders: target.orders.iter().map(|order| order.number.clone()).collect(),
         goods: target.goods(workspace)?,

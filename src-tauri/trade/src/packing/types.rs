@@ -5,7 +5,7 @@ use formats::decimal::Decimal;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use systems::logistics::records::{Cargo, Leg};
-use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
+use systems::shared::goods::{EventTime, LocalText, Mode, Place, Quantity, Unit};
 use ts_rs::TS;
 use workspace::query::plan_fields::{Measures, PackedContainer};
 use workspace::signing::types::Review;
@@ -192,6 +192,10 @@ pub struct PackingDraft {
     pub from: Option<Place>,
     /// Where it ends, if that is known.
     pub to: Option<Place>,
+    /// The likely mode of transport, for a proposal without legs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub mode: Option<Mode>,
     /// The consignee's name.
     pub consignee: LocalText,
     /// The numbers of the orders.

@@ -390,3 +390,18 @@ fn a_packing_outdates_none_of_the_earlier_ones_from_its_lot() {
     });
     assert_eq!(outdated, [2; 5], "the lot and the new shipment");
 }
+
+#[test]
+fn a_domestic_sale_goes_by_road_also_after_an_export() {
+    let factory = Factory::new(1);
+    let mut export = factory.order("SO-1", &[10]);
+    export["legs"] = sea_route();
+    (export["rows"][0]["per_carton"], export["rows"][0]["gross_grams"]) = (json!("10"), json!(5_000));
+    factory.ship(&export);
+    let order = json!({ "number": "SO-2", "buyer": { "partner": factory.own("partner", "K") }, "seller": { "party": factory.us },
+        "lines": [{ "product": factory.own("product", "P1"), "quantity": pieces(1) }],
+        "delivery": { "incoterm": "DAP", "place": { "name": "Gate 3" }, "by": "2099-01-01T00:00:00.000Z" } });
+    let prices = json!([{ "prices": { "currency": "USD", "freight": 0, "lines": [1] } }]);
+    factory.sign(json!([record("marketplace.order-entered", order)]), prices);
+    assert_eq!(factory.draft("order", "SO-2")["legs"][0]["mode"], "truck");
+}

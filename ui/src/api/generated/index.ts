@@ -14973,6 +14973,10 @@ from: Place | null,
  */
 to: Place | null, 
 /**
+ * The likely mode of transport, for a proposal without legs.
+ */
+mode?: Mode, 
+/**
  * The consignee's name.
  */
 consignee: LocalText, 

@@ -25,7 +25,6 @@ import { Grid } from "../../../shared/grid/Grid";
 import { HelpTopic } from "../../../shared/help";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute, routeUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
 import { CartonGrid, OrderBalance } from "./CartonGrid";
 import { useChosenOrders } from "./orders";
 import { NetWeightWarning, PackingTotals, RangeTable } from "./PackingTable";
@@ -44,8 +43,7 @@ interface ShipFormProps extends FormPageProps {
 function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormProps, isSigning: boolean) {
   const { subject } = proposal.input;
   const saved = (savedDraft as StoredDraft | null)?.values as V.ShipValues | undefined;
-  const country = useSession().party_view?.profile.country;
-  const stored = useMemo(() => V.initialValues(proposal, country), [proposal, country]);
+  const stored = useMemo(() => V.initialValues(proposal), [proposal]);
   const isNew = subject.startsWith("order:");
   const state = useCallForm(form.kind, { about: subject }, draftId, () =>
     saved?.opened && !isNew ? saved : resumeDraft(saved, stored),

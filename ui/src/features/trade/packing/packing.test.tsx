@@ -93,9 +93,8 @@ describe("a pasted packing sheet", () => {
 });
 
 describe("shipping an order", () => {
-  it("proposes the road for a first delivery in our own country", () => {
-    const draft = { ...DRAFT, from: null, to: { name: "Kleve", country: "DE" } };
-    expect(["DE", "CN"].map((home) => initialValues(draft, home).mode)).toEqual(["truck", "vessel"]);
+  it("takes the proposed mode for a route that lacks an end", () => {
+    expect(initialValues({ ...DRAFT, from: null, mode: "truck" }).mode).toBe("truck");
   });
 
   it("resumes a draft without undoing later edits of the shipment", () => {

@@ -102,15 +102,14 @@ function gridRow(row: PackingRow, numbers: Map<string, string>): GridRow {
 export const ordersOf = ({ subject, orders }: PackingInput): string[] =>
   orders ?? (subject.startsWith("order:") ? [subject] : []);
 
-export function initialValues({ input, from, to, goods }: PackingDraft, homeCountry?: string): ShipValues {
+export function initialValues({ input, from, to, mode = "vessel", goods }: PackingDraft): ShipValues {
   const numbers = new Map(goods.map((one) => [one.product, one.number]));
   const [leg, further] = input.legs;
   const body = input as unknown as Body;
-  const usualMode = homeCountry && to?.country === homeCountry ? "truck" : "vessel";
   const isSimple = !further && !leg?.departs && !leg?.arrives;
   return {
     ...toFormValues([NUMBER_FIELD, ...TRANSPORT_FIELDS, MARKS_FIELD], body),
-    ...(isSimple ? { from, to, mode: leg?.mode ?? usualMode } : toFormValues([STOPS_FIELD], body)),
+    ...(isSimple ? { from, to, mode: leg?.mode ?? mode } : toFormValues([STOPS_FIELD], body)),
     orders: ordersOf(input),
     rows: input.rows.map((row) => gridRow(row, numbers)),
     containers: input.containers.map((one) => ({
