@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { ClauseView, Money } from "../../../api/generated";
-import { Link, Paragraph } from "../../../components/Blocks";
+import { Hint, Link, Paragraph } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import type { SubjectNames } from "../../../shared/RecordBody";
@@ -52,6 +52,13 @@ function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: nu
   );
 }
 
+/** Naming an inspector does not let it read the contract, and it cannot cite what it does not see. */
+function InspectorHint({ clause }: { clause: ClauseView }) {
+  const { t } = useLocale();
+  if (!("failed" in clause.clause.when) || clause.ended || clause.now.outcome.share > 0) return null;
+  return <Hint>{t("contracts.inspector-needs")}</Hint>;
+}
+
 interface ClauseProps {
   index: number;
   clause: ClauseView;
@@ -83,6 +90,7 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
       <p className="sr-clause-text">{f.local(clause.text)}</p>
       {bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
       {bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
+      {bound && <InspectorHint clause={clause} />}
       {without && (
         <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}

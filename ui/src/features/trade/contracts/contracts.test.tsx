@@ -43,6 +43,12 @@ describe("contract page", () => {
     expect(requestsOf(transport, "review")[0]?.payloads).toEqual([{ kind: "contracts.claimed.1", body }]);
   });
 
+  it("says what an inspector needs for its result to count", async () => {
+    const clause = { ...lateClause().clause, when: { failed: { inspector: SELLER } } };
+    openContract([lateClause({ clause, now: explainedOutcome(0) })]);
+    expect(await findFirstClause()).toHaveTextContent("sees the contract once it is shared");
+  });
+
   it("shows only percentages without prices, and expands the calculation", async () => {
     openContract([lateClause()], { open: false });
     const clause = within(await findFirstClause());
