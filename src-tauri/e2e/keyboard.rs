@@ -24,13 +24,14 @@ pub const ARROW_DOWN: char = '\u{E015}';
 const TAB_DISTANCE_SCRIPT: &str = "const [selector] = arguments;
     const part = document.querySelector(selector);
     if (!part) return 'none';
-    const able = (one) => one.tabIndex >= 0 && !one.disabled && one.getClientRects().length > 0 && !one.closest('[inert]');
+    const skipped = '[inert], details:not([open]) > :not(summary)';
+    const able = (one) => one.tabIndex >= 0 && !one.disabled && one.getClientRects().length > 0 && !one.closest(skipped);
     const first = (one) => {
         if (one.type !== 'radio') return true;
         const all = [...document.getElementsByName(one.name)];
         return (all.find((other) => other.checked) ?? all[0]) === one;
     };
-    const all = [...document.querySelectorAll('a[href], button, input, select, textarea, [tabindex]')]
+    const all = [...document.querySelectorAll('a[href], button, input, select, summary, textarea, [tabindex]')]
         .filter((one) => able(one) && first(one));
     const wanted = all.find((one) => part.contains(one));
     if (!wanted) return 'out of reach';
