@@ -200,7 +200,7 @@ fn power_losses(recording: &Recording, seed: u64, ignored_syncs: Option<IgnoredS
     let first = recording.first_step_after_founding();
     let rng = &mut SeededRng::new(seed, 0, Survival::Nothing);
     let steps = &recording.steps;
-    let ends: Vec<usize> = if is_long_run() {
+    let ends: Vec<usize> = if is_long_run() && ignored_syncs.is_none() {
         (first..=steps.len()).collect()
     } else {
         // Cut right after a message was sent, when it must already be on disk.
@@ -249,7 +249,6 @@ fn disk_ignoring_syncs_causes_equivocation() {
     let ignored_syncs = IgnoredSyncs { from, file: ".db" };
     let losses: Vec<PowerLoss> = power_losses(&recording, seed, Some(ignored_syncs))
         .into_iter()
-        .take(CUT_POINTS)
         .map(|loss| PowerLoss {
             survival: Survival::Nothing,
             ..loss
