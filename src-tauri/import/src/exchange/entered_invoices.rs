@@ -24,6 +24,8 @@ const MAX_NUMBER_CHARS: usize = 64;
 pub(super) struct EnteredInvoice {
     pub invoice: StatedInvoice,
     pub is_paid: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_conflict: bool,
 }
 
 /// Those of one purchase. They name no supplier, so they follow a correction of it.
@@ -58,20 +60,28 @@ pub(super) fn supplier_of(pending: &PendingView<'_>, purchase: &Subject) -> Resu
     Ok(None)
 }
 
-/// A merge may leave two versions of an invoice: the later counts, and is paid if either is.
 pub(super) fn read(workspace: &Workspace, purchase: &Subject) -> Result<Vec<EnteredInvoice>> {
     let stored: EnteredInvoices = details::read(workspace, purchase)?.unwrap_or_default();
+    Ok(join_versions(stored.entries))
+}
+
+/// A merge may leave two versions of an invoice: the later counts, is paid if either is, and asks to be checked.
+fn join_versions(stored: Vec<EnteredInvoice>) -> Vec<EnteredInvoice> {
     let mut entries = Vec::<EnteredInvoice>::new();
-    for entry in stored.entries {
+    for entry in stored {
         match entries
             .iter_mut()
             .find(|known| has_number(&known.invoice, &entry.invoice.number))
         {
-            Some(known) => (known.invoice, known.is_paid) = (entry.invoice, known.is_paid || entry.is_paid),
+            Some(known) => {
+                known.invoice = entry.invoice;
+                known.is_paid |= entry.is_paid;
+                known.has_conflict = true;
+            }
             None => entries.push(entry),
         }
     }
-    Ok(entries)
+    entries
 }
 
 /// Changes a purchase's entries and signs them.
@@ -126,4 +136,20 @@ pub(super) fn checked(input: SupplierInvoiceInput) -> Result<StatedInvoice> {
         credited,
         open: total.amount - credited - paid,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    #[test]
+    fn two_versions_of_an_invoice_ask_to_be_checked() {
+        let stored = [("R-1", 700), ("R-2", 900), ("R-1", 400)].map(|(number, open)| {
+            json!({ "is_paid": false, "invoice": { "number": number, "day": "2020-01-01", "due": "2020-02-01",
+                "currency": "USD", "total": 900, "credited": 0, "open": open } })
+        });
+        let joined = super::join_versions(serde_json::from_value(json!(stored)).unwrap());
+        let found = Vec::from_iter(joined.iter().map(|entry| (entry.invoice.open, entry.has_conflict)));
+        assert_eq!(found, [(400, true), (900, false)]);
+    }
 }

@@ -164,6 +164,7 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
                     supplier: names::display_name(workspace, &supplier)?,
                     is_marked_paid: paid.is_some_and(|paid| (1..=paid).contains(&invoice.open)),
                     is_entered: false,
+                    has_conflict: None,
                     invoice,
                 });
             }
@@ -173,7 +174,12 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
         return Ok(found);
     };
     let supplier = PartyRef::Partner(partner.clone());
-    for EnteredInvoice { invoice, is_paid } in entered {
+    for EnteredInvoice {
+        invoice,
+        is_paid,
+        has_conflict,
+    } in entered
+    {
         if !is_on_ledger(workspace, &supplier, &invoice)? {
             found.push(SupplierInvoice {
                 order: purchase.to_string(),
@@ -182,6 +188,7 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
                 supplier: names::display_name(workspace, &supplier)?,
                 is_marked_paid: is_paid,
                 is_entered: true,
+                has_conflict: has_conflict.then_some(true),
                 invoice,
             });
         }
@@ -297,11 +304,12 @@ pub(super) fn save(
             check_new_number(workspace, order, &partner, &invoice.number, allow_repeat)?;
         }
         match (at, invoice) {
-            (Some(at), Some(invoice)) => entries[at].invoice = invoice,
+            (Some(at), Some(invoice)) => (entries[at].invoice, entries[at].has_conflict) = (invoice, false),
             (Some(at), None) => drop(entries.remove(at)),
             (None, Some(invoice)) => entries.push(EnteredInvoice {
                 invoice,
                 is_paid: false,
+                has_conflict: false,
             }),
             (None, None) => return Err(ErrorCode::SalesMissing.at("invoice")),
         }

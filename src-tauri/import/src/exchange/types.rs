@@ -190,6 +190,10 @@ pub struct SupplierInvoice {
     /// We have entered it, and can correct it.
     #[serde(default)]
     pub is_entered: bool,
+    /// True if two computers have changed it while apart, until it is saved again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub has_conflict: Option<bool>,
 }
 
 /// A page of suppliers' invoices.

@@ -22081,7 +22081,11 @@ is_marked_paid: boolean,
 /**
  * We have entered it, and can correct it.
  */
-is_entered: boolean, };
+is_entered: boolean, 
+/**
+ * True if two computers have changed it while apart, until it is saved again.
+ */
+has_conflict?: boolean, };
 
 export type SupplierInvoiceInput = { 
 /**

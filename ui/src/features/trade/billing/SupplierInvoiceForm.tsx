@@ -15,7 +15,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { dayText, moneyText, Parser, TextField } from "./inputs";
 
 const REQUIRED = ["number", "day", "due", "total"] as const;
-const PARTS = ["paid", "credited"] as const;
+const PARTS = ["paid", "credited", "payment"] as const;
 const FIELDS = [...REQUIRED, ...PARTS];
 
 interface Props {
@@ -34,6 +34,7 @@ const storedValues = ({ currency, replaces }: Props) => ({
   total: amountText(replaces?.total, currency),
   paid: amountText(replaces && replaces.total - replaces.credited - replaces.open, currency),
   credited: amountText(replaces?.credited, currency),
+  payment: "",
   currency,
 });
 
@@ -42,7 +43,9 @@ function parse(typed: ReturnType<typeof storedValues>) {
   for (const name of REQUIRED) if (!typed[name].trim()) parser.fail(name, "required");
   const total = { amount: parser.money("total", typed.total, typed.currency) ?? 0, currency: typed.currency };
   const [day = "", due = ""] = [parser.day("day", typed.day), parser.day("due", typed.due)];
-  const [paid, credited] = PARTS.map((name) => parser.money(name, typed[name], typed.currency));
+  const [before = 0, credited, payment = 0] = PARTS.map((name) => parser.money(name, typed[name], typed.currency));
+  const paid = before + payment;
+  if (payment && paid > total.amount) parser.fail("payment", "supplier-invoice.overpaid");
   return { invoice: { number: typed.number, day, due, total, paid, credited }, problems: parser.problems };
 }
 
@@ -60,21 +63,36 @@ function RemoveButton({ number, onRemove }: { number: string; onRemove(): void }
   );
 }
 
-function InvoiceForm(props: Props & { onSaved(): void }) {
-  const { t } = useTranslation();
-  // Untouched fields follow what a colleague saves meanwhile.
+/** Untouched fields follow what a colleague saves meanwhile. One that both have changed is reported once. */
+function useEdits(stored: ReturnType<typeof storedValues>) {
   const [edits, setEdits] = useState({});
-  const typed = { ...storedValues(props), ...edits };
+  const [seen, setSeen] = useState(stored);
+  const takeConflicts = () => {
+    const parser = new Parser();
+    for (const name of FIELDS)
+      if (name in edits && seen[name] !== stored[name])
+        parser.fail(name, "supplier-invoice.changed", { value: stored[name] || "0" });
+    setSeen(stored);
+    return parser.problems;
+  };
+  return { typed: { ...stored, ...edits }, edit: (change: object) => setEdits({ ...edits, ...change }), takeConflicts };
+}
+
+function InvoiceForm(props: Props & { onSaved(): void; onEdited(): void }) {
+  const { t } = useTranslation();
+  const { typed, edit, takeConflicts } = useEdits(storedValues(props));
   const [unparsed, setUnparsed] = useState<UserError[]>([]);
   const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save">(props.onSaved);
   const request = { call: "supplier-invoice-save", order: props.order, replaces: props.replaces?.number } as const;
   const set = (change: Record<string, string>) => {
-    setEdits({ ...edits, ...change });
+    edit(change);
+    props.onEdited();
     setUnparsed(unparsed.filter(({ field }) => !(field && field in change)));
     if (error) reset();
   };
   const save = (allowRepeat: boolean) => {
     const { invoice, problems } = parse(typed);
+    if (!problems.length) problems.push(...takeConflicts());
     setUnparsed(problems);
     if (!problems.length && !isPending) mutate({ ...request, invoice, allow_repeat: allowRepeat });
   };
@@ -84,7 +102,7 @@ function InvoiceForm(props: Props & { onSaved(): void }) {
   );
   return (
     <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
-      <Hint>{t("supplier-invoice.why")}</Hint>
+      {props.replaces ? field("payment") : <Hint>{t("supplier-invoice.why")}</Hint>}
       {field("number")}
       <SimpleGrid cols={2}>
         {(["day", "due", "total"] as const).map(field)}
@@ -95,7 +113,8 @@ function InvoiceForm(props: Props & { onSaved(): void }) {
           onChange={(currency) => currency && set({ currency })}
           allowDeselect={false}
         />
-        {PARTS.map(field)}
+        {field("paid")}
+        {field("credited")}
       </SimpleGrid>
       <ErrorBanner error={FIELDS.every((name) => name !== error?.field) && error} />
       <ButtonRow>
@@ -115,17 +134,23 @@ function InvoiceForm(props: Props & { onSaved(): void }) {
 
 export function SupplierInvoiceButton(props: Props) {
   const { t } = useTranslation();
-  const [opened, setOpened] = useState(false);
+  const [state, setState] = useState<"closed" | "opened" | "edited">("closed");
   const action = props.replaces ? "correct" : "enter";
   const title = t(`supplier-invoice.${action}`);
-  const close = () => setOpened(false);
+  const close = () => setState("closed");
   return (
     <WhenUnlocked>
-      <SecondaryButton onClick={() => setOpened(true)} data-testid={`supplier-invoice-${action}`}>
+      <SecondaryButton onClick={() => setState("opened")} data-testid={`supplier-invoice-${action}`}>
         {props.replaces ? t("supplier-invoice.edit") : title}
       </SecondaryButton>
-      <Dialog opened={opened} onClose={close} title={title} closeOnClickOutside={false}>
-        <InvoiceForm {...props} onSaved={close} />
+      <Dialog
+        opened={state !== "closed"}
+        closeOnEscape={state !== "edited"}
+        onClose={close}
+        title={title}
+        closeOnClickOutside={false}
+      >
+        <InvoiceForm {...props} onSaved={close} onEdited={() => setState("edited")} />
         <HelpTopic page="invoices" />
       </Dialog>
     </WhenUnlocked>

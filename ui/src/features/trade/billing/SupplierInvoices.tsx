@@ -44,6 +44,7 @@ function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boo
       <th scope="row">
         {namesOrder ? <Link href={subjectUrl(order)}>{number}</Link> : number}
         {namesOrder && <Subline>{joinParts(f.local(row.supplier), row.order_number)}</Subline>}
+        {row.has_conflict && <small className="sr-late-text sr-block">{t("supplier-invoice.conflict")}</small>}
         <ErrorBanner error={error} />
       </th>
       <td>{f.date(day)}</td>

@@ -66,14 +66,15 @@ it("shows a paid purchase as paid, and removes its invoice", async () => {
   await waitFor(() => expect(requestsOf(transport, "supplier-invoice-save")).toEqual([removal]));
 });
 
-it("keeps a part payment when a credit note is added", async () => {
+it("adds a payment to the earlier ones", async () => {
   const transport = renderPaid(900, { credited: 100, open: 500 });
   fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
   expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("done");
   fireEvent.change(await screen.findByTestId("field-credited"), { target: { value: "2" } });
+  fireEvent.change(screen.getByTestId("field-payment"), { target: { value: "1" } });
   fireEvent.click(screen.getByTestId("supplier-invoice-save"));
   await waitFor(() =>
-    expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([{ invoice: { paid: 300, credited: 200 } }]),
+    expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([{ invoice: { paid: 400, credited: 200 } }]),
   );
 });
 
