@@ -98,10 +98,12 @@ fn derive_invoice(derivation: &Derivation<'_>, listed: &SupplierInvoice) -> Resu
     );
     derivation.relate_ranked(LISTED, ALL, -i64::from(day.num_days_from_ce()), data.clone());
     derivation.relate(NUMBERED, &spelling_key(&invoice.number));
+    if is_unsettled(listed) {
+        derivation.relate_ranked(LISTED, UNPAID, due.num_days_from_ce().into(), data);
+    }
     if !is_unpaid(listed) {
         return Ok(());
     }
-    derivation.relate_ranked(LISTED, UNPAID, due.num_days_from_ce().into(), data);
     let open = Money {
         amount: invoice.open,
         currency: invoice.currency.clone(),
@@ -122,6 +124,11 @@ fn derive_invoice(derivation: &Derivation<'_>, listed: &SupplierInvoice) -> Resu
 
 const fn is_unpaid(listed: &SupplierInvoice) -> bool {
     listed.invoice.open > 0 && !listed.is_marked_paid
+}
+
+/// Unpaid, or entered with a refund to come.
+const fn is_unsettled(listed: &SupplierInvoice) -> bool {
+    is_unpaid(listed) || (listed.is_entered && listed.invoice.open < 0 && !listed.is_marked_paid)
 }
 
 /// Whether the supplier has become a member and we read the invoice itself.
@@ -215,7 +222,7 @@ pub(super) fn page(
         }
     };
     let has_text = |text: &str| spelling_key(text).contains(&wanted);
-    rows.retain(|row| is_unpaid(row) || !unpaid);
+    rows.retain(|row| is_unsettled(row) || !unpaid);
     rows.retain(|row| {
         has_text(&row.invoice.number) || has_text(&row.order_number) || row.supplier.texts().any(has_text)
     });

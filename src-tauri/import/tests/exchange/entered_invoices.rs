@@ -60,6 +60,8 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
         buyer.call(in_part(paid));
         assert_eq!(list()["rows"][0]["invoice"]["open"], open);
         assert_eq!(reminds(), open > 0);
+        let unpaid = json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 });
+        assert_eq!(buyer.call(unpaid)["total"], u8::from(open != 0));
     }
 
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": first, "number": "R-1", "paid": true }));

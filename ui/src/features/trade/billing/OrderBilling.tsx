@@ -119,6 +119,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
             [t("billing.uninvoiced"), money(sums?.uninvoiced)],
           ]}
         />
+        {purchase.excess > 0 && <Warning>{t("supplier-invoice.excess", { amount: money(purchase.excess) })}</Warning>}
         {isKeptByUs && <SupplierInvoices order={view.subject} />}
         {order && order.deposits.length > 0 && (
           <PaymentTable

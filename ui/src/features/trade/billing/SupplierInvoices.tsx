@@ -54,10 +54,13 @@ function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boo
       </td>
       <td>{f.money({ amount: total, currency })}</td>
       <td>{credited !== 0 && f.money({ amount: credited, currency })}</td>
-      <td>{isPaid ? t("partner-file.marked-paid") : f.money({ amount: open, currency })}</td>
+      <td>
+        {isPaid ? t("partner-file.marked-paid") : f.money({ amount: open, currency })}
+        {open < 0 && !isPaid && <Subline>{t("supplier-invoice.refund")}</Subline>}
+      </td>
       <td>
         <ButtonRow>
-          {open > 0 && (
+          {(open > 0 || isPaid) && (
             <WhenUnlocked>
               <SecondaryButton
                 loading={isPending}

@@ -78,6 +78,11 @@ it("adds a payment to the earlier ones", async () => {
   );
 });
 
+it("warns of invoices above the value of the goods", async () => {
+  renderPaid(9000);
+  expect(await screen.findByText(/exceed the value of the goods by EUR.81\.00/)).toBeInTheDocument();
+});
+
 it("shows rejected goods and a pending return, and records the supplier's approval", async () => {
   const [all, two] = [M.pieces(20), M.pieces(2)];
   const lines = [{ product: M.COVER, share: null, ordered: all, received: all, rejected: two, returned: two }];
