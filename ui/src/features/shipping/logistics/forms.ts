@@ -78,13 +78,16 @@ function valuesFromOrder(from: FormContext): FormValues {
   if (view?.type !== "order") return {};
   const [buyer, seller] = [idOf(view.buyer), idOf(view.seller)];
   const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
-  const deliveryPlace = view.delivery?.place;
+  const { place, incoterm = "" } = view.delivery ?? {};
+  const namesOrigin = ["EXW", "FCA", "FAS", "FOB"].includes(incoterm);
+  const mode = ["FAS", "FOB", "CFR", "CIF"].includes(incoterm) ? "vessel" : "rail";
   return {
     orders: [view.subject],
     consignor: isReturn ? buyer : seller,
     consignee: isReturn ? seller : buyer,
-    legs: isReturn ? [{ place: deliveryPlace }, { mode: "rail" }] : [{}, { mode: "rail", place: deliveryPlace }],
-    due: isReturn ? undefined : toTimeInput(view.by),
+    legs: isReturn === namesOrigin ? [{}, { mode, place }] : [{ place }, { mode }],
+    // The deadline at the origin is none for the arrival.
+    due: isReturn || namesOrigin ? undefined : toTimeInput(view.by),
   };
 }
 

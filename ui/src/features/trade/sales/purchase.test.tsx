@@ -6,6 +6,7 @@ import type { OrderView } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
+import { forms } from "../../shipping/logistics/forms";
 import * as M from "./fixtures";
 
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
@@ -109,4 +110,13 @@ it("shows rejected goods and a pending return, and records the supplier's approv
   await waitFor(() =>
     expect(requestsOf(transport, "review")).toMatchObject([{ payloads: [{ body: { agreed: true } }] }]),
   );
+});
+
+it.each([
+  ["FOB", [{ place: M.DELIVERY.place }, { mode: "vessel" }]],
+  ["DAP", [{}, { mode: "rail", place: M.DELIVERY.place }]],
+] as const)("starts an incoming shipment's route from %s", (incoterm, legs) => {
+  const detail = M.orderDetail({ ...PURCHASE, delivery: { ...M.DELIVERY, incoterm } });
+  const plan = forms.find(({ kind }) => kind === "logistics.shipment-planned");
+  expect(plan?.start?.({ detail, me: ME } as never).legs).toEqual(legs);
 });
