@@ -9,19 +9,25 @@ struct Purchase {
 }
 
 impl Purchase {
-    /// 100 lamps, with three empty shipments.
+    /// 100 lamps, with two empty shipments.
     fn new() -> Self {
         let buyer = firm("Rhein Import", "DE");
         let supplier = partner(&buyer, "S", "Ningbo Lamps", "CN");
         product(&buyer, "LAMP", "Lamp");
         let order = super::trade::order(&buyer, "purchase", &supplier, "LAMP");
-        for number in ["IN-1", "IN-2", "IN-3"] {
-            let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
-            let plan = json!({ "number": number, "consignor": { "partner": supplier },
-                "consignee": { "party": buyer.party }, "legs": [leg], "orders": [order] });
-            buyer.sign("logistics.shipment-planned.1", plan, json!({}));
+        let purchase = Self { buyer, supplier, order };
+        for number in ["IN-1", "IN-2"] {
+            purchase.plan(number);
         }
-        Self { buyer, supplier, order }
+        purchase
+    }
+
+    fn plan(&self, number: &str) {
+        let Self { buyer, supplier, order } = self;
+        let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+        let plan = json!({ "number": number, "consignor": { "partner": supplier },
+                "consignee": { "party": buyer.party }, "legs": [leg], "orders": [order] });
+        buyer.sign("logistics.shipment-planned.1", plan, json!({}));
     }
 
     fn lines(&self, received: i64) -> Value {
@@ -106,7 +112,10 @@ fn the_list_names_rejections_until_they_are_replaced() {
     let purchase = Purchase::new();
     let list = json!({ "call": "list", "table": "orders", "text": "", "chip": "all", "sort": "at",
         "descending": true, "offset": 0, "limit": 9, "trade": true });
-    for (shipment, received, expected) in [("IN-1", 100, json!(true)), ("IN-2", 4, Value::Null)] {
+    for (shipment, received, expected) in [("IN-3", 100, json!(true)), ("IN-4", 4, Value::Null)] {
+        let actions = open(&purchase.buyer, &purchase.order)["actions"].to_string();
+        assert!(actions.contains("logistics.shipment-planned"), "{actions}");
+        purchase.plan(shipment);
         sign(
             &purchase.buyer,
             &purchase.review(shipment, received, None, &Value::Null),

@@ -107,7 +107,8 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
     if view.seller == PartyRef::Party(*us) {
         actions.push((KindId::Invoiced, None));
     }
-    if (agreed && !view.complete && !view.closed) || has_open_return {
+    let awaits_goods = !view.complete || (is_keyless(&view.seller) && crate::sales::facts::lacks_rejected_goods(view));
+    if (agreed && awaits_goods && !view.closed) || has_open_return {
         actions.push((KindId::ShipmentPlanned, None));
     }
     if agreed {

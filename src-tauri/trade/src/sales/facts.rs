@@ -42,6 +42,15 @@ pub(crate) fn due_day(row: &Row) -> Option<NaiveDate> {
         .map(days::day_of_text)
 }
 
+/// Whether goods were rejected and are not yet replaced. The ledger counts them as received.
+pub(crate) fn lacks_rejected_goods(view: &OrderView) -> bool {
+    view.lines.iter().any(|line| {
+        let [ordered, received, rejected] =
+            [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
+        rejected > 0 && received - rejected < ordered
+    })
+}
+
 /// The facts of a view and of the records that it was built from.
 pub(crate) fn of_view(
     workspace: &Workspace,
@@ -60,13 +69,8 @@ pub(crate) fn of_view(
         view.lines.len(),
     )?;
     let days_late = due_day(row).and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
-    let is_short = view.lines.iter().any(|line| {
-        let [ordered, received, rejected] =
-            [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
-        rejected > 0 && received - rejected < ordered
-    });
     Ok(TradeFacts {
-        with_rejections: (row.status == "received" && is_short).then_some(true),
+        with_rejections: (row.status == "received" && lacks_rejected_goods(view)).then_some(true),
         unreadable: (view.prices.is_some() && prices.is_none()).then(|| ErrorCode::DetailsNotHere.into()),
         date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
         amount: prices.filter(|_| !view.void).map(|prices| Money {
