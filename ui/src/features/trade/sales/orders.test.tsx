@@ -86,7 +86,7 @@ describe("order page", () => {
     Object.assign(detail, { view: { ...detail.view, buyer: { partner: "partner:C-1" } } });
     renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
     expect(await screen.findByTestId("order-lines")).toHaveTextContent(columns);
-    expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Place of delivery");
+    expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Counts as delivered in");
   });
 
   it("offers invoicing instead of shipping once all is packed", async () => {
