@@ -1,6 +1,6 @@
 // Tests the page of a purchase from a supplier without a key.
 
-import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { OrderView } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/route";
@@ -21,13 +21,12 @@ function renderPaid(total: number, parts = {}) {
     total,
     credited: 0,
     open: total,
-    ...parts,
   };
-  const rows = [{ invoice, order: M.ORDER, is_entered: true, is_marked_paid: true }];
+  const rows = () => [{ invoice: { ...invoice, ...parts }, order: M.ORDER, is_entered: true, is_marked_paid: true }];
   return renderApp(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail(PURCHASE),
     billing: () => ({ order, invoices: [], bank: null }),
-    "supplier-invoices": () => ({ rows, total: 1, open: [] }),
+    "supplier-invoices": () => ({ rows: rows(), total: 1, open: [] }),
     "supplier-invoice-save": () =>
       Promise.reject({
         code: "supplier-invoice.elsewhere",
@@ -77,6 +76,19 @@ it("adds a payment to the earlier ones", async () => {
   await waitFor(() =>
     expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([{ invoice: { paid: 400, credited: 200 } }]),
   );
+});
+
+it("does not overwrite a sum that a colleague has just changed", async () => {
+  const parts = { credited: 100, open: 800 };
+  const transport = renderPaid(900, parts);
+  fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
+  fireEvent.change(await screen.findByTestId("field-credited"), { target: { value: "2" } });
+  Object.assign(parts, { credited: 400, open: 500 });
+  act(() => transport.emit({ event: "touched", subjects: [] }));
+  await waitFor(() => expect(screen.getByTestId("stated-invoices")).toHaveTextContent("4.00"));
+  fireEvent.click(screen.getByTestId("supplier-invoice-save"));
+  await screen.findByText(/A colleague has just changed this to 4/);
+  expect(requestsOf(transport, "supplier-invoice-save")).toEqual([]);
 });
 
 it("warns of invoices above the value of the goods", async () => {
