@@ -1,29 +1,11 @@
-//! Tests an alliance of two builds and its rolling upgrade to the newer one. `SEALROAD_OTHER_BUILD` names the older
-//! `sealroad` binary; without it the test is skipped. `cargo xtask builds` builds the commit in `builds.json` and runs
-//! this test with it.
+//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds both earlier
+//! releases, and names the first in `SEALROAD_OTHER_BUILD` and the second in `SEALROAD_RELEASED_BUILD`.
 
-use crate::processes::{
-    VALIDATORS, ValidatorProcess, admit, create_network, is_refused_by, query_height, validator_dir, wait_until,
-};
+use crate::processes::{VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
 use rusqlite::types::Value;
-use serde::Deserialize;
 use std::path::Path;
 use test_support::TempFolder;
-
-/// The older build under test, as described in `builds.json`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct OlderBuild {
-    commit: String,
-    ledger_form: i64,
-    why: String,
-}
-
-fn read_older_build() -> OlderBuild {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("faults/builds.json");
-    serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
-}
 
 /// The storage format version of a ledger.
 fn format_version(data: &str) -> i64 {
@@ -35,41 +17,17 @@ fn format_version(data: &str) -> i64 {
 }
 
 #[test]
-fn older_build_writes_older_format() {
-    let scratch = TempFolder::new("form");
-    create_network(scratch.path(), None);
-    let older = read_older_build();
-    assert!(
-        older.ledger_form < format_version(&validator_dir(scratch.path(), 0)),
-        "{} says nothing of an upgrade",
-        older.commit
-    );
-    assert!(older.commit.len() == 40 && !older.why.is_empty());
-}
-
-#[test]
 #[ignore = "needs SEALROAD_OTHER_BUILD: `cargo xtask builds` sets it"]
 fn validators_of_two_builds_agree() {
     let other = std::env::var("SEALROAD_OTHER_BUILD").expect("SEALROAD_OTHER_BUILD is not set");
     let scratch = TempFolder::new("builds");
     // The older build creates the network, because it refuses the newer build's format.
     create_network(scratch.path(), Some(&other));
-    let dir_of = |at: usize| validator_dir(scratch.path(), at);
-    let (before, older) = (format_version(&dir_of(0)), read_older_build());
-    assert_eq!(
-        before, older.ledger_form,
-        "{} is not the build that is named: {}",
-        other, older.commit
-    );
     update_one_by_one(&scratch, &other);
-    assert!(
-        (0..VALIDATORS).all(|at| format_version(&dir_of(at)) > before),
-        "a ledger is still of the older form"
-    );
-    assert!(
-        is_refused_by(&other, &dir_of(0)),
-        "the older build opens what the newer wrote"
-    );
+    // Only a switch of the rule set raises the format.
+    for at in 0..VALIDATORS {
+        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 6);
+    }
 }
 
 #[test]

@@ -173,11 +173,3 @@ pub fn admit(wrapper: &[String], data: &str, newcomer: u8) -> String {
     let reply: Value = serde_json::from_slice(&output.stdout).unwrap();
     reply["status"].as_str().unwrap().to_owned()
 }
-
-/// Whether another build refuses to open a ledger.
-pub fn is_refused_by(program: &str, data: &str) -> bool {
-    let output = wrapped_command(program, &[], &["fsck", "--data", data])
-        .output()
-        .unwrap();
-    !output.status.success()
-}

@@ -10,19 +10,17 @@ use crate::{
     threshold::{Metric::Before, Threshold::Min},
 };
 
-/// Names the older commit and says why it was chosen.
-const PIN_FILE: &str = "tests/faults/builds.json";
+const FIRST_RELEASE: &str = "302a253";
 const SECOND_RELEASE: &str = "5fc36cd6";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
-    let commit = paths::json_string(&paths::read_json(PIN_FILE)?, "commit")?;
     let test = Cmd::new(
         "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade",
         60,
     );
-    let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit, "app")?);
+    let test = test.env("SEALROAD_OTHER_BUILD", build_commit(FIRST_RELEASE, "app")?);
     let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
     Ok(step.require([Min(Before("passed"), 3.0)]).run().failed == 0)
