@@ -3,10 +3,10 @@
 import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { OrderView } from "../../../api/generated";
+import { FORMS } from "../../../app/features";
 import { subjectUrl } from "../../../shared/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
-import { forms } from "../../shipping/logistics/forms";
 import * as M from "./fixtures";
 
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
@@ -129,6 +129,6 @@ it.each([
   ["DAP", [{}, { mode: "rail", place: M.DELIVERY.place }]],
 ] as const)("starts an incoming shipment's route from %s", (incoterm, legs) => {
   const detail = M.orderDetail({ ...PURCHASE, delivery: { ...M.DELIVERY, incoterm } });
-  const plan = forms.find(({ kind }) => kind === "logistics.shipment-planned");
+  const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
   expect(plan?.start?.({ detail, me: ME } as never).legs).toEqual(legs);
 });
