@@ -43,6 +43,15 @@ pub fn with_one_stopped(name: &str, stopped: usize) -> (Alliance, u64) {
     (alliance, height)
 }
 
+/// Whether any node's certificate of a block has this validator's signature.
+fn has_signed(alliance: &Alliance, validator: usize, height: u64) -> bool {
+    let blocks = alliance
+        .running()
+        .filter_map(|running| running.node.block(height).unwrap());
+    let mut signatures = blocks.flat_map(|block| block.certificate.unwrap().signatures);
+    signatures.any(|one| one.key == vote_key(validator).public())
+}
+
 /// Asserts that a validator votes again, by stopping another so that the quorum needs it.
 fn assert_votes_again(alliance: &mut Alliance, at: usize, number: usize) {
     let other = (at + 1) % 4;
@@ -79,12 +88,20 @@ fn validator_without_ledger_and_votes_syncs_then_votes() {
     alliance.start(1);
     let level = alliance.wait_for_same_height(height);
     assert_same_block(&alliance, level);
-    // It signs nothing for two heights above the peers' certified height, then votes again.
-    for number in 3..6 {
+    // It signs nothing for two heights after the last peer has reported, which may be long after it has synced.
+    let (started, mut number) = (std::time::Instant::now(), 3);
+    let first_signed = loop {
         let records = alliance.traffic.shipment_records(number).unwrap();
         alliance.submit_and_confirm(0, records);
-    }
-    assert_votes_again(&mut alliance, 1, 6);
+        number += 1;
+        let newest = alliance.wait_for_same_height(1);
+        if let Some(signed) = (height + 1..=newest).find(|at| has_signed(&alliance, 1, *at)) {
+            break signed;
+        }
+        assert!(started.elapsed() < test_support::TIMEOUT, "no vote up to {newest}");
+    };
+    assert!(first_signed > height + 2, "{first_signed} after {height}");
+    assert_votes_again(&mut alliance, 1, number);
     assert_ledgers_consistent(alliance);
 }
 
