@@ -46,6 +46,12 @@ export function EndGrantButton({ line }: { line: GrantLine }) {
   );
 }
 
+/** Whether we may share the subject, and have not shared it with this firm yet. */
+export function mayShareWith({ actions, grants }: Detail, reader: string): boolean {
+  const isShared = grants?.some((line) => line.grant.reader === reader && line.status !== "ended");
+  return !isShared && actions.some(({ kind, refused }) => kind === GIVE_KIND && !refused);
+}
+
 export function ShareButton({ subject }: { subject: string }) {
   const { t } = useLocale();
   return (

@@ -2,9 +2,10 @@
 
 import { Button } from "@mantine/core";
 import type { ClauseView, Money } from "../../../api/generated";
-import { Hint, Link, Paragraph } from "../../../components/Blocks";
+import { Hint, Link, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
+import { GIVE_KIND } from "../../../shared/Grants";
 import type { SubjectNames } from "../../../shared/RecordBody";
 import { subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
@@ -53,10 +54,26 @@ function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: nu
 }
 
 /** Naming an inspector does not let it read the contract, and it cannot cite what it does not see. */
-function InspectorHint({ clause }: { clause: ClauseView }) {
+function InspectorHint({ clause, contract, mayShareWith }: Pick<ClauseProps, "clause" | "contract" | "mayShareWith">) {
   const { t } = useLocale();
-  if (!("failed" in clause.clause.when) || clause.ended || clause.now.outcome.share > 0) return null;
-  return <Hint>{t("contracts.inspector-needs")}</Hint>;
+  const { when } = clause.clause;
+  if (!("failed" in when) || clause.ended || clause.now.outcome.share > 0) return null;
+  const reader = when.failed.inspector;
+  const share = () => openPrefilled(GIVE_KIND, { subject: contract, reader }, { back: subjectUrl(contract) });
+  return (
+    <>
+      <Hint>{t("contracts.inspector-needs")}</Hint>
+      {mayShareWith(reader) && (
+        <WhenUnlocked>
+          <div className="sr-line">
+            <SecondaryButton onClick={share} data-testid="share-with-inspector">
+              {t("contracts.share-with-inspector")}
+            </SecondaryButton>
+          </div>
+        </WhenUnlocked>
+      )}
+    </>
+  );
 }
 
 interface ClauseProps {
@@ -69,9 +86,10 @@ interface ClauseProps {
   value: Money | null;
   /** The actions currently available on this clause. */
   steps: ClauseAction[];
+  mayShareWith(party: string): boolean;
 }
 
-export function ClauseItem({ clause, index: place, value, contract, bound, names, steps }: ClauseProps) {
+export function ClauseItem({ clause, index: place, value, contract, bound, names, steps, mayShareWith }: ClauseProps) {
   const { t, f } = useLocale();
   const amount = useShareFormatter(value);
   const state = bound ? clauseState(clause) : null;
@@ -90,7 +108,7 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
       <p className="sr-clause-text">{f.local(clause.text)}</p>
       {bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
       {bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
-      {bound && <InspectorHint clause={clause} />}
+      {bound && <InspectorHint {...{ clause, contract, mayShareWith }} />}
       {without && (
         <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}

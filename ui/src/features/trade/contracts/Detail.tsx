@@ -4,6 +4,7 @@ import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../../com
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { nameOf, useLocale } from "../../../shared/format";
+import { mayShareWith } from "../../../shared/Grants";
 import { useOrderValue } from "../../../shared/orderValue";
 import { viewOf } from "../../../shared/payload";
 import { StateChip } from "../../../shared/State";
@@ -55,6 +56,7 @@ export function ContractsDetail({ detail }: DetailProps) {
               clause={clause}
               contract={view.subject}
               bound={bound}
+              mayShareWith={(party) => mayShareWith(detail, party) && party !== view.seller && party !== view.buyer}
               names={names}
               value={value}
               steps={steps.filter((step) => step.clauseIndex === place)}

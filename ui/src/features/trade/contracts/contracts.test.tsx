@@ -49,6 +49,19 @@ describe("contract page", () => {
     expect(await findFirstClause()).toHaveTextContent("sees the contract once it is shared");
   });
 
+  it("shares the contract with an outside inspector", async () => {
+    const reader = "ab".repeat(16);
+    const clause = { ...lateClause().clause, when: { failed: { inspector: reader } } };
+    const contract = contractDetail([lateClause({ clause, now: explainedOutcome(0) })]);
+    const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(CONTRACT)}`, {
+      open: () => ({ ...contract, actions: [{ kind: "grants.given", refused: null }] }),
+    });
+    fireEvent.click(await screen.findByTestId("share-with-inspector"));
+    fireEvent.click(await screen.findByTestId("review"));
+    const payloads = [{ kind: "grants.given.1", body: { subject: CONTRACT, reader } }];
+    await waitFor(() => expect(requestsOf(transport, "review")).toMatchObject([{ payloads }]));
+  });
+
   it("shows only percentages without prices, and expands the calculation", async () => {
     openContract([lateClause()], { open: false });
     const clause = within(await findFirstClause());
