@@ -370,3 +370,48 @@ fn work_on_goods_without_the_network_is_merged_or_shown() {
     });
     assert_eq!(edited_goods(late), expected);
 }
+
+#[test]
+fn payments_and_corrections_of_a_suppliers_invoice_all_count() {
+    let mut office = Office::new();
+    let first = &office.first;
+    let product = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87" });
+    first.sign("supply-chain.product-defined.1", product, json!({}));
+    let input = json!({ "purpose": "purchase", "number": "O", "party": { "partner": office.partner }, "currency": "USD",
+        "lines": [{ "product": { "known": first.subject("product", "P") }, "quantity": pieces(1), "price": 90_000 }],
+        "delivery": { "incoterm": "CIF", "place": place("Hamburg", "DEHAM"), "by": "2099-01-01T00:00:00.000Z" } });
+    let review = first.call(json!({ "call": "order-review", "input": input }));
+    first.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    let order = first.subject("order", "O");
+    let save = |number: &str, replaces: Option<&str>| {
+        json!({ "call": "supplier-invoice-save", "order": order, "replaces": replaces, "invoice": { "number": number,
+            "day": "2020-01-01", "due": "2020-02-01", "total": { "amount": 900, "currency": "USD" } } })
+    };
+    let payment = json!({ "call": "supplier-posting-add", "order": order, "number": "R-1",
+        "posting": { "kind": "payment", "day": "2020-01-05", "amount": 200 } });
+    let list = json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 });
+    let settled = |office: &Office, open: i64, number: &str| {
+        let [row, _] = [&office.second, &office.first].map(|clerk| {
+            clerk.wait_until_sent();
+            let mut page = clerk.wait_until(&list, "the open amount", |page| {
+                page["open"][0]["amount"] == open && page["rows"][0]["invoice"]["number"] == number
+            });
+            page["rows"][0].take()
+        });
+        row
+    };
+    first.call(save("R-1", None));
+    settled(&office, 900, "R-1");
+
+    let pay = |clerk: &Machine| drop(clerk.call(payment.clone()));
+    office.work_apart(pay, pay);
+    let row = settled(&office, 500, "R-1");
+    assert_eq!(row["has_conflict"], true, "it may be one payment, entered twice");
+
+    let id = row["postings"].as_object().unwrap().keys().next();
+    office.work_apart(pay, |clerk| {
+        clerk.call(json!({ "call": "supplier-posting-remove", "order": order, "number": "R-1", "id": id }));
+        clerk.call(save("R-7", Some("R-1")));
+    });
+    assert!(settled(&office, 500, "R-7")["postings"][id.unwrap()].is_null());
+}

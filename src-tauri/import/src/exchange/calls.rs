@@ -1,7 +1,7 @@
 //! The calls of `exchange`.
 
 use super::receipt_lots::ReceiptStock;
-use super::types::{PartnerFileChoices, PartnerFileReport, SupplierInvoiceInput, SupplierInvoicePage};
+use super::types::{PartnerFileChoices, PartnerFileReport, Posting, SupplierInvoiceInput, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
 use serde_json::Value;
@@ -98,6 +98,34 @@ calls!(
             replaces.as_deref(),
             allow_repeat == Some(true),
         )
+    }
+
+    /// Add a payment, credit note or refund to an entered invoice; signs at once.
+    fn supplier_posting_add(
+        workspace: &Workspace,
+        /// Its purchase.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// What to add.
+        posting: Posting,
+    ) -> Result<SignResult> {
+        super::postings::add(workspace, &order, &number, posting)
+    }
+
+    /// Remove a payment, credit note or refund from an entered invoice; signs at once.
+    fn supplier_posting_remove(
+        workspace: &Workspace,
+        /// Its purchase.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// Its key in the invoice's `postings`.
+        id: String,
+    ) -> Result<SignResult> {
+        super::postings::remove(workspace, &order, &number, &id)
     }
 
     /// The code by which partners confirm that a file is from our firm.

@@ -1,5 +1,6 @@
 //! Keeps the invoices that we enter for a supplier that sends no files.
 
+use super::postings::Postings;
 use super::types::{StatedInvoice, SupplierInvoiceInput};
 use base::error::{ErrorCode, Result};
 use formats::spelling::spelling_key;
@@ -22,10 +23,51 @@ const MAX_NUMBER_CHARS: usize = 64;
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct EnteredInvoice {
+    /// Identifies it when its number is corrected.
+    id: Option<String>,
+    #[serde(default)]
+    corrections: u32,
+    /// Before its postings.
     pub invoice: StatedInvoice,
+    #[serde(default)]
+    pub postings: Postings,
     pub is_paid: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_conflict: bool,
+}
+
+impl EnteredInvoice {
+    pub fn new(invoice: StatedInvoice) -> Result<Self> {
+        Ok(Self {
+            id: Some(new_id()?),
+            corrections: 0,
+            invoice,
+            postings: Postings::default(),
+            is_paid: false,
+            has_conflict: false,
+        })
+    }
+
+    pub fn balance(&self) -> StatedInvoice {
+        self.postings.applied_to(&self.invoice)
+    }
+
+    pub fn correct(&mut self, invoice: StatedInvoice) -> Result<()> {
+        if invoice.currency != self.invoice.currency && !self.postings.current().is_empty() {
+            return Err(ErrorCode::SupplierInvoiceCurrency.with("value", &self.invoice.currency));
+        }
+        self.corrections = self.corrections.saturating_add((invoice != self.invoice).into());
+        (self.invoice, self.has_conflict) = (invoice, false);
+        Ok(())
+    }
+
+    fn is_version_of(&self, other: &Self) -> bool {
+        (self.id.is_some() && self.id == other.id) || has_number(&self.invoice, &other.invoice.number)
+    }
+}
+
+pub(super) fn new_id() -> Result<String> {
+    Ok(format!("{:016x}", u64::from_be_bytes(node::random()?)))
 }
 
 /// Those of one purchase. They name no supplier, so they follow a correction of it.
@@ -65,16 +107,17 @@ pub(super) fn read(workspace: &Workspace, purchase: &Subject) -> Result<Vec<Ente
     Ok(join_versions(stored.entries))
 }
 
-/// A merge may leave two versions of an invoice: the later counts, is paid if either is, and asks to be checked.
+/// A merge may leave two versions of an invoice: the more often corrected counts, or else the later. It has the
+/// postings of both, is paid if either is, and asks to be checked.
 fn join_versions(stored: Vec<EnteredInvoice>) -> Vec<EnteredInvoice> {
     let mut entries = Vec::<EnteredInvoice>::new();
     for entry in stored {
-        match entries
-            .iter_mut()
-            .find(|known| has_number(&known.invoice, &entry.invoice.number))
-        {
+        match entries.iter_mut().find(|known| known.is_version_of(&entry)) {
             Some(known) => {
-                known.invoice = entry.invoice;
+                if entry.corrections >= known.corrections {
+                    (known.invoice, known.corrections) = (entry.invoice, entry.corrections);
+                }
+                known.postings.join(entry.postings);
                 known.is_paid |= entry.is_paid;
                 known.has_conflict = true;
             }
@@ -121,35 +164,13 @@ pub(super) fn checked(input: SupplierInvoiceInput) -> Result<StatedInvoice> {
     if !super::invoices::is_currency(&total.currency) {
         return Err(ErrorCode::SalesCurrency.at("total").with("value", &total.currency));
     }
-    let (credited, paid) = (input.credited.unwrap_or(0), input.paid.unwrap_or(0));
-    for (field, amount) in [("credited", credited), ("paid", paid)] {
-        if !(0..=total.amount).contains(&amount) {
-            return Err(ErrorCode::SupplierInvoicePart.at(field));
-        }
-    }
     Ok(StatedInvoice {
         number,
         day: day.to_string(),
         due: due.to_string(),
         currency: total.currency,
         total: total.amount,
-        credited,
-        open: total.amount - credited - paid,
+        credited: 0,
+        open: total.amount,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    #[test]
-    fn two_versions_of_an_invoice_ask_to_be_checked() {
-        let stored = [("R-1", 700), ("R-2", 900), ("R-1", 400)].map(|(number, open)| {
-            json!({ "is_paid": false, "invoice": { "number": number, "day": "2020-01-01", "due": "2020-02-01",
-                "currency": "USD", "total": 900, "credited": 0, "open": open } })
-        });
-        let joined = super::join_versions(serde_json::from_value(json!(stored)).unwrap());
-        let found = Vec::from_iter(joined.iter().map(|entry| (entry.invoice.open, entry.has_conflict)));
-        assert_eq!(found, [(400, true), (900, false)]);
-    }
 }

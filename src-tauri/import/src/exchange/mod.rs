@@ -21,6 +21,7 @@ mod order_threads;
 mod orders;
 pub mod payables;
 mod plans;
+mod postings;
 mod products;
 pub mod receipt_lots;
 mod receipts;

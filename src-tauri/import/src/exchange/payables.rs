@@ -161,7 +161,7 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
                 let mark = details::read::<PaidMark>(workspace, &key_of(workspace, &partner, number)?)?;
                 let paid = entered
                     .iter()
-                    .find(|entry| (entry.is_paid || entry.invoice.open <= 0) && has_number(&entry.invoice, number));
+                    .find(|entry| (entry.is_paid || entry.balance().open <= 0) && has_number(&entry.invoice, number));
                 let paid = mark.map(|mark| mark.amount).or(paid.map(|entry| entry.invoice.total));
                 entered.retain(|entry| !has_number(&entry.invoice, number));
                 found.push(SupplierInvoice {
@@ -172,6 +172,7 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
                     is_marked_paid: paid.is_some_and(|paid| (1..=paid).contains(&invoice.open)),
                     is_entered: false,
                     has_conflict: None,
+                    postings: BTreeMap::new(),
                     invoice,
                 });
             }
@@ -181,26 +182,40 @@ fn of_purchase(pending: &PendingView<'_>, purchase: &Subject) -> Result<Vec<Supp
         return Ok(found);
     };
     let supplier = PartyRef::Partner(partner.clone());
-    for EnteredInvoice {
-        invoice,
-        is_paid,
-        has_conflict,
-    } in entered
-    {
+    for entry in entered {
+        let invoice = entry.balance();
         if !is_on_ledger(workspace, &supplier, &invoice)? {
             found.push(SupplierInvoice {
                 order: purchase.to_string(),
                 order_number: names::number_of(purchase),
                 partner: partner.to_string(),
                 supplier: names::display_name(workspace, &supplier)?,
-                is_marked_paid: is_paid,
+                is_marked_paid: entry.is_paid,
                 is_entered: true,
-                has_conflict: has_conflict.then_some(true),
+                has_conflict: entry.has_conflict.then_some(true),
+                postings: entry.postings.current(),
                 invoice,
             });
         }
     }
     Ok(found)
+}
+
+/// A page of the read model's list, and the length of that list.
+fn read_listed(workspace: &Workspace, target: &str, offset: u32, limit: u32) -> Result<(Vec<SupplierInvoice>, u32)> {
+    let page = LISTED.page(workspace, target, offset, limit)?;
+    let stored = page.rows.into_iter().map(|related| related.data.unwrap_or_default());
+    let rows = stored.map(|data| serde_json::from_str(&data).map_err(UserError::bad_reply));
+    Ok((rows.collect::<Result<_>>()?, page.total))
+}
+
+fn sum_open(rows: &[SupplierInvoice]) -> Vec<Money> {
+    let mut open = BTreeMap::<String, i64>::new();
+    for row in rows.iter().filter(|row| is_unpaid(row)) {
+        let sum = open.entry(row.invoice.currency.clone()).or_default();
+        *sum = sum.saturating_add(row.invoice.open);
+    }
+    Vec::from_iter(open.into_iter().map(|(currency, amount)| Money { amount, currency }))
 }
 
 pub(super) fn page(
@@ -210,33 +225,25 @@ pub(super) fn page(
     (offset, limit): (u32, u32),
 ) -> Result<SupplierInvoicePage> {
     let (limit, wanted) = (check_limit(limit, 500)?, spelling_key(text));
-    let mut rows: Vec<SupplierInvoice> = match order {
+    let target = if unpaid { UNPAID } else { ALL };
+    // The sum needs only the unpaid ones, which are few of all.
+    if order.is_none() && wanted.is_empty() && !unpaid {
+        let (rows, total) = read_listed(workspace, target, offset, limit)?;
+        let open = sum_open(&read_listed(workspace, UNPAID, 0, u32::MAX)?.0);
+        return Ok(SupplierInvoicePage { rows, total, open });
+    }
+    let mut rows = match order {
         Some(order) => of_purchase(&PendingView::new(workspace), order)?,
-        None => {
-            let all = LISTED
-                .page(workspace, if unpaid { UNPAID } else { ALL }, 0, u32::MAX)?
-                .rows
-                .into_iter();
-            all.map(|related| serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply))
-                .collect::<Result<_>>()?
-        }
+        None => read_listed(workspace, target, 0, u32::MAX)?.0,
     };
-    let has_text = |text: &str| spelling_key(text).contains(&wanted);
+    let has_text = |text: &str| wanted.is_empty() || spelling_key(text).contains(&wanted);
     rows.retain(|row| is_unsettled(row) || !unpaid);
     rows.retain(|row| {
         has_text(&row.invoice.number) || has_text(&row.order_number) || row.supplier.texts().any(has_text)
     });
-    let mut open = BTreeMap::<String, i64>::new();
-    for row in rows.iter().filter(|row| is_unpaid(row)) {
-        let sum = open.entry(row.invoice.currency.clone()).or_default();
-        *sum = sum.saturating_add(row.invoice.open);
-    }
     Ok(SupplierInvoicePage {
         total: saturating_u32(rows.len() as u64),
-        open: open
-            .into_iter()
-            .map(|(currency, amount)| Money { amount, currency })
-            .collect(),
+        open: sum_open(&rows),
         rows: rows.into_iter().skip(offset as usize).take(limit as usize).collect(),
     })
 }
@@ -311,13 +318,9 @@ pub(super) fn save(
             check_new_number(workspace, order, &partner, &invoice.number, allow_repeat)?;
         }
         match (at, invoice) {
-            (Some(at), Some(invoice)) => (entries[at].invoice, entries[at].has_conflict) = (invoice, false),
+            (Some(at), Some(invoice)) => entries[at].correct(invoice)?,
             (Some(at), None) => drop(entries.remove(at)),
-            (None, Some(invoice)) => entries.push(EnteredInvoice {
-                invoice,
-                is_paid: false,
-                has_conflict: false,
-            }),
+            (None, Some(invoice)) => entries.push(EnteredInvoice::new(invoice)?),
             (None, None) => return Err(ErrorCode::SalesMissing.at("invoice")),
         }
         Ok(())

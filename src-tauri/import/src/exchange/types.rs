@@ -164,12 +164,30 @@ pub struct SupplierInvoiceInput {
     pub due: String,
     /// What it asks for this purchase.
     pub total: Money,
-    /// What credit notes take off, in minor units.
-    #[ts(optional)]
-    pub credited: Option<i64>,
-    /// The sum of our part payments, in minor units.
-    #[ts(optional)]
-    pub paid: Option<i64>,
+}
+
+/// What changes the open amount of an entered invoice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PostingKind {
+    /// We paid the supplier.
+    Payment,
+    /// The supplier reduced the invoice.
+    CreditNote,
+    /// The supplier paid us back.
+    Refund,
+}
+
+/// A payment, credit note or refund of an entered invoice.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Posting {
+    /// Which of them.
+    pub kind: PostingKind,
+    /// Its date; today at the latest.
+    pub day: String,
+    /// Above zero, in minor units of the invoice's currency.
+    pub amount: i64,
 }
 
 /// An invoice that we have from a supplier's file, or have entered.
@@ -194,6 +212,9 @@ pub struct SupplierInvoice {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub has_conflict: Option<bool>,
+    /// Those of an entered invoice, by id.
+    #[serde(default)]
+    pub postings: std::collections::BTreeMap<String, Posting>,
 }
 
 /// A page of suppliers' invoices.

@@ -47,23 +47,6 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
         assert_eq!(refusal(&call), code);
     }
 
-    let in_part = |paid: i64| {
-        let mut call = entry(first, "R-1", 900);
-        (call["replaces"], call["invoice"]["credited"], call["invoice"]["paid"]) =
-            (json!("R-1"), json!(100), json!(paid));
-        call
-    };
-    for paid in [-1, 901] {
-        assert_eq!(refusal(&in_part(paid)), "supplier-invoice.part");
-    }
-    for (paid, open) in [(900, -100), (800, 0), (300, 500)] {
-        buyer.call(in_part(paid));
-        assert_eq!(list()["rows"][0]["invoice"]["open"], open);
-        assert_eq!(reminds(), open > 0);
-        let unpaid = json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 });
-        assert_eq!(buyer.call(unpaid)["total"], u8::from(open != 0));
-    }
-
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": first, "number": "R-1", "paid": true }));
     let mut corrected = entry(first, "R-7", 950);
     corrected["replaces"] = json!("R-1");
@@ -80,4 +63,48 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
     assert_eq!(list()["total"], 1);
     buyer.call(void);
     crate::testing::read_model::assert_equals_rebuilt(buyer.app());
+}
+
+#[test]
+fn postings_change_what_is_open() {
+    let buyer = &firm("Rhein Import", "DE");
+    let supplier = partner(buyer, "S", "Wuyi Tea", "CN");
+    product(buyer, "POT", "Teapot");
+    let purchase = &order(buyer, "purchase", &supplier, "POT");
+    buyer.call(entry(purchase, "R-1", 900));
+    let refusal = |call: Value| buyer.app().call(call).unwrap_err()["code"].take();
+    let list = |unpaid: bool| {
+        buyer.call(json!({ "call": "supplier-invoices", "unpaid": unpaid, "text": "", "offset": 0, "limit": 9 }))
+    };
+    let post = |kind: &str, amount: i64| {
+        json!({ "call": "supplier-posting-add", "order": purchase, "number": "R-1",
+            "posting": { "kind": kind, "day": "2020-01-05", "amount": amount } })
+    };
+    for (kind, amount, open) in [
+        ("payment", 450, 450),
+        ("payment", 450, 0),
+        ("credit-note", 100, -100),
+        ("refund", 100, 0),
+    ] {
+        buyer.call(post(kind, amount));
+        assert_eq!(list(false)["rows"][0]["invoice"]["open"], open);
+        assert_eq!(list(true)["total"], u8::from(open != 0));
+        let home = buyer.call(json!({ "call": "home" })).to_string();
+        assert_eq!(home.contains("supplier-invoice-overdue"), open > 0);
+    }
+    for (kind, amount) in [("payment", 0), ("payment", 901), ("credit-note", 801), ("refund", 801)] {
+        assert_eq!(refusal(post(kind, amount)), "supplier-invoice.part");
+    }
+    let mut ahead = post("payment", 1);
+    ahead["posting"]["day"] = json!("2099-01-01");
+    assert_eq!(refusal(ahead), "billing.future-day");
+
+    let mut corrected = entry(purchase, "R-1", 950);
+    corrected["replaces"] = json!("R-1");
+    buyer.call(corrected.clone());
+    assert_eq!(list(true)["open"][0]["amount"], 50);
+    corrected["invoice"]["total"]["currency"] = json!("EUR");
+    assert_eq!(refusal(corrected), "supplier-invoice.currency");
+    buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "R-1", "paid": true }));
+    assert_eq!(refusal(post("credit-note", 1)), "supplier-invoice.marked");
 }

@@ -4257,6 +4257,32 @@ replaces?: string,
  * Accept a number that another purchase from this supplier has.
  */
 allow_repeat?: boolean, }
+| { "call": "supplier-posting-add", 
+/**
+ * Its purchase.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * What to add.
+ */
+posting: Posting, }
+| { "call": "supplier-posting-remove", 
+/**
+ * Its purchase.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * Its key in the invoice's `postings`.
+ */
+id: string, }
 | { "call": "sender-code", }
 | { "call": "review-purchase-receipt", 
 /**
@@ -17333,6 +17359,22 @@ lat_e6: number,
  */
 lon_e6: number, };
 
+export type Posting = { 
+/**
+ * Which of them.
+ */
+kind: PostingKind, 
+/**
+ * Its date; today at the latest.
+ */
+day: string, 
+/**
+ * Above zero, in minor units of the invoice's currency.
+ */
+amount: number, };
+
+export type PostingKind = "payment" | "credit-note" | "refund";
+
 export type PrefilledCell = { 
 /**
  * Its path, as used in findings: `declaration.lines.0.tariff`.
@@ -19059,6 +19101,8 @@ export type Replies = {
 "supplier-invoices": SupplierInvoicePage,
 "supplier-invoice-mark": SignResult,
 "supplier-invoice-save": SignResult,
+"supplier-posting-add": SignResult,
+"supplier-posting-remove": SignResult,
 "sender-code": string,
 "review-purchase-receipt": Review,
 "partner-mail-answer": null,
@@ -22085,7 +22129,11 @@ is_entered: boolean,
 /**
  * True if two computers have changed it while apart, until it is saved again.
  */
-has_conflict?: boolean, };
+has_conflict?: boolean, 
+/**
+ * Those of an entered invoice, by id.
+ */
+postings: { [key in string]: Posting }, };
 
 export type SupplierInvoiceInput = { 
 /**
@@ -22103,15 +22151,7 @@ due: string,
 /**
  * What it asks for this purchase.
  */
-total: Money, 
-/**
- * What credit notes take off, in minor units.
- */
-credited?: number, 
-/**
- * The sum of our part payments, in minor units.
- */
-paid?: number, };
+total: Money, };
 
 export type SupplierInvoicePage = { 
 /**

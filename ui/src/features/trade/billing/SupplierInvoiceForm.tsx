@@ -14,9 +14,7 @@ import { CURRENCIES } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { dayText, moneyText, Parser, TextField } from "./inputs";
 
-const REQUIRED = ["number", "day", "due", "total"] as const;
-const PARTS = ["paid", "credited", "payment"] as const;
-const FIELDS = [...REQUIRED, ...PARTS];
+const FIELDS = ["number", "day", "due", "total"] as const;
 
 interface Props {
   order: string;
@@ -25,40 +23,42 @@ interface Props {
   replaces?: StatedInvoice;
 }
 
-const amountText = (amount: number | undefined, currency: string) => (amount ? moneyText(amount, currency) : "");
-
 const storedValues = ({ currency, replaces }: Props) => ({
   number: replaces?.number ?? "",
   day: dayText(replaces?.day ?? null),
   due: dayText(replaces?.due ?? null),
-  total: amountText(replaces?.total, currency),
-  paid: amountText(replaces && replaces.total - replaces.credited - replaces.open, currency),
-  credited: amountText(replaces?.credited, currency),
-  payment: "",
+  total: replaces ? moneyText(replaces.total, currency) : "",
   currency,
 });
 
 function parse(typed: ReturnType<typeof storedValues>) {
   const parser = new Parser();
-  for (const name of REQUIRED) if (!typed[name].trim()) parser.fail(name, "required");
+  for (const name of FIELDS) if (!typed[name].trim()) parser.fail(name, "required");
   const total = { amount: parser.money("total", typed.total, typed.currency) ?? 0, currency: typed.currency };
   const [day = "", due = ""] = [parser.day("day", typed.day), parser.day("due", typed.due)];
-  const [before = 0, credited, payment = 0] = PARTS.map((name) => parser.money(name, typed[name], typed.currency));
-  const paid = before + payment;
-  if (payment && paid > total.amount) parser.fail("payment", "supplier-invoice.overpaid");
-  return { invoice: { number: typed.number, day, due, total, paid, credited }, problems: parser.problems };
+  return { invoice: { number: typed.number, day, due, total }, problems: parser.problems };
 }
 
-function RemoveButton({ number, onRemove }: { number: string; onRemove(): void }) {
+/** Asks once more, with `confirmation` as its text. */
+export function RemoveButton({
+  confirmation,
+  size,
+  onRemove,
+}: {
+  confirmation: string;
+  size?: "xs";
+  onRemove(): void;
+}) {
   const { t } = useTranslation();
   const [isConfirming, setConfirming] = useState(false);
   return (
     <Button
       color="red"
+      size={size}
       variant={isConfirming ? "filled" : "default"}
       onClick={isConfirming ? onRemove : () => setConfirming(true)}
     >
-      {isConfirming ? t("supplier-invoice.remove", { number }) : t("forms.remove")}
+      {isConfirming ? confirmation : t("forms.remove")}
     </Button>
   );
 }
@@ -71,7 +71,7 @@ function useEdits(stored: ReturnType<typeof storedValues>) {
     const parser = new Parser();
     for (const name of FIELDS)
       if (name in edits && seen[name] !== stored[name])
-        parser.fail(name, "supplier-invoice.changed", { value: stored[name] || "0" });
+        parser.fail(name, "supplier-invoice.changed", { value: stored[name] });
     setSeen(stored);
     return parser.problems;
   };
@@ -102,7 +102,7 @@ function InvoiceForm(props: Props & { onSaved(): void; onEdited(): void }) {
   );
   return (
     <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
-      {props.replaces ? field("payment") : <Hint>{t("supplier-invoice.why")}</Hint>}
+      {!props.replaces && <Hint>{t("supplier-invoice.why")}</Hint>}
       {field("number")}
       <SimpleGrid cols={2}>
         {(["day", "due", "total"] as const).map(field)}
@@ -113,8 +113,6 @@ function InvoiceForm(props: Props & { onSaved(): void; onEdited(): void }) {
           onChange={(currency) => currency && set({ currency })}
           allowDeselect={false}
         />
-        {field("paid")}
-        {field("credited")}
       </SimpleGrid>
       <ErrorBanner error={FIELDS.every((name) => name !== error?.field) && error} />
       <ButtonRow>
@@ -126,7 +124,12 @@ function InvoiceForm(props: Props & { onSaved(): void; onEdited(): void }) {
             {t("supplier-invoice.repeat")}
           </Button>
         )}
-        {request.replaces && <RemoveButton number={request.replaces} onRemove={() => isPending || mutate(request)} />}
+        {request.replaces && (
+          <RemoveButton
+            confirmation={t("supplier-invoice.remove", { number: request.replaces })}
+            onRemove={() => isPending || mutate(request)}
+          />
+        )}
       </ButtonRow>
     </SubmitForm>
   );

@@ -29,11 +29,12 @@ import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { PURCHASE_PAGE_SIZE } from "./purchaseInvoices";
 import { SupplierInvoiceButton } from "./SupplierInvoiceForm";
+import { PostingsDialog } from "./SupplierPostings";
 
 const PAGE_SIZE = 25;
 const COLUMNS = ["columns.number", "columns.date", "billing.due", "billing.total", "billing.credited", "billing.open"];
 
-function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boolean }) {
+function InvoiceRow({ row, namesOrder, onPost }: { row: SupplierInvoice; namesOrder: boolean; onPost(): void }) {
   const { t, f } = useLocale();
   const { order, is_marked_paid: isPaid } = row;
   const { number, day, due, currency, total, credited, open } = row.invoice;
@@ -60,7 +61,14 @@ function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boo
       </td>
       <td>
         <ButtonRow>
-          {(open > 0 || isPaid) && (
+          {row.is_entered && (
+            <WhenUnlocked>
+              <SecondaryButton onClick={onPost} data-testid="supplier-postings">
+                {t("supplier-invoice.postings")}
+              </SecondaryButton>
+            </WhenUnlocked>
+          )}
+          {((open > 0 && !row.is_entered) || isPaid) && (
             <WhenUnlocked>
               <SecondaryButton
                 loading={isPending}
@@ -77,15 +85,23 @@ function InvoiceRow({ row, namesOrder }: { row: SupplierInvoice; namesOrder: boo
   );
 }
 
-export function SupplierInvoices({
-  order,
-  unpaid = false,
-  text = "",
-}: {
+interface Filter {
   order?: string;
   unpaid?: boolean;
   text?: string;
-}) {
+}
+
+export function SupplierInvoices(filter: Filter) {
+  const [opened, setOpened] = useState<SupplierInvoice>();
+  return (
+    <>
+      <InvoiceTable {...filter} onPost={setOpened} />
+      {opened && <PostingsDialog row={opened} onClose={() => setOpened(undefined)} />}
+    </>
+  );
+}
+
+function InvoiceTable({ order, unpaid = false, text = "", onPost }: Filter & { onPost(row: SupplierInvoice): void }) {
   const { t, f } = useLocale();
   const [offset, setOffset] = useState(0);
   const limit = order ? PURCHASE_PAGE_SIZE : PAGE_SIZE;
@@ -102,13 +118,19 @@ export function SupplierInvoices({
         <TableHead columns={[...COLUMNS.map((key) => t(key)), null]} />
         <tbody>
           {rows.map((row) => (
-            <InvoiceRow key={`${row.order} ${row.invoice.number}`} row={row} namesOrder={!order} />
+            <InvoiceRow
+              key={`${row.order} ${row.invoice.number}`}
+              row={row}
+              namesOrder={!order}
+              onPost={() => onPost(row)}
+            />
           ))}
         </tbody>
       </BillTable>
       <Pager offset={offset} size={limit} total={total} onTurn={setOffset} />
       <Hint>
-        {t("partner-file.invoices")} {rows.some((row) => row.is_entered) && t("supplier-invoice.parts")}
+        {rows.some((row) => !row.is_entered) && t("partner-file.invoices")}{" "}
+        {rows.some((row) => row.is_entered) && t("supplier-invoice.parts")}
       </Hint>
     </>
   );

@@ -8,13 +8,13 @@ import { useSession } from "../../../shared/session";
 /** The largest page of the call. */
 export const PURCHASE_PAGE_SIZE = 500;
 
+export const invoicesOfPurchase = (order: string) =>
+  ({ call: "supplier-invoices", order, unpaid: false, text: "", offset: 0, limit: PURCHASE_PAGE_SIZE }) as const;
+
 export function usePurchaseInvoices(view: OrderView) {
   const applies = useSession().party === idOf(view.buyer) && "partner" in view.seller;
   const balance = useCall({ call: "billing", subject: view.subject }).data?.order;
-  const { data } = useCall(
-    { call: "supplier-invoices", order: view.subject, unpaid: false, text: "", offset: 0, limit: PURCHASE_PAGE_SIZE },
-    { enabled: applies },
-  );
+  const { data } = useCall(invoicesOfPurchase(view.subject), { enabled: applies });
   const rows = data?.rows ?? [];
   const invoiced = rows.reduce((sum, { invoice }) => sum + invoice.total - invoice.credited, 0);
   // What is credited in part is not invoiced again.

@@ -11,7 +11,7 @@ import * as M from "./fixtures";
 
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
 
-function renderPaid(total: number, parts = {}) {
+function renderPaid(total: number, parts = {}, row = {}) {
   const order = { currency: "EUR", total: 900, invoiced: 0, uninvoiced: 900, deposits: [] };
   const invoice = {
     number: "R-1",
@@ -22,7 +22,9 @@ function renderPaid(total: number, parts = {}) {
     credited: 0,
     open: total,
   };
-  const rows = () => [{ invoice: { ...invoice, ...parts }, order: M.ORDER, is_entered: true, is_marked_paid: true }];
+  const rows = () => [
+    { invoice: { ...invoice, ...parts }, order: M.ORDER, is_entered: true, is_marked_paid: true, postings: {}, ...row },
+  ];
   return renderApp(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail(PURCHASE),
     billing: () => ({ order, invoices: [], bank: null }),
@@ -66,24 +68,28 @@ it("shows a paid purchase as paid, and removes its invoice", async () => {
   await waitFor(() => expect(requestsOf(transport, "supplier-invoice-save")).toEqual([removal]));
 });
 
-it("adds a payment to the earlier ones", async () => {
-  const transport = renderPaid(900, { credited: 100, open: 500 });
-  fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
-  expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("done");
-  fireEvent.change(await screen.findByTestId("field-credited"), { target: { value: "2" } });
-  fireEvent.change(screen.getByTestId("field-payment"), { target: { value: "1" } });
-  fireEvent.click(screen.getByTestId("supplier-invoice-save"));
+it.each([
+  [500, "payment"],
+  [-500, "refund"],
+])("proposes to settle %i with a %s, and removes an earlier payment", async (open, kind) => {
+  const postings = { a1: { kind: "payment", day: "2020-01-05", amount: 400 } };
+  const transport = renderPaid(900, { open }, { postings, is_marked_paid: false });
+  fireEvent.click(await screen.findByTestId("supplier-postings"));
+  fireEvent.click(await screen.findByText("Remove"));
+  fireEvent.click(screen.getByText("Yes, remove"));
+  await waitFor(() => expect(requestsOf(transport, "supplier-posting-remove")).toMatchObject([{ id: "a1" }]));
+  fireEvent.click(screen.getByTestId("posting-save"));
   await waitFor(() =>
-    expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([{ invoice: { paid: 400, credited: 200 } }]),
+    expect(requestsOf(transport, "supplier-posting-add")).toMatchObject([{ posting: { kind, amount: 500 } }]),
   );
 });
 
-it("does not overwrite a sum that a colleague has just changed", async () => {
-  const parts = { credited: 100, open: 800 };
+it("does not overwrite an amount that a colleague has just changed", async () => {
+  const parts = { total: 900 };
   const transport = renderPaid(900, parts);
   fireEvent.click(await screen.findByTestId("supplier-invoice-correct"));
-  fireEvent.change(await screen.findByTestId("field-credited"), { target: { value: "2" } });
-  Object.assign(parts, { credited: 400, open: 500 });
+  fireEvent.change(await screen.findByTestId("field-total"), { target: { value: "2" } });
+  Object.assign(parts, { total: 400 });
   act(() => transport.emit({ event: "touched", subjects: [] }));
   await waitFor(() => expect(screen.getByTestId("stated-invoices")).toHaveTextContent("4.00"));
   fireEvent.click(screen.getByTestId("supplier-invoice-save"));
