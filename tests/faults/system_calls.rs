@@ -67,13 +67,18 @@ fn assert_recovered(ledger: &Path, logged: &[Hash], before: &[Vec<Value>]) {
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
 fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
+    // Each recovery checks the whole ledger, so that one ledger for all would take quadratic time.
+    const KILLS_PER_LEDGER: usize = 10;
     let mut rng = SeededRng::new("system calls");
     let kills = if is_long_run() { 200 } else { 6 };
-    let (mut logged, mut killed) = (Vec::new(), 0);
+    let mut logged = Vec::new();
     let scratch = TempFolder::new("system-calls");
-    let ledger = scratch.join("ledger");
-    create_ledger(&ledger);
     for kill in 0..kills {
+        let ledger = scratch.join(&format!("ledger-{}", kill / KILLS_PER_LEDGER));
+        if kill % KILLS_PER_LEDGER == 0 {
+            create_ledger(&ledger);
+            logged.clear();
+        }
         let (calls, end) = if kill % 2 == 0 {
             ("pwrite64", MAX_WRITE_INDEX)
         } else {
@@ -85,9 +90,8 @@ fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
         assert!(!output.status.success(), "{calls} {fault}: it was not killed");
         logged.extend(parse_acks(&String::from_utf8(output.stdout).unwrap()));
         assert_recovered(&ledger, &logged, &before);
-        killed += 1;
     }
-    println!("killed at {killed} system calls, {} acknowledgements", logged.len());
+    println!("killed at {kills} system calls");
 }
 
 #[test]
