@@ -53,11 +53,17 @@ export function localiseDateInput(text: string): string {
   return i18next.language === "de" ? text.replace(/^(\d{4})-(\d\d)-(\d\d)/, "$3.$2.$1") : text;
 }
 
+/** `3.11.26` has its day first only in German; in China the year comes first. */
+const withCentury = (text: string) =>
+  i18next.language === "de"
+    ? text.replace(/^(\d\d?\.\d\d?\.)([0-5]\d)(?=\s|,|$)/, (_, day, year) => `${day}20${year}`)
+    : text;
+
 const pad2 = (digits: string | number) => String(digits).padStart(2, "0");
 
 /** Parses a date with an optional time; null if it is invalid or ambiguous. */
 export function parseDate(text: string): ParsedDate | null {
-  const input = text.normalize("NFKC").trim();
+  const input = withCentury(text.normalize("NFKC").trim());
   for (const [pattern, read] of DATE_FORMATS) {
     const match = pattern.exec(input);
     if (!match) continue;

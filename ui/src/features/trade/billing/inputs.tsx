@@ -54,7 +54,7 @@ export class Parser {
 
   day(field: string, text: string | undefined): string | undefined {
     if (text === undefined) return undefined;
-    return parseDate(text)?.day ?? this.fail(field, "billing.day", { value: `“${text}”` });
+    return parseDate(text)?.day ?? this.fail(field, "billing.day", { value: text });
   }
 }
 
