@@ -4,14 +4,16 @@ import { Button, SimpleGrid } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { StatedInvoice, UserError } from "../../../api/generated";
-import { useRefreshingMutation } from "../../../api/hooks";
+import { useRefreshingMutation, useSubject } from "../../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton, SubmitForm } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
+import { parseDate } from "../../../shared/form/dates";
 import { HelpTopic } from "../../../shared/help";
 import { CURRENCIES } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { termsOf } from "../sales/prefill";
 import { dayText, moneyText, Parser, TextField } from "./inputs";
 
 const FIELDS = ["number", "day", "due", "total"] as const;
@@ -75,12 +77,29 @@ function useEdits(stored: ReturnType<typeof storedValues>) {
     setSeen(stored);
     return parser.problems;
   };
-  return { typed: { ...stored, ...edits }, edit: (change: object) => setEdits({ ...edits, ...change }), takeConflicts };
+  return {
+    values: { ...stored, ...edits },
+    edits,
+    edit: (change: object) => setEdits({ ...edits, ...change }),
+    takeConflicts,
+  };
+}
+
+/** The due day of an invoice of this date, if the purchase's terms count all of it from that date; else empty. */
+function useProposedDue(order: string, dayInput: string): string {
+  const [detail, day] = [useSubject(order).data, parseDate(dayInput)?.day];
+  if (detail?.view.type !== "order" || !day) return "";
+  const { schedule, payment_text: text } = termsOf(detail, detail.view);
+  const [first, second] = schedule ?? [{ due: "net", days: detail.view.periods?.payment }];
+  if (text || second || first?.due !== "net" || first.days === undefined) return "";
+  return dayText(new Date(Date.parse(day) + first.days * 86_400_000).toISOString().slice(0, 10));
 }
 
 function InvoiceForm(props: Props & { onSaved(): void; onEdited(): void }) {
   const { t } = useTranslation();
-  const { typed, edit, takeConflicts } = useEdits(storedValues(props));
+  const { values, edits, edit, takeConflicts } = useEdits(storedValues(props));
+  const due = useProposedDue(props.order, values.day);
+  const typed = props.replaces || "due" in edits ? values : { ...values, due };
   const [unparsed, setUnparsed] = useState<UserError[]>([]);
   const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save">(props.onSaved);
   const request = { call: "supplier-invoice-save", order: props.order, replaces: props.replaces?.number } as const;
