@@ -387,7 +387,7 @@ fn payments_and_corrections_of_a_suppliers_invoice_all_count() {
         json!({ "call": "supplier-invoice-save", "order": order, "replaces": replaces, "invoice": { "number": number,
             "day": "2020-01-01", "due": "2020-02-01", "total": { "amount": 900, "currency": "USD" } } })
     };
-    let payment = json!({ "call": "supplier-posting-add", "order": order, "number": "R-1",
+    let payment = json!({ "call": "supplier-posting-add", "order": order, "number": "R-1", "confirmed": true,
         "posting": { "kind": "payment", "day": "2020-01-05", "amount": 200 } });
     let list = json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 });
     let settled = |office: &Office, open: i64, number: &str| {

@@ -110,8 +110,11 @@ calls!(
         number: String,
         /// What to add.
         posting: Posting,
+        /// Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
+        #[ts(optional)]
+        confirmed: Option<bool>,
     ) -> Result<SignResult> {
-        super::postings::add(workspace, &order, &number, posting)
+        super::postings::add(workspace, &order, &number, posting, confirmed == Some(true))
     }
 
     /// Remove a payment, credit note or refund from an entered invoice; signs at once.

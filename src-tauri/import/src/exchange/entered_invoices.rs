@@ -53,8 +53,8 @@ impl EnteredInvoice {
     }
 
     pub fn correct(&mut self, invoice: StatedInvoice) -> Result<()> {
-        if invoice.currency != self.invoice.currency && !self.postings.current().is_empty() {
-            return Err(ErrorCode::SupplierInvoiceCurrency.with("value", &self.invoice.currency));
+        if invoice.currency != self.invoice.currency {
+            self.postings.check_empty()?;
         }
         self.corrections = self.corrections.saturating_add((invoice != self.invoice).into());
         (self.invoice, self.has_conflict) = (invoice, false);

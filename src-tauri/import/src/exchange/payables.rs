@@ -101,24 +101,27 @@ fn derive_invoice(derivation: &Derivation<'_>, listed: &SupplierInvoice) -> Resu
     if is_unsettled(listed) {
         derivation.relate_ranked(LISTED, UNPAID, due.num_days_from_ce().into(), data);
     }
-    if !is_unpaid(listed) {
+    if !is_unpaid(listed) && !awaits_refund(listed) {
         return Ok(());
     }
     let open = Money {
-        amount: invoice.open,
+        amount: invoice.open.saturating_abs(),
         currency: invoice.currency.clone(),
     };
     let time = days::end_of(due).ok().map(|time| time.to_string());
-    let code = if derivation.is_day_past(due) {
-        "supplier-invoice-overdue"
+    let (code, column, time) = if awaits_refund(listed) {
+        ("supplier-refund", HomeColumn::Waiting, None)
+    } else if derivation.is_day_past(due) {
+        ("supplier-invoice-overdue", HomeColumn::Now, time)
+    } else if derivation.is_day_past(due.checked_sub_days(NOTICE).unwrap_or(due)) {
+        ("supplier-invoice", HomeColumn::Now, time)
     } else {
-        "supplier-invoice"
+        ("supplier-invoice", HomeColumn::Watch, time)
     };
     let mut entry = money_reminder(code, derivation.row, time, &open);
     entry.names.insert("party".to_owned(), listed.supplier.clone());
     entry.values.insert("invoice".to_owned(), invoice.number.clone());
-    let is_near = derivation.is_day_past(due.checked_sub_days(NOTICE).unwrap_or(due));
-    derivation.add_task(if is_near { HomeColumn::Now } else { HomeColumn::Watch }, entry);
+    derivation.add_task(column, entry);
     Ok(())
 }
 
@@ -126,9 +129,13 @@ const fn is_unpaid(listed: &SupplierInvoice) -> bool {
     listed.invoice.open > 0 && !listed.is_marked_paid
 }
 
-/// Unpaid, or entered with a refund to come.
+const fn awaits_refund(listed: &SupplierInvoice) -> bool {
+    listed.is_entered && listed.invoice.open < 0 && !listed.is_marked_paid
+}
+
+/// Half an invoice looks like all of it if two computers have each entered that payment.
 const fn is_unsettled(listed: &SupplierInvoice) -> bool {
-    is_unpaid(listed) || (listed.is_entered && listed.invoice.open < 0 && !listed.is_marked_paid)
+    is_unpaid(listed) || awaits_refund(listed) || listed.has_conflict.is_some()
 }
 
 /// Whether the supplier has become a member and we read the invoice itself.
@@ -319,7 +326,7 @@ pub(super) fn save(
         }
         match (at, invoice) {
             (Some(at), Some(invoice)) => entries[at].correct(invoice)?,
-            (Some(at), None) => drop(entries.remove(at)),
+            (Some(at), None) => entries.remove(at).postings.check_empty()?,
             (None, Some(invoice)) => entries.push(EnteredInvoice::new(invoice)?),
             (None, None) => return Err(ErrorCode::SalesMissing.at("invoice")),
         }

@@ -6,9 +6,13 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use trade::billing::query::invoice::MAX_BILLED;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::signing::types::SignResult;
+
+/// How long before its invoice a payment is taken without a question.
+const USUAL_ADVANCE_DAYS: i64 = 183;
 
 /// By random id, so that equal postings of two computers stay two. A removed one keeps its id, or a colleague's
 /// version would bring it back.
@@ -48,17 +52,45 @@ impl Postings {
         }
     }
 
-    /// An invoice may really be paid twice, so only the single payment is limited.
-    fn max_amount(&self, kind: PostingKind, total: i64) -> i64 {
-        match kind {
-            PostingKind::Payment => total,
-            PostingKind::CreditNote => total - self.sum(kind),
-            PostingKind::Refund => self.net_paid(),
+    pub fn check_empty(&self) -> Result<()> {
+        match self.0.values().flatten().next() {
+            Some(_) => Err(ErrorCode::SupplierInvoiceHasPostings.into()),
+            None => Ok(()),
+        }
+    }
+
+    fn check_amount(&self, &Posting { kind, amount, .. }: &Posting, total: i64) -> Result<()> {
+        let code = match kind {
+            _ if !(1..=MAX_BILLED).contains(&amount) => ErrorCode::BillingAmount,
+            PostingKind::CreditNote if amount > total - self.sum(kind) => ErrorCode::SupplierInvoiceOvercredited,
+            PostingKind::Refund if amount > self.net_paid() => ErrorCode::SupplierInvoiceOverrefunded,
+            _ => return Ok(()),
+        };
+        Err(code.at("amount"))
+    }
+
+    /// Refuses what can be true, but is more often a typing error or a colleague's entry.
+    fn check_plausible(&self, posting: &Posting, invoice: &StatedInvoice) -> Result<()> {
+        let advance = days::parse_day(&invoice.day, "day")? - days::parse_day(&posting.day, "day")?;
+        if self.0.values().flatten().any(|known| known == posting) {
+            Err(ErrorCode::SupplierPostingRepeated.into())
+        } else if posting.kind == PostingKind::Payment && posting.amount > self.applied_to(invoice).open {
+            Err(ErrorCode::SupplierPostingOverpaid.into())
+        } else if advance.num_days() > USUAL_ADVANCE_DAYS {
+            Err(ErrorCode::SupplierPostingEarly.into())
+        } else {
+            Ok(())
         }
     }
 }
 
-pub(super) fn add(workspace: &Workspace, purchase: &Subject, number: &str, mut posting: Posting) -> Result<SignResult> {
+pub(super) fn add(
+    workspace: &Workspace,
+    purchase: &Subject,
+    number: &str,
+    mut posting: Posting,
+    confirmed: bool,
+) -> Result<SignResult> {
     let day = days::parse_day(&posting.day, "day")?;
     if day > days::today(workspace) {
         return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
@@ -70,10 +102,12 @@ pub(super) fn add(workspace: &Workspace, purchase: &Subject, number: &str, mut p
         if entry.is_paid {
             return Err(ErrorCode::SupplierInvoiceMarked.into());
         }
-        if !(1..=entry.postings.max_amount(posting.kind, entry.invoice.total)).contains(&posting.amount) {
-            return Err(ErrorCode::SupplierInvoicePart.at("amount"));
+        entry.postings.check_amount(&posting, entry.invoice.total)?;
+        if !confirmed {
+            entry.postings.check_plausible(&posting, &entry.invoice)?;
         }
-        entry.postings.0.insert(new_id()?, Some(posting));
+        let id = format!("{:04}-{}", entry.postings.0.len(), new_id()?);
+        entry.postings.0.insert(id, Some(posting));
         Ok(())
     })
 }

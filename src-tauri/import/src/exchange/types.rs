@@ -212,7 +212,7 @@ pub struct SupplierInvoice {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub has_conflict: Option<bool>,
-    /// Those of an entered invoice, by id.
+    /// Those of an entered invoice, by ids that sort in the order of entry.
     #[serde(default)]
     pub postings: std::collections::BTreeMap<String, Posting>,
 }

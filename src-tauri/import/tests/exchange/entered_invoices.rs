@@ -80,9 +80,12 @@ fn postings_change_what_is_open() {
         json!({ "call": "supplier-posting-add", "order": purchase, "number": "R-1",
             "posting": { "kind": kind, "day": "2020-01-05", "amount": amount } })
     };
+    let mut early = post("payment", 1);
+    early["posting"]["day"] = json!("2010-01-05");
+    assert_eq!(refusal(early), "supplier-posting.early");
     for (kind, amount, open) in [
-        ("payment", 450, 450),
-        ("payment", 450, 0),
+        ("payment", 200, 700),
+        ("payment", 700, 0),
         ("credit-note", 100, -100),
         ("refund", 100, 0),
     ] {
@@ -91,10 +94,22 @@ fn postings_change_what_is_open() {
         assert_eq!(list(true)["total"], u8::from(open != 0));
         let home = buyer.call(json!({ "call": "home" })).to_string();
         assert_eq!(home.contains("supplier-invoice-overdue"), open > 0);
+        assert_eq!(home.contains("supplier-refund"), open < 0);
     }
-    for (kind, amount) in [("payment", 0), ("payment", 901), ("credit-note", 801), ("refund", 801)] {
-        assert_eq!(refusal(post(kind, amount)), "supplier-invoice.part");
+    let postings = list(false)["rows"][0]["postings"].take();
+    let kinds = Vec::from_iter(postings.as_object().unwrap().values().map(|posting| &posting["kind"]));
+    assert_eq!(kinds, ["payment", "payment", "credit-note", "refund"]);
+    for (kind, amount, code) in [
+        ("payment", 0, "billing.amount"),
+        ("payment", 1, "supplier-posting.overpaid"),
+        ("payment", 200, "supplier-posting.repeated"),
+        ("credit-note", 801, "supplier-invoice.overcredited"),
+        ("refund", 801, "supplier-invoice.overrefunded"),
+    ] {
+        assert_eq!(refusal(post(kind, amount)), code);
     }
+    let removal = json!({ "call": "supplier-invoice-save", "order": purchase, "replaces": "R-1" });
+    assert_eq!(refusal(removal), "supplier-invoice.has-postings");
     let mut ahead = post("payment", 1);
     ahead["posting"]["day"] = json!("2099-01-01");
     assert_eq!(refusal(ahead), "billing.future-day");
@@ -104,7 +119,7 @@ fn postings_change_what_is_open() {
     buyer.call(corrected.clone());
     assert_eq!(list(true)["open"][0]["amount"], 50);
     corrected["invoice"]["total"]["currency"] = json!("EUR");
-    assert_eq!(refusal(corrected), "supplier-invoice.currency");
+    assert_eq!(refusal(corrected), "supplier-invoice.has-postings");
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "R-1", "paid": true }));
     assert_eq!(refusal(post("credit-note", 1)), "supplier-invoice.marked");
 }

@@ -4269,7 +4269,11 @@ number: string,
 /**
  * What to add.
  */
-posting: Posting, }
+posting: Posting, 
+/**
+ * Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
+ */
+confirmed?: boolean, }
 | { "call": "supplier-posting-remove", 
 /**
  * Its purchase.
@@ -22131,7 +22135,7 @@ is_entered: boolean,
  */
 has_conflict?: boolean, 
 /**
- * Those of an entered invoice, by id.
+ * Those of an entered invoice, by ids that sort in the order of entry.
  */
 postings: { [key in string]: Posting }, };
 

@@ -12,6 +12,7 @@ import { openForm } from "../../../shared/form/open";
 import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { ExcessWarning } from "./ExcessWarning";
 import { DEPOSIT_KIND } from "./kinds";
 import { usePurchaseInvoices } from "./purchaseInvoices";
 import { SupplierInvoiceButton } from "./SupplierInvoiceForm";
@@ -119,7 +120,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
             [t("billing.uninvoiced"), money(sums?.uninvoiced)],
           ]}
         />
-        {purchase.excess > 0 && <Warning>{t("supplier-invoice.excess", { amount: money(purchase.excess) })}</Warning>}
+        {isKeptByUs && <ExcessWarning order={view.subject} />}
         {isKeptByUs && <SupplierInvoices order={view.subject} />}
         {order && order.deposits.length > 0 && (
           <PaymentTable

@@ -12,6 +12,7 @@ import { Dialog } from "../../../shared/controls";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
+import { ExcessWarning } from "./ExcessWarning";
 import { dayText, moneyText, Parser, TextField } from "./inputs";
 import { invoicesOfPurchase } from "./purchaseInvoices";
 import { RemoveButton } from "./SupplierInvoiceForm";
@@ -71,16 +72,18 @@ function PostingForm({ row: { order, invoice }, onClose }: Props) {
     setUnparsed([]);
     if (error) reset();
   };
-  const save = () => {
+  const save = (confirmed: boolean) => {
     const parser = new Parser();
     const [day = "", amount = 0] = [parser.day("day", typed.day), parser.money("amount", typed.amount, currency)];
     setUnparsed(parser.problems);
     if (parser.problems.length || isPending) return;
-    mutate({ call: "supplier-posting-add", order, number, posting: { kind, day, amount } });
+    // A confirmation is for these values, whatever is outstanding by then.
+    setEdits({ ...typed, kind });
+    mutate({ call: "supplier-posting-add", order, number, posting: { kind, day, amount }, confirmed });
   };
   const shared = { problems: error ? [error] : unparsed, set };
   return (
-    <SubmitForm onSubmit={save} className="sr-bill-stack">
+    <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
       <SimpleGrid cols={3}>
         <Select
           label={t("supplier-invoice.kind")}
@@ -97,6 +100,11 @@ function PostingForm({ row: { order, invoice }, onClose }: Props) {
         <Button type="submit" loading={isPending} data-testid="posting-save">
           {t("forms.save")}
         </Button>
+        {error?.code.startsWith("supplier-posting.") && (
+          <Button variant="default" onClick={() => save(true)}>
+            {t("supplier-invoice.repeat")}
+          </Button>
+        )}
       </ButtonRow>
     </SubmitForm>
   );
@@ -116,10 +124,11 @@ export function PostingsDialog({ row: opened, onClose }: Props) {
       <div className="sr-bill-stack">
         <Facts
           items={[
-            [t("supplier-invoice.total"), f.money({ amount: total, currency })],
+            [t("billing.total"), f.money({ amount: total, currency })],
             [t(open < 0 ? "supplier-invoice.refund" : "billing.open"), rest],
           ]}
         />
+        <ExcessWarning order={row.order} />
         <PostingTable row={row} />
         {row.is_marked_paid ? (
           <Hint>{t("errors.supplier-invoice.marked")}</Hint>

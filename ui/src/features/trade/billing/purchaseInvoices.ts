@@ -28,7 +28,6 @@ export function usePurchaseInvoices(view: OrderView) {
     applies,
     rows,
     sums: isComparable ? { invoiced, uninvoiced: Math.max(balance.uninvoiced - charged, 0) } : undefined,
-    excess: isComparable && rows.length > 0 ? Math.max(invoiced - balance.uninvoiced, 0) : 0,
     isPaid: invoiced > 0 && isCovered && data?.open.length === 0,
   };
 }

@@ -29,6 +29,7 @@ function renderPaid(total: number, parts = {}, row = {}) {
     open: () => M.orderDetail(PURCHASE),
     billing: () => ({ order, invoices: [], bank: null }),
     "supplier-invoices": () => ({ rows: rows(), total: 1, open: [] }),
+    "supplier-posting-add": () => Promise.reject({ code: "supplier-posting.repeated", values: {}, retry: false }),
     "supplier-invoice-save": () =>
       Promise.reject({
         code: "supplier-invoice.elsewhere",
@@ -45,11 +46,11 @@ it("enters the invoice for the rest, and repeats a number only when told to", as
   expect(screen.getByTestId("order-invoices")).toHaveTextContent(/InvoicedEUR.3\.00Not invoiced yetEUR.6\.00/);
   expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("next");
   fireEvent.click(screen.getByText("Enter supplier invoice"));
-  for (const [name, value] of Object.entries({ number: "R-2", day: "2020-03-01", due: "2020-04-01", total: "6" }))
+  for (const [name, value] of Object.entries({ number: "R-2", day: "2020-03-02", total: "6" }))
     fireEvent.change(await screen.findByTestId(`field-${name}`), { target: { value } });
   fireEvent.click(screen.getByTestId("supplier-invoice-save"));
   fireEvent.click(await screen.findByText("Save anyway"));
-  const invoice = { number: "R-2", day: "2020-03-01", due: "2020-04-01", total: { amount: 600, currency: "EUR" } };
+  const invoice = { number: "R-2", day: "2020-03-02", due: "2020-04-01", total: { amount: 600, currency: "EUR" } };
   await waitFor(() =>
     expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([
       { invoice, allow_repeat: false },
@@ -79,8 +80,12 @@ it.each([
   fireEvent.click(screen.getByText("Yes, remove"));
   await waitFor(() => expect(requestsOf(transport, "supplier-posting-remove")).toMatchObject([{ id: "a1" }]));
   fireEvent.click(screen.getByTestId("posting-save"));
+  fireEvent.click(await screen.findByText("Save anyway"));
   await waitFor(() =>
-    expect(requestsOf(transport, "supplier-posting-add")).toMatchObject([{ posting: { kind, amount: 500 } }]),
+    expect(requestsOf(transport, "supplier-posting-add")).toMatchObject([
+      { confirmed: false },
+      { posting: { kind, amount: 500 }, confirmed: true },
+    ]),
   );
 });
 
@@ -100,6 +105,13 @@ it("does not overwrite an amount that a colleague has just changed", async () =>
 it("warns of invoices above the value of the goods", async () => {
   renderPaid(9000);
   expect(await screen.findByText(/exceed the value of the goods by EUR.81\.00/)).toBeInTheDocument();
+  fireEvent.click(await screen.findByTestId("supplier-postings"));
+  expect(await screen.findByRole("dialog")).toHaveTextContent("exceed the value");
+});
+
+it("says that an invoice in another currency is not compared", async () => {
+  renderPaid(9000, { currency: "USD" });
+  expect(await screen.findByText(/another currency than EUR/)).toBeInTheDocument();
 });
 
 it("shows rejected goods and a pending return, and records the supplier's approval", async () => {
