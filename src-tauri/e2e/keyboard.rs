@@ -16,6 +16,7 @@ pub const TAB: char = '\u{E004}';
 pub const ENTER: char = '\u{E007}';
 pub const SHIFT: char = '\u{E008}';
 pub const CONTROL: char = '\u{E009}';
+const ESCAPE: char = '\u{E00C}';
 pub const ARROW_UP: char = '\u{E013}';
 pub const ARROW_DOWN: char = '\u{E015}';
 
@@ -150,6 +151,11 @@ impl Desktop {
         let deadline = Instant::now() + TIMEOUT;
         let is_focused = "return document.querySelector(arguments[0]) === document.activeElement";
         while self.page().execute(is_focused, vec![json!(selector)]).await? != Value::Bool(true) {
+            // A record that arrives meanwhile may give the action a button of its own.
+            if self.count(&format!("{selector}:not([role=menu] *)")).await? > 0 {
+                self.press_keys([ESCAPE]).await?;
+                return self.activate(selector).await;
+            }
             self.press_keys([ARROW_DOWN]).await?;
             if Instant::now() >= deadline {
                 return Err(format!("the arrow keys never come to {selector}").into());
