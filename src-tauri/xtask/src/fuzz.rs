@@ -133,6 +133,7 @@ impl Fuzzer {
         }
         let known_crashes = paths::walk(&crash_dir, |_| false);
         self.cmd(target, 5).env("SEALROAD_FUZZ_SEEDS", &dir).read()?;
+        add_truncated_seeds(&dir.join("seeds"), &corpus)?;
         // libFuzzer refuses an empty dictionary.
         let words = dir.join("words");
         let has_words = !paths::read(&words)?.is_empty();
@@ -155,6 +156,18 @@ impl Fuzzer {
             output,
         })
     }
+}
+
+/// Adds the first bytes of each seed, since the mutations of a slow target rarely cut a file inside its header.
+fn add_truncated_seeds(seeds: &Path, corpus: &Path) -> Result {
+    const MAX_PREFIX_BYTES: usize = 16;
+    for (index, seed) in paths::walk(seeds, |_| false).iter().enumerate() {
+        let bytes = fs::read(seed).map_err(paths::io_error(seed))?;
+        for length in 1..=bytes.len().min(MAX_PREFIX_BYTES) {
+            paths::write(&corpus.join(format!("prefix-{index}-{length}")), &bytes[..length])?;
+        }
+    }
+    Ok(())
 }
 
 impl FuzzRun {
