@@ -4,23 +4,20 @@ use std::hash::{DefaultHasher, Hasher as _};
 use std::path::Path;
 use std::{fs, io};
 
-/// The crates whose code can affect a derived row.
-const CRATES: [&str; 14] = [
-    "systems",
-    "node",
-    "base",
-    "formats",
-    "workspace",
-    "goods",
-    "membership",
-    "trade",
-    "shipping",
-    "customs",
-    "finance",
-    "recall",
-    "parcels",
-    "app",
-];
+/// The source folders of this crate and of those of ours that it depends on. Any of them can affect a derived row.
+fn source_folders() -> io::Result<Vec<String>> {
+    println!("cargo::rerun-if-changed=Cargo.toml");
+    let manifest = fs::read_to_string("Cargo.toml")?;
+    let dependencies = manifest
+        .lines()
+        .skip_while(|line| *line != "[dependencies]")
+        .skip(1)
+        .take_while(|line| !line.starts_with('['))
+        .filter_map(|line| line.split_once(['.', ' ', '=']))
+        .map(|(name, _)| format!("../{name}/src"))
+        .filter(|folder| Path::new(folder).is_dir());
+    Ok(dependencies.chain(["src".to_owned()]).collect())
+}
 
 fn hash_folder(folder: &Path, hasher: &mut DefaultHasher) -> io::Result<()> {
     let paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
@@ -38,7 +35,7 @@ fn hash_folder(folder: &Path, hasher: &mut DefaultHasher) -> io::Result<()> {
 
 fn main() -> io::Result<()> {
     let mut hasher = DefaultHasher::new();
-    let sources = CRATES.map(|name| format!("../{name}/src"));
+    let sources = source_folders()?;
     for folder in sources.into_iter().chain(["../../assets".to_owned()]) {
         println!("cargo::rerun-if-changed={folder}");
         hash_folder(Path::new(&folder), &mut hasher)?;

@@ -1,7 +1,7 @@
 //! The fuzz target for what a partner's file states. Its sender signs it, so it may hold anything.
 
 use super::fixture::FuzzFixture;
-use import::exchange::advice::Advice;
+use partner_files::advice::Advice;
 use serde_json::json;
 
 /// Reads an advice and calculates its order.

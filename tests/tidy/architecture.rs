@@ -58,7 +58,7 @@ pub mod crate_edges {
         &["goods", "membership"],
         &["trade"],
         &["shipping", "customs", "finance", "recall"],
-        &["parcels"],
+        &["parcels", "partner_files"],
         &["import"],
         &["app"],
     ];

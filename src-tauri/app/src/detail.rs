@@ -4,13 +4,13 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
 use goods::supply_chain::stock::{ReceivedStock, first_received};
-use import::exchange::contents;
-use import::exchange::types::{BoughtInLot, PartnerCopy};
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
 use membership::mailbox::messages;
 use membership::mailbox::types::Conversation;
+use partner_files::contents;
+use partner_files::types::{BoughtInLot, PartnerCopy};
 use serde::Serialize;
 use shipping::tracking::positions::Positions;
 use systems::projection::DisclosedGoods;
@@ -146,7 +146,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         received: first_received(workspace, &subject)?,
         bought_in: contents::bought_in(workspace, &subject)?,
         supplier_numbers: contents::supplier_numbers(workspace, &view)?,
-        copies: import::exchange::links::copies(workspace, &subject)?,
+        copies: partner_files::links::copies(workspace, &subject)?,
         names,
         actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
         owed: hooks::pending_actions(workspace, &view)

@@ -11,12 +11,12 @@ use goods::conformity::types::ConformityPack;
 use goods::sightings::ParsedRequest;
 use goods::sightings::verdict::PassportFile;
 use import::epcis_api;
-pub use import::exchange::file::PartnerFile;
 use import::files::ParsedImport;
 use ledger::{Hash, Party};
 use membership::sealed::statements::{Receipt, Request, Signed};
 pub use parcels::batch::number_sheet::read as parse_tracking_numbers;
 use parcels::page::served;
+pub use partner_files::file::PartnerFile;
 use print::picture::Picture;
 use serde::Deserialize as _;
 use shipping::temperature::logger;
@@ -173,7 +173,7 @@ pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
 #[must_use]
 pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>; 2] {
     use recall::cases::mail::{AnswerBody, NoticeBody};
-    drop(import::exchange::members::AdviceMail::deserialize(body));
+    drop(partner_files::members::AdviceMail::deserialize(body));
     [
         NoticeBody::parse(body).map(|notice| serde_json::json!(notice)),
         AnswerBody::parse(body).map(|answer| serde_json::json!(answer)),

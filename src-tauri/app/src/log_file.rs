@@ -18,7 +18,7 @@ pub const LOG_FOLDER: &str = "logs";
 const LEVEL_VARIABLE: &str = "SEALROAD_LOG";
 /// There is one file a day.
 const MAX_FILES: usize = 14;
-const OWN_CRATES: [&str; 18] = [
+const OWN_CRATES: [&str; 19] = [
     "transport",
     "node",
     "base",
@@ -33,6 +33,7 @@ const OWN_CRATES: [&str; 18] = [
     "finance",
     "recall",
     "parcels",
+    "partner_files",
     "import",
     "app",
     "sealroad",

@@ -8,7 +8,7 @@ use app::{ErrorCode, Result};
 use base::convert::{decode_base64, in_language};
 use base::i18n::translate;
 use clap::Args;
-use import::exchange::types::PartnerFileReport;
+use partner_files::types::PartnerFileReport;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! Turns outside data into records: spreadsheets, pasted lines, carriers' feeds, partners' files and EPCIS events.
+//! Turns outside data into records: spreadsheets, pasted lines, carriers' feeds and EPCIS events.
 
 #![allow(
     missing_docs,
@@ -10,7 +10,6 @@ extern crate no_bindings as ts_rs;
 
 pub mod epcis_api;
 mod event_goods;
-pub mod exchange;
 pub mod feeds;
 pub mod files;
 pub mod pasted;

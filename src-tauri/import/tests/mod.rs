@@ -2,6 +2,5 @@
 
 mod epcis_api;
 mod event_goods;
-mod exchange;
 mod feeds;
 pub(crate) mod files;

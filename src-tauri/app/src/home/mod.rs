@@ -88,7 +88,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         warnings::add_home_entries(workspace, home),
         mailbox::add_home_entry(workspace, home),
         feeds::add_home_entry(workspace, home),
-        import::exchange::members::add_home_entries(workspace, home),
+        partner_files::members::add_home_entries(workspace, home),
         import::undo::add_home_entry(workspace, home),
         page::add_home_entries(workspace, home),
         moved::add_home_entries(workspace, home),

@@ -83,7 +83,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             last_news = Some(news);
             let caught_up = sealed::catch_up(&workspace).and(mail::catch_up(&workspace));
             let caught_up = caught_up.and(concurrent_edits::catch_up(&workspace));
-            let caught_up = caught_up.and(import::exchange::members::catch_up(&workspace));
+            let caught_up = caught_up.and(partner_files::members::catch_up(&workspace));
             let caught_up = caught_up.and(super::restored_main::report(&workspace));
             if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {
                 warn_on_error("exchange profiles, erasures, recalls and edits", caught_up);

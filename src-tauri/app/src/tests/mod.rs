@@ -32,6 +32,8 @@ mod offline;
 #[path = "../../../parcels/tests/mod.rs"]
 mod parcels;
 mod parties;
+#[path = "../../../partner_files/tests/mod.rs"]
+mod partner_files;
 mod parts;
 mod protection;
 mod read_model;

@@ -2,13 +2,12 @@
 
 use super::types::{FeedFile, FeedRun};
 use super::{NAMESPACE, apply, load, new_run, require_keys, store};
-use crate::exchange;
-use crate::exchange::types::PartnerFileOutcome;
 use crate::files::parcel_status::SheetParcels;
 use crate::files::status;
 use base::error::{ErrorCode, Result, UserError};
 use base::files::read_file;
 use base::replies::GeneratedFile;
+use partner_files::types::PartnerFileOutcome;
 use serde::{Deserialize, Serialize};
 use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
@@ -186,7 +185,7 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
 fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenFile {
     let (mut run, mut questions) = (new_run(workspace), 0);
     let content = match read_file(path) {
-        Ok(bytes) if exchange::file::is_partner_file(&bytes) => {
+        Ok(bytes) if partner_files::file::is_partner_file(&bytes) => {
             return import_partner_file(workspace, name, bytes, stamp);
         }
         content => content,
@@ -229,7 +228,7 @@ fn is_pdf(name: &str) -> bool {
 
 fn import_partner_file(workspace: &Workspace, name: &str, bytes: Vec<u8>, stamp: Stamp) -> SeenFile {
     let (mut run, mut questions) = (new_run(workspace), 0);
-    match exchange::take_unattended(workspace, name, bytes) {
+    match partner_files::take_unattended(workspace, name, bytes) {
         Ok(Some(report)) => {
             for entry in &report.entries {
                 match entry.outcome {

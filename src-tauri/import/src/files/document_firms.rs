@@ -4,11 +4,11 @@ use super::completion::Completion;
 use super::context::{Context, Firm};
 use super::likeness::Likeness;
 use super::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
-use super::partners;
 use super::rows::{Remark, RowParser};
 use base::convert::any_language;
 use base::error::Result;
 use formats::spelling::spelling_key;
+use membership::parties::new_partner::new_partner;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::parties::sealed::is_sealed_partner;
 use systems::shared::goods::PartyRef;
@@ -42,7 +42,7 @@ impl Context<'_> {
         let Some(name) = row.text(cells.field).or_else(|| cells.number.clone()) else {
             return Ok(None);
         };
-        let record = partners::new_partner(&name, cells.role, cells.country.clone());
+        let record = new_partner(&name, cells.role, cells.country.clone());
         let numbered = (cells.number.as_deref()).and_then(|number| Some((number, self.firms.with_number(number)?)));
         let Some((number, who)) = numbered else {
             return self.firm_by_name(row, cells, record);

@@ -5,16 +5,15 @@ use super::likeness::is_company;
 use super::matching::derived_number;
 use super::rows::{Importer, RowParser};
 use formats::countries;
-use formats::spelling::{self, is_han};
+use formats::spelling;
 use formats::vocabulary::countries_of_legal_form;
 use ledger::Subject;
+use membership::parties::new_partner::{MAX_NAME_CHARS, new_partner};
 use std::collections::HashMap;
 use std::sync::OnceLock;
-use systems::parties::records::{PartnerNamed, Profile, Role};
-use systems::shared::goods::{LocalText, PartyRef};
+use systems::parties::records::{PartnerNamed, Role};
+use systems::shared::goods::PartyRef;
 
-/// Maximum characters of a firm's name; the rest is cut off.
-const MAX_NAME_CHARS: usize = 200;
 /// A new partner has no country. Rule set 1 requires one, so there this warning rejects the row.
 pub(super) const COUNTRY_NEEDED: &str = "import.country-needed";
 
@@ -193,45 +192,5 @@ impl RowParser<'_> {
             return None;
         };
         Some((PartyRef::Partner(subject), (partner, clues)))
-    }
-}
-
-/// A partner whose number is derived from its name, so it is the same in every sheet.
-pub(crate) fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
-    let hash = ledger::Hash::of(name.to_lowercase().as_bytes()).to_string();
-    let plain: String = name
-        .chars()
-        .map(|c| if c.is_ascii_alphanumeric() { c } else { '-' })
-        .collect();
-    let words: Vec<&str> = plain.split('-').filter(|word| !word.is_empty()).collect();
-    let start: String = words.join("-").chars().take(24).collect();
-    let number = format!("{start}-{}", hash.get(..8).unwrap_or_default())
-        .trim_start_matches('-')
-        .to_owned();
-    let name: String = name.chars().take(MAX_NAME_CHARS).collect();
-    let local = if name.contains(is_han) {
-        LocalText {
-            zh: Some(name),
-            ..LocalText::default()
-        }
-    } else {
-        LocalText {
-            en: Some(name),
-            ..LocalText::default()
-        }
-    };
-    PartnerNamed {
-        number,
-        id: None,
-        profile: Profile {
-            name: local,
-            country,
-            address: None,
-            identifiers: vec![],
-            roles: vec![role],
-            visibility: None,
-            contacts: None,
-        },
-        brought: None,
     }
 }

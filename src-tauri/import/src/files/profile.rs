@@ -9,7 +9,7 @@ use super::history::FieldHistory;
 use super::profile_match::{self, ProfileMatch};
 use super::rows::RowParser;
 use super::types::ImportChange;
-use super::{completion, partners, terms};
+use super::{completion, terms};
 use base::convert::any_language;
 use base::error::Result;
 use base::i18n::{self, Language};
@@ -17,6 +17,7 @@ use formats::cell_value::ImportValue;
 use formats::spelling::spelling_key;
 use formats::{address, tax_numbers, vocabulary};
 use ledger::Subject;
+use membership::parties::new_partner::new_partner;
 use systems::Payload;
 use systems::parties::records::{ContactPerson, IdentifierScheme, PartnerNamed, Profile, Role};
 use systems::shared::amendment::Lifecycle;
@@ -40,7 +41,7 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         .first()
         .text(IMPLIED_ROLE)
         .and_then(|role| vocabulary::parse_role(&role));
-    let mut record = partners::new_partner(any_language(&profile.name), Role::Buyer, String::new());
+    let mut record = new_partner(any_language(&profile.name), Role::Buyer, String::new());
     record.profile = profile.clone();
     let number = free_number(context, group.first(), &record, implied)?;
     if group.has_errors() {

@@ -1,10 +1,10 @@
 //! Parses a partner's identifiers and roles.
 
-use super::partners;
 use super::rows::RowParser;
 use formats::spelling::spelling_key;
 use formats::{tax_numbers, vat, vocabulary};
 use membership::parties::identifiers;
+use membership::parties::new_partner::new_partner;
 use systems::Payload;
 use systems::parties::records::{Identifier, IdentifierScheme, Registered, Role};
 use workspace::open_ledger::Workspace;
@@ -15,7 +15,7 @@ const LEGAL_TYPES: &str = "company individual person business contact organisati
     firma unternehmen privat privatperson kontakt 公司 企业 个人";
 
 fn is_valid(identifier: &Identifier, workspace: &Workspace) -> bool {
-    let mut profile = partners::new_partner("x", Role::Buyer, "CN".to_owned()).profile;
+    let mut profile = new_partner("x", Role::Buyer, "CN".to_owned()).profile;
     profile.identifiers.push(identifier.clone());
     Payload::Registered(Registered { profile })
         .access_set(&workspace.party())

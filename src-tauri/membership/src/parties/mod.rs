@@ -7,6 +7,7 @@ pub mod home;
 pub mod identifiers;
 pub mod kit;
 pub mod mandates;
+pub mod new_partner;
 pub mod phrase;
 mod recovery_sheet;
 mod sign_preview;

@@ -1,5 +1,13 @@
 //! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
 
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
 pub mod advice;
 mod aliases;
 mod answers;
@@ -134,7 +142,7 @@ fn take_file(
 }
 
 /// Takes a file of the watched folder. Returns none, and signs nothing, if a person must look at it first.
-pub(crate) fn take_unattended(workspace: &Workspace, name: &str, bytes: Vec<u8>) -> Result<Option<PartnerFileReport>> {
+pub fn take_unattended(workspace: &Workspace, name: &str, bytes: Vec<u8>) -> Result<Option<PartnerFileReport>> {
     let choices = PartnerFileChoices::default();
     let planned = preview(workspace, bytes.clone(), &choices)?;
     let is_clear = planned.pinned && planned.conflict.is_none() && planned.warnings.is_empty();

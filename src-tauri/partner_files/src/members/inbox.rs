@@ -1,11 +1,11 @@
 //! Takes a member's advices as the watched folder takes files: what is in doubt waits on Home.
 
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mark_done};
-use crate::exchange::file::{PartnerFile, unreadable};
-use crate::exchange::intake::Intake;
-use crate::exchange::senders::Pin;
-use crate::exchange::take_file;
-use crate::exchange::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
+use crate::file::{PartnerFile, unreadable};
+use crate::intake::Intake;
+use crate::senders::Pin;
+use crate::take_file;
+use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -64,7 +64,7 @@ fn file_of(workspace: &Workspace, mail: &Mail) -> Result<PartnerFile> {
         is_plain: false,
         proves_party: true,
     };
-    crate::exchange::aliases::resolve(workspace, file)
+    crate::aliases::resolve(workspace, file)
 }
 
 fn take(workspace: &Workspace, about: &Subject, file: &PartnerFile) -> Result<PartnerFileReport> {

@@ -1,8 +1,8 @@
 //! Links a partner to the member that has sent its files, or that says it has taken ours.
 
 use super::{is_done, mark_done, outbox};
-use crate::exchange::file::sender_code;
-use crate::exchange::senders::{Pin, is_our_partner};
+use crate::file::sender_code;
+use crate::senders::{Pin, is_our_partner};
 use base::error::Result;
 use ledger::Subject;
 use node::{Mail, Network};

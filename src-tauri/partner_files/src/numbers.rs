@@ -2,11 +2,11 @@
 
 use super::advice::Firm;
 use super::file::PartnerFile;
-use crate::files::partners::new_partner;
 use base::convert::any_language;
 use base::error::Result;
 use goods::supply_chain::suppliers::own_subject;
 use ledger::{Hash, Subject};
+use membership::parties::new_partner::new_partner;
 use serde_json::json;
 use systems::Payload;
 use systems::parties::records::{Role, Visibility};

@@ -1,8 +1,8 @@
 //! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
 
-use crate::exchange::contents::{advised_goods, fill_advised_quantities};
-use crate::exchange::links::{Links, Target};
-use crate::exchange::serial_search;
+use crate::contents::{advised_goods, fill_advised_quantities};
+use crate::links::{Links, Target};
+use crate::serial_search;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::suppliers::{as_first_known, foreign_key};

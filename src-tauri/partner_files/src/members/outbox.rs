@@ -2,9 +2,9 @@
 
 use super::derive::MAILED_TO;
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC};
-use crate::exchange::advice::{Advice, Side};
-use crate::exchange::describe::Outgoing;
-use crate::exchange::links::{Link, Links};
+use crate::advice::{Advice, Side};
+use crate::describe::Outgoing;
+use crate::links::{Link, Links};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject};
 use node::{Network, PrivateValue};
