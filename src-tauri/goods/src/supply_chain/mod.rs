@@ -2,12 +2,14 @@
 
 mod actions;
 pub mod blocking;
+pub mod booking;
 pub mod calls;
 pub mod catalog;
 pub mod corrections;
 pub mod counts;
 mod derive;
 pub mod epcis;
+pub mod expiry;
 pub mod home;
 pub mod inbound;
 pub mod lot_numbers;
