@@ -1,6 +1,7 @@
 //! Supply chain use cases: products, lots, items and their recalls.
 
 mod actions;
+pub mod articles;
 pub mod blocking;
 pub mod booking;
 pub mod calls;

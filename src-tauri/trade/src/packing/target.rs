@@ -167,7 +167,7 @@ impl Target {
             }
         }
         let mut catalogue = Catalogue::default();
-        catalogue.add_packages(pending, &view.packages)?;
+        catalogue.add_shipment(pending, subject, &view.packages)?;
         Ok(Self {
             subject: subject.clone(),
             consignee: view.consignee.clone(),

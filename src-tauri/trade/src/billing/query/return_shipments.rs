@@ -110,7 +110,7 @@ fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet
 /// that the return's reference names, or else for the first that has it.
 fn goods_of(pending: &PendingView<'_>, order: &OrderView, delivery: &Subject, back: &ShipmentView) -> Result<Goods> {
     let (mut catalogue, mut goods, mut orders) = (Catalogue::default(), Goods::new(), Vec::new());
-    catalogue.add_packages(pending, &back.packages)?;
+    catalogue.add_shipment(pending, delivery, &back.packages)?;
     for package in &back.packages {
         let taken = package
             .contents

@@ -2,9 +2,10 @@
 
 use base::error::Result;
 use formats::gazetteer::known_country;
+use goods::supply_chain::articles::shipped_product;
 use goods::supply_chain::lot_records::LotRecords;
 use ledger::Subject;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::logistics::records::Package;
 use systems::shared::facts::GoodsFacts;
@@ -75,6 +76,28 @@ impl Catalogue {
                 .as_ref()
                 .map_or(Ok(None), |state| lot_origin(pending, &content.subject, state))?;
             let product = product.unwrap_or_else(|| content.subject.clone());
+            self.add_product(pending, &product)?;
+            self.add_goods(content.subject.clone(), product, origin);
+        }
+        Ok(())
+    }
+
+    /// Like [`Self::add_packages`], with goods that were bought in under the product as which this shipment has them.
+    pub(crate) fn add_shipment(
+        &mut self,
+        pending: &PendingView<'_>,
+        shipment: &Subject,
+        packages: &[Package],
+    ) -> Result<()> {
+        let mut seen = BTreeSet::new();
+        let contents = packages.iter().flat_map(|package| &package.contents);
+        let received = Vec::from_iter(contents.filter(|one| one.received_in.is_some() && seen.insert(&one.subject)));
+        // Another shipment may have had them as another product.
+        self.goods.retain(|goods, _| !seen.contains(goods));
+        self.add_packages(pending, packages)?;
+        for content in received {
+            let product = shipped_product(pending, shipment, content, self.product_of(&content.subject))?;
+            let origin = self.origin_of(&content.subject).cloned();
             self.add_product(pending, &product)?;
             self.add_goods(content.subject.clone(), product, origin);
         }

@@ -29,7 +29,7 @@ pub fn packing_list(workspace: &Workspace, shipment: &Subject) -> Result<Packing
     let mut details = details::read_packing(workspace, shipment, &view)?;
     details.containers = current_containers(&view, details.containers);
     let mut catalogue = Catalogue::default();
-    catalogue.add_packages(&pending, &view.packages)?;
+    catalogue.add_shipment(&pending, shipment, &view.packages)?;
     let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
     Ok(build_list(&view.packages, &details, &catalogue, cargo))
 }

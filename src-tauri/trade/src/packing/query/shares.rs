@@ -62,7 +62,7 @@ impl<'a> Shares<'a> {
     }
 
     fn holdings(&mut self, shipment: &Subject, view: &ShipmentView, is_shared: bool) -> Result<Holdings> {
-        self.catalogue.add_packages(&self.pending, &view.packages)?;
+        self.catalogue.add_shipment(&self.pending, shipment, &view.packages)?;
         let details = match is_shared {
             // An order's page must open before the details have arrived.
             true => if_here(read_packing(self.pending.workspace, shipment, view))?.unwrap_or_default(),

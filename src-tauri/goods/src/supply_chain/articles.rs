@@ -1,0 +1,205 @@
+//! Ties suppliers' articles to ours, and says under which product goods are held and shipped.
+//!
+//! A member's lot names the member's product for good, so whoever groups goods by product asks here.
+
+use super::suppliers::{Articles, as_first_known, foreign_key, own_subject};
+use base::error::Result;
+use ledger::{Party, Subject};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::records::Content;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{PartyRef, Unit};
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::query::{parties, twins};
+use workspace::reads::if_here;
+use workspace::records::details::{self, Change, Details, DetailsReader};
+
+/// Our article number for one product of a member; none if the tie was removed. It overrides what the member's files
+/// have left. Each product has details of its own, so that two computers keep each other's entries.
+#[derive(Serialize, Deserialize)]
+struct OurArticle {
+    number: Option<String>,
+}
+
+impl Details for OurArticle {
+    const NAME: &'static str = "our_article";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The product that we last ordered from one member for one of ours.
+#[derive(Serialize, Deserialize)]
+struct OrderedAs(Subject);
+
+impl Details for OrderedAs {
+    const NAME: &'static str = "ordered_as";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// Details about a shipment: other firms' goods, each with the product as which the consignor sells it.
+#[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PackedAs(pub Vec<(Subject, Subject)>);
+
+impl Details for PackedAs {
+    const NAME: &'static str = "packed_as";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+/// Whether a quantity in one unit can be stated in the other.
+#[must_use]
+pub fn units_fit(one: Unit, other: Unit) -> bool {
+    one == other || (one.grams().is_some() && other.grams().is_some())
+}
+
+fn article_key(workspace: &Workspace, theirs: &Subject) -> Result<Subject> {
+    foreign_key(workspace, &format!("article {}", as_first_known(workspace, theirs)?))
+}
+
+fn order_key(workspace: &Workspace, member: &Party, ours: &str) -> Result<Subject> {
+    foreign_key(workspace, &format!("article {member} {ours}"))
+}
+
+/// Our article numbers by a member's, as they were tied while it sent files.
+fn from_files(workspace: &Workspace, member: &Party) -> Result<BTreeMap<String, String>> {
+    let mut partners = BTreeSet::from_iter(parties::our_partners_linked_to(workspace, member)?);
+    partners.extend(twins::partner_of(workspace, member)?);
+    let mut numbers = BTreeMap::new();
+    for partner in &partners {
+        numbers.extend(Articles::read(workspace, partner)?.0);
+    }
+    Ok(numbers)
+}
+
+/// Our article number for another firm's product, if they are tied.
+pub fn our_number(pending: &PendingView<'_>, theirs: &Subject) -> Result<Option<String>> {
+    let workspace = pending.workspace;
+    let Some(member) = theirs.owner().filter(|owner| *owner != workspace.party()) else {
+        return Ok(None);
+    };
+    if theirs.type_name() != "product" {
+        return Ok(None);
+    }
+    match DetailsReader::sharing(pending)?.read::<OurArticle>(&article_key(workspace, theirs)?)? {
+        Some(article) => Ok(article.number),
+        None => Ok(from_files(workspace, &member)?.remove(&number_of(theirs))),
+    }
+}
+
+/// Our product for a member's, or else the product itself.
+pub fn our_product(pending: &PendingView<'_>, product: &Subject) -> Result<Subject> {
+    match if_here(our_number(pending, product))?.flatten() {
+        Some(number) => own_subject(pending.workspace, "product", &number),
+        None => Ok(product.clone()),
+    }
+}
+
+/// The product to order from a member for our article number, if there is just one.
+pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> Result<Option<Subject>> {
+    let workspace = pending.workspace;
+    let last = DetailsReader::sharing(pending)?.read::<OrderedAs>(&order_key(workspace, member, ours)?)?;
+    if let Some(OrderedAs(theirs)) = last
+        && our_number(pending, &theirs)?.as_deref() == Some(ours)
+    {
+        return Ok(Some(theirs));
+    }
+    let mut found = Vec::new();
+    for (number, tied) in from_files(workspace, member)? {
+        if tied == ours
+            && let Ok(theirs) = Subject::owned("product", member, &number)
+            && our_number(pending, &theirs)?.as_deref() == Some(ours)
+        {
+            found.push(theirs);
+        }
+    }
+    Ok(found.pop().filter(|_| found.is_empty()))
+}
+
+/// The records that tie a product which a member supplies to our article number, or untie it.
+pub fn tie(workspace: &Workspace, member: &Party, theirs: &Subject, ours: Option<&str>) -> Result<Vec<Change>> {
+    let article = OurArticle {
+        number: ours.map(str::to_owned),
+    };
+    let mut changes = vec![details::change(workspace, &article_key(workspace, theirs)?, &article)?];
+    if let Some(ours) = ours {
+        let key = order_key(workspace, member, ours)?;
+        changes.push(details::change(workspace, &key, &OrderedAs(theirs.clone()))?);
+    }
+    Ok(changes)
+}
+
+/// The product as which a shipment's consignor has sold another firm's goods, if it says so.
+fn packed_as(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> Result<Option<Subject>> {
+    let state = pending.try_state(shipment)?;
+    let Some(State::Shipment(state)) = state.as_deref() else {
+        return Ok(None);
+    };
+    let PartyRef::Party(consignor) = &state.consignor else {
+        return Ok(None);
+    };
+    if goods.owner() == Some(*consignor) {
+        return Ok(None);
+    }
+    let stated = if_here(DetailsReader::sharing(pending)?.read_of::<PackedAs>(consignor, shipment))?;
+    let mut stated = stated.flatten().unwrap_or_default().0.into_iter();
+    let found = stated.find(|(of, product)| of == goods && product.type_name() == "product");
+    Ok(found.map(|(_, product)| product))
+}
+
+/// The product whose stock the goods are that a shipment has brought us. `product` is the one that they name.
+pub fn stock_product(
+    pending: &PendingView<'_>,
+    received_in: &Subject,
+    goods: &Subject,
+    product: &Subject,
+) -> Result<Subject> {
+    let us = Some(pending.workspace.party());
+    if goods.owner() == us {
+        return Ok(product.clone());
+    }
+    let sold_as = packed_as(pending, received_in, goods)?;
+    for named in sold_as.iter().chain([product]) {
+        let ours = our_product(pending, named)?;
+        if ours.owner() == us {
+            return Ok(ours);
+        }
+    }
+    Ok(sold_as.unwrap_or_else(|| product.clone()))
+}
+
+fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) -> Result<bool> {
+    let state = pending.try_state(shipment)?;
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    for order in subscribers.filter(|subject| subject.type_name() == "order") {
+        if let Some(State::Order(order)) = pending.signed_state(order)?.as_deref()
+            && order.lines.iter().any(|line| line.product == *product)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The product under which a shipment's orders and papers have its goods. `product` is the one that the goods name.
+pub fn shipped_product(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    content: &Content,
+    product: &Subject,
+) -> Result<Subject> {
+    let Some(received_in) = &content.received_in else {
+        return Ok(product.clone());
+    };
+    if let Some(stated) = packed_as(pending, shipment, &content.subject)? {
+        return Ok(stated);
+    }
+    // Parcels and packings entered as plain records state nothing.
+    let held = stock_product(pending, received_in, &content.subject, product)?;
+    if held != *product && is_ordered(pending, shipment, &held)? && !is_ordered(pending, shipment, product)? {
+        return Ok(held);
+    }
+    Ok(product.clone())
+}
