@@ -3,6 +3,8 @@
 use crate::business_systems::SYSTEMS;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::counts::Stock;
+use goods::supply_chain::receipts;
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Hash, Party, Subject};
 use membership::alliance::connect::{self, NodeOptions};
@@ -24,6 +26,7 @@ use systems::{KindId, Payload, State};
 use workspace::keys::ROOT_KEY_NAME;
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
+use workspace::query::pending::PendingView;
 use workspace::query::timeline;
 use workspace::records::profiles;
 use workspace::records::subjects::created_subjects;
@@ -121,7 +124,7 @@ impl SourceLedger {
         };
         source.load_goods()?;
         source.load_partners(&private)?;
-        source.calculate_amounts();
+        source.calculate_amounts()?;
         source.group_lots()?;
         Ok(source)
     }
@@ -245,14 +248,16 @@ impl SourceLedger {
     }
 
     /// Calculates the amount to migrate per lot. Outputs are newer than their inputs, so it goes from newest to oldest.
-    fn calculate_amounts(&mut self) {
+    fn calculate_amounts(&mut self) -> Result<()> {
+        let pending = PendingView::new(&self.ledger);
         let mut used: BTreeMap<&Subject, i64> = BTreeMap::new();
         for creation in self.creations.iter().rev() {
             let mut has_remainder = false;
             for subject in &creation.created {
                 let Some(lot) = self.lots.get(subject) else { continue };
+                let withheld = receipts::withheld(&pending, &Stock::new(subject, None))?.total();
                 // A voided lot has no stock.
-                let remaining = if lot.void { 0 } else { lot.left };
+                let remaining = if lot.void { 0 } else { (lot.left - withheld).max(0) };
                 let amount = remaining.saturating_add(used.get(subject).copied().unwrap_or_default());
                 has_remainder |= amount > 0;
                 self.amounts.insert(subject.clone(), amount);
@@ -264,6 +269,7 @@ impl SourceLedger {
                 }
             }
         }
+        Ok(())
     }
 
     /// Groups the lots that must migrate together and marks the groups that cannot.

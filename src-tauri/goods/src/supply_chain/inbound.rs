@@ -1,11 +1,14 @@
 //! Tells bought-in lots that are still under way from stock on hand. They exist from the supplier's file on, so that
 //! its recall finds them.
 
+use super::counts::Stock;
+use super::receipts::Receipts;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::Annotation;
+use systems::shared::goods::Unit;
 use systems::shared::stock::uses;
 use systems::view::Stage;
 use systems::{Payload, State};
@@ -13,6 +16,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
 use workspace::records::details::{Details, DetailsReader};
 use workspace::signing::types::SigningEffect;
@@ -26,15 +30,35 @@ impl Details for ArrivesIn {
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
 }
 
-/// The shipment that brings a lot, until it is delivered.
+/// The shipment that brings a lot, until it is delivered or the lot is received.
 pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Subject>> {
     let Some(ArrivesIn(shipment)) = if_here(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten() else {
         return Ok(None);
     };
-    Ok(match pending.signed_state(&shipment)?.as_deref() {
-        Some(State::Shipment(state)) if !matches!(state.stage, Stage::Delivered | Stage::Cancelled) => Some(shipment),
-        _ => None,
-    })
+    match pending.signed_state(&shipment)?.as_deref() {
+        Some(State::Shipment(state)) if !matches!(state.stage, Stage::Delivered | Stage::Cancelled) => {}
+        _ => return Ok(None),
+    }
+    let receipts = if_here(Receipts::read(pending, &shipment))?;
+    let is_received = receipts.is_some_and(|receipts| receipts.names(&Stock::new(lot, None)));
+    Ok((!is_received).then_some(shipment))
+}
+
+/// The millionths of each lot that the records of a shipment pack into it.
+pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Subject, (i64, Unit)> {
+    let mut lots = BTreeMap::<Subject, (i64, Unit)>::new();
+    for decoded in records {
+        if let Payload::Packed(packed) = &decoded.payload
+            && packed.shipment == *shipment
+        {
+            for content in packed.total_contents() {
+                let (sum, _) = lots.entry(content.subject).or_insert((0, content.quantity.unit));
+                *sum = sum.saturating_add(content.quantity.millionths().unwrap_or_default());
+            }
+        }
+    }
+    lots.retain(|goods, _| goods.type_name() == "lot");
+    lots
 }
 
 /// Goods may be sold afloat, or their receipt entered late, so using them is not refused.

@@ -1,6 +1,7 @@
 //! Supply chain use cases: products, lots, items and their recalls.
 
 mod actions;
+mod arrival;
 pub mod articles;
 pub mod blocking;
 pub mod booking;
@@ -20,6 +21,8 @@ mod movements;
 mod production;
 pub mod recall_cases;
 pub mod recall_types;
+pub mod receipts;
+pub mod rejected;
 mod sign_preview;
 pub mod stock;
 pub mod suppliers;
@@ -73,6 +76,9 @@ impl BusinessSystem for SupplyChain {
                 serials::query::require_unused(workspace, &item.product, &[item.serial.as_str()].into(), false)
         {
             return Ok(Some(error));
+        }
+        if let Some(refusal) = rejected::find_withheld(workspace, payload, earlier)? {
+            return Ok(Some(refusal));
         }
         blocking::find_blocked(workspace, payload, earlier)
     }

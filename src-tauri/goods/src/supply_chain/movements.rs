@@ -1,13 +1,13 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
 use super::counts::Stock;
-use super::inbound;
+use super::{blocking, receipts};
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use ledger::Subject;
-use node::model::{ReadModel, StockBalance};
+use node::model::{ReadModel, StockBalance, StockPlace};
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, XlsxError};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -17,6 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
+use workspace::reads::if_here;
 
 /// Rows of a page.
 const PAGE_SIZE: u32 = 20;
@@ -26,10 +27,22 @@ const PAGE_SIZE: u32 = 20;
 pub struct StockOnHand {
     /// The sum, once for each unit that cannot be converted.
     pub totals: Vec<Quantity>,
-    /// Likewise of bought-in lots whose shipment is not yet delivered, which `totals` leaves out.
+    /// Likewise of goods that are on their way to us, which `totals` leaves out.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub under_way: Option<Vec<Quantity>>,
+    /// Likewise of received goods that cannot be used until a member's shipment is delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub awaiting_delivery: Option<Vec<Quantity>>,
+    /// Likewise of rejected goods that are not yet sent back or scrapped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub blocked: Option<Vec<Quantity>>,
+    /// The part of `totals` that a recall blocks, ours or a supplier's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled: Option<Vec<Quantity>>,
     /// How many stocks match the search.
     pub total: u32,
     /// A page of them. Those of a product that are spent are found only by a search.
@@ -52,6 +65,22 @@ pub struct StockOnHandRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub awaited_in: Option<String>,
+    /// What is received, but not in `quantity` until `received_in` is delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub awaiting_delivery: Option<Quantity>,
+    /// What was rejected and is still here; `quantity` leaves it out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub blocked: Option<Quantity>,
+    /// The purchase whose goods receipt has rejected that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected_in: Option<String>,
+    /// A recall blocks it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled: Option<bool>,
 }
 
 /// A page of movements, newest first.
@@ -74,6 +103,10 @@ pub struct StockMovement {
     /// RecordId; none for the sum of a lot's items.
     pub record: Option<String>,
     pub change: Quantity,
+    /// Where the goods were, if not on hand. Such a change leaves the balance as it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "\"in-transit\" | \"awaiting-delivery\" | \"blocked\"")]
+    pub place: Option<StockPlace>,
     /// What was on hand after it.
     pub balance: Quantity,
 }
@@ -107,6 +140,18 @@ impl Totals {
             .collect()
     }
 
+    /// The sums of another amount of the stocks, in the same units; none if there is nothing.
+    fn beside(&self, stocks: &[StockBalance], amount: impl Fn(&StockBalance) -> i64) -> Option<Vec<Quantity>> {
+        let mut other = Self {
+            mass_unit: self.mass_unit,
+            sums: BTreeMap::new(),
+        };
+        for stock in stocks.iter().filter(|stock| amount(stock) > 0) {
+            other.add(amount(stock), stock.unit);
+        }
+        (!other.sums.is_empty()).then(|| other.quantities())
+    }
+
     /// Returns the sum before it.
     fn add(&mut self, millionths: i64, unit: Unit) -> Quantity {
         let common = if unit.grams().is_some() { self.mass_unit } else { unit };
@@ -122,50 +167,69 @@ fn model(workspace: &Workspace) -> Result<ReadModel<'_>> {
     read_model::current(workspace, &["lot", "shipment", "reservation"])
 }
 
+/// The purchase whose receipt has rejected goods of a stock.
+fn rejected_in(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<Option<String>> {
+    let rejects = |line: &receipts::ReceiptLine| line.stock() == *stock && line.rejected.value > 0;
+    let mut all = receipts::read(pending, delivery)?.into_iter();
+    Ok(all
+        .find(|receipt| receipt.lines.iter().any(rejects))
+        .map(|receipt| receipt.order.to_string()))
+}
+
+fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: bool) -> Result<StockOnHandRow> {
+    let stock = Stock::new(&balance.lot, balance.received_in.as_ref());
+    let quantity = |millionths| Quantity::from_millionths(millionths, balance.unit);
+    let mut surplus = stock.surplus_lots(pending.workspace)?;
+    surplus.retain(|(_, left)| *left > 0);
+    let held = balance.millionths + balance.in_transit;
+    let delivery = if_here(receipts::delivery_of(pending, &stock))?.flatten();
+    Ok(StockOnHandRow {
+        lot: stock.lot.to_string(),
+        number: number_of(&stock.lot),
+        received_in: stock.received_in.as_ref().map(Subject::to_string),
+        shipment: stock.received_in.as_ref().map(number_of),
+        quantity: quantity(held),
+        booked: quantity(surplus.iter().map(|(_, left)| *left).fold(held, i64::saturating_add)),
+        surplus_lots: surplus.iter().map(|(lot, _)| lot.to_string()).collect(),
+        awaited_in: delivery
+            .as_ref()
+            .filter(|_| balance.in_transit > 0)
+            .map(Subject::to_string),
+        awaiting_delivery: (balance.awaiting_delivery > 0).then(|| quantity(balance.awaiting_delivery)),
+        blocked: (balance.blocked > 0).then(|| quantity(balance.blocked)),
+        rejected_in: match &delivery {
+            Some(delivery) if balance.blocked > 0 => rejected_in(pending, delivery, &stock)?,
+            _ => None,
+        },
+        recalled: is_recalled.then_some(true),
+    })
+}
+
 pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
-    let mut found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
-    let (pending, mut awaited) = (PendingView::new(workspace), BTreeMap::new());
-    let mut here = Totals::of(workspace, goods, &found)?;
-    let mut coming = Totals {
-        mass_unit: here.mass_unit,
-        sums: BTreeMap::new(),
-    };
-    for stock in found
+    let found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
+    let pending = PendingView::new(workspace);
+    let here = Totals::of(workspace, goods, &found)?;
+    let held = found.iter().filter(|stock| stock.millionths > 0);
+    let recalled = blocking::recalled_at(workspace, held.map(|stock| &stock.lot), workspace.clock.now())?;
+    let listed: Vec<&StockBalance> = found
         .iter()
-        .filter(|stock| stock.received_in.is_none() && stock.millionths > 0)
-    {
-        if let Some(shipment) = inbound::awaited_in(&pending, &stock.lot)? {
-            here.add(-stock.millionths, stock.unit);
-            coming.add(stock.millionths, stock.unit);
-            awaited.insert(stock.lot.clone(), shipment.to_string());
-        }
-    }
-    found.retain(|stock| search.is_empty() || number_of(&stock.lot).to_lowercase().contains(&search));
-    let mut stocks = Vec::new();
-    for stock in found.iter().skip(offset as usize).take(PAGE_SIZE as usize) {
-        let mut surplus = Stock::new(&stock.lot, stock.received_in.as_ref()).surplus_lots(workspace)?;
-        surplus.retain(|(_, left)| *left > 0);
-        let booked = surplus
-            .iter()
-            .map(|(_, left)| *left)
-            .fold(stock.millionths, i64::saturating_add);
-        stocks.push(StockOnHandRow {
-            lot: stock.lot.to_string(),
-            number: number_of(&stock.lot),
-            received_in: stock.received_in.as_ref().map(Subject::to_string),
-            shipment: stock.received_in.as_ref().map(number_of),
-            quantity: Quantity::from_millionths(stock.millionths, stock.unit),
-            booked: Quantity::from_millionths(booked, stock.unit),
-            surplus_lots: surplus.iter().map(|(lot, _)| lot.to_string()).collect(),
-            awaited_in: awaited.get(&stock.lot).filter(|_| stock.received_in.is_none()).cloned(),
-        });
-    }
+        // What another firm has packed can be neither taken nor counted while it is in transit.
+        .filter(|stock| stock.received_in.is_none() || stock.in_transit == 0)
+        .filter(|stock| search.is_empty() || number_of(&stock.lot).to_lowercase().contains(&search))
+        .collect();
+    let page = listed.iter().skip(offset as usize).take(PAGE_SIZE as usize);
+    let stocks = page.map(|stock| stock_row(&pending, stock, recalled.contains(&stock.lot)));
     Ok(StockOnHand {
         totals: here.quantities(),
-        under_way: (!awaited.is_empty()).then(|| coming.quantities()),
-        total: saturating_u32(found.len() as u64),
-        stocks,
+        under_way: here.beside(&found, |stock| stock.in_transit),
+        awaiting_delivery: here.beside(&found, |stock| stock.awaiting_delivery),
+        blocked: here.beside(&found, |stock| stock.blocked),
+        recalled: here.beside(&found, |stock| {
+            stock.millionths * i64::from(recalled.contains(&stock.lot))
+        }),
+        total: saturating_u32(listed.len() as u64),
+        stocks: stocks.collect::<Result<_>>()?,
     })
 }
 
@@ -187,6 +251,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     }
     let rows = page.rows.into_iter().map(|moved| {
         let is_document = moved.source != moved.lot && moved.source.type_name() != "reservation";
+        let is_on_hand = moved.place == StockPlace::OnHand;
         StockMovement {
             day: moved.day.to_string(),
             kind: moved.kind,
@@ -195,7 +260,8 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
             document: is_document.then(|| (moved.source.to_string(), number_of(&moved.source))),
             record: moved.record.map(|record| record.to_string()),
             change: Quantity::from_millionths(moved.millionths, moved.unit),
-            balance: totals.add(-moved.millionths, moved.unit),
+            place: (!is_on_hand).then_some(moved.place),
+            balance: totals.add(if is_on_hand { -moved.millionths } else { 0 }, moved.unit),
         }
     });
     Ok(StockMovements {
@@ -227,6 +293,7 @@ fn workbook(rows: &[StockMovement], language: Language) -> Result<Vec<u8>, XlsxE
         "fields.unit",
         "stock.balance",
         "fields.unit",
+        "stock.place",
     ];
     sheet.write_row_with_format(0, 0, headings.map(text), &Format::new().set_bold())?;
     for (row, moved) in (1_u32..).zip(rows.iter().rev()) {
@@ -238,6 +305,13 @@ fn workbook(rows: &[StockMovement], language: Language) -> Result<Vec<u8>, XlsxE
             3,
             moved.document.as_ref().map_or("", |(_, number)| number.as_str()),
         )?;
+        let place = match moved.place.unwrap_or(StockPlace::OnHand) {
+            StockPlace::OnHand => "stock.places.on-hand",
+            StockPlace::InTransit => "stock.places.in-transit",
+            StockPlace::AwaitingDelivery => "stock.places.awaiting-delivery",
+            StockPlace::Blocked => "stock.places.blocked",
+        };
+        sheet.write_string(row, 8, text(place))?;
         for (column, quantity) in [(4, &moved.change), (6, &moved.balance)] {
             sheet.write_number(row, column, quantity.value as f64 / 10_f64.powi(quantity.scale.into()))?;
             sheet.write_string(row, column + 1, text(&format!("units.{:?}", quantity.unit)))?;

@@ -4,19 +4,22 @@
 //! None of them reads the lot, so its 3,000th packing derives one shipment and costs what the first did. Items are not
 //! derived; they leave their lot in one move.
 
+use super::arrival::Delivery;
+use super::articles::stock_product;
+use super::booking::{booking_day, entry_order};
 use super::counts::Stock;
 use super::lot_records::{LotRecords, first_booked};
+use super::{inbound, receipts};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
-use node::model::{LotStock, StockMove};
+use node::model::{LotStock, StockBalance, StockMove, StockPlace};
 use node::{RowPage, RowQuery};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::logistics::records::Packed;
 use systems::shared::corrections::Corrections;
-use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
+use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
@@ -24,26 +27,57 @@ use systems::view::Row;
 use systems::{Payload, State};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
-use workspace::query::days::{day_of, day_of_event, signed_at};
+use workspace::query::days::{day_of, signed_at};
 use workspace::query::names;
+use workspace::query::pending::PendingSubject;
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{self, Derivation, Role};
 
 /// Our own lots and products, under the name of their type.
 pub(super) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
-/// The shipments that delivered a lot or product to us, returns included.
-const RECEIVED: Role = Role::new("received-goods", &["shipment"]);
+/// What makes our stock of a lot or product differ from its owner's balance: the shipments that brought it to us,
+/// returns included, and a lot of ours of which a part was missing or rejected.
+const RECEIVED: Role = Role::new("received-goods", &["shipment", "lot"]);
 
-/// What we have left of these products, made or received, with unconfirmed records applied.
-pub fn on_hand<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a Subject>) -> Result<Vec<LotStock>> {
-    let (model, mut found) = (
-        read_model::current(workspace, &["lot", "shipment", "reservation"])?,
-        Vec::new(),
-    );
+/// The stocks of these products for which `amount` is positive, with unconfirmed records applied.
+fn stocks_with<'a>(
+    workspace: &Workspace,
+    products: impl IntoIterator<Item = &'a Subject>,
+    amount: fn(&StockBalance) -> i64,
+) -> Result<Vec<LotStock>> {
+    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let mut found = Vec::new();
+    // A member's lot is found under its product and under our article.
+    let mut seen = BTreeSet::new();
     for product in products {
-        found.extend(model.stock(product)?);
+        for stock in model.stock_balances(product, false)? {
+            if amount(&stock) > 0 && seen.insert(Stock::new(&stock.lot, stock.received_in.as_ref())) {
+                found.push(LotStock {
+                    millionths: amount(&stock),
+                    lot: stock.lot,
+                    received_in: stock.received_in,
+                });
+            }
+        }
     }
     Ok(found)
+}
+
+/// What we have left of these products, made or accepted. Recalls are not considered.
+pub fn on_hand<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a Subject>) -> Result<Vec<LotStock>> {
+    stocks_with(workspace, products, |stock| stock.millionths)
+}
+
+/// Like [`on_hand`], with our bought-in lots that are in transit: those can be sold afloat.
+pub fn packable<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a Subject>) -> Result<Vec<LotStock>> {
+    stocks_with(workspace, products, packable_amount)
+}
+
+fn packable_amount(stock: &StockBalance) -> i64 {
+    match stock.received_in {
+        Some(_) => stock.millionths,
+        None => stock.millionths + stock.in_transit,
+    }
 }
 
 /// Widens a query for our own goods to those that were delivered to us.
@@ -65,20 +99,17 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     Ok(())
 }
 
-/// Adds what shipments brought to us, which a lot's own state does not count.
-fn add_received(workspace: &Workspace, lot: &Subject, row: &mut Row) -> Result<()> {
-    for stock in workspace
-        .node
-        .read_model()
-        .stock_balances(lot, row.quantity.is_none())?
-    {
-        if stock.lot == *lot && stock.received_in.is_some() {
-            let before = row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit));
-            row.quantity = Some(Quantity::from_millionths(
-                before.saturating_add(stock.millionths),
-                stock.unit,
-            ));
-        }
+/// Gives a row the sum of our stocks. While the model is rebuilt, the lot's own balance stands for its first stock.
+fn set_quantity(workspace: &Workspace, lot: &Subject, row: &mut Row, is_current: bool) -> Result<()> {
+    // The lot's own stock comes first.
+    for stock in workspace.node.read_model().stock_balances(lot, true)? {
+        let before = match stock.received_in {
+            Some(_) => row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit)),
+            None if is_current => 0,
+            None => continue,
+        };
+        let sum = before.saturating_add(packable_amount(&stock));
+        row.quantity = Some(Quantity::from_millionths(sum, stock.unit));
     }
     Ok(())
 }
@@ -119,7 +150,7 @@ pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
             row.quantity = None;
         }
         if window.is_none() || received.contains(&row.subject) {
-            add_received(workspace, &lot, row)?;
+            set_quantity(workspace, &lot, row, is_current)?;
         }
     }
     if let Some((offset, limit)) = window {
@@ -145,13 +176,12 @@ pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<Rec
     if lot.type_name() != "lot" {
         return Ok(None);
     }
-    let has_own = lot.owner() == Some(workspace.party())
-        && matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if state.left > 0);
-    if has_own || !catch_up(workspace)? {
+    if !catch_up(workspace)? {
         return Ok(None);
     }
-    let stocks = workspace.node.read_model().stock_balances(lot, false)?;
-    Ok(stocks.into_iter().filter(|stock| stock.lot == *lot).find_map(|stock| {
+    // The lot's own stock comes first.
+    let mut stocks = workspace.node.read_model().stock_balances(lot, false)?.into_iter();
+    Ok(stocks.find(|stock| packable_amount(stock) > 0).and_then(|stock| {
         Some(ReceivedStock {
             shipment: stock.received_in?.to_string(),
             left: Quantity::from_millionths(stock.millionths, stock.unit),
@@ -161,18 +191,6 @@ pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<Rec
 
 pub(super) fn product_of(lot: &LotState) -> Option<&Subject> {
     lot.links.iter().find(|link| link.type_name() == "product")
-}
-
-/// Moves are ordered by day, so all times count in this computer's zone. A date without a time stays as it is.
-fn booking_day(at: &EventTime) -> NaiveDate {
-    let just_before = EventTime {
-        time: at.time.plus_millis(-1),
-        zone: at.zone.clone(),
-    };
-    match day_of_event(&just_before) == day_of_event(at) {
-        true => day_of(at.time),
-        false => day_of_event(at),
-    }
 }
 
 /// Adds what a record takes from each stock, or gives back.
@@ -199,10 +217,14 @@ fn add_uses(
             lot: lot.clone(),
             received_in: received_in.cloned(),
             product: None,
+            supplier_product: None,
+            place: StockPlace::OnHand,
+            counterpart: None,
             kind,
             day,
             signed: booked.unwrap_or_else(|| record.claimed()),
             millionths,
+            counted: None,
         });
     }
 }
@@ -214,13 +236,17 @@ fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, o
         lot: entry.lot.clone(),
         received_in: entry.received_in.clone(),
         product: None,
+        supplier_product: None,
+        place: StockPlace::OnHand,
+        counterpart: None,
         kind: match entry.reason {
             AdjustmentReason::Count => "counted",
             AdjustmentReason::Scrap => "scrapped",
         },
         day: booking_day(&entry.at).max(opened),
-        signed: entry.at.time,
+        signed: entry_order(&entry.at),
         millionths: -entry.taken(),
+        counted: entry.counted.as_ref().and_then(Quantity::millionths),
     });
 }
 
@@ -238,6 +264,57 @@ fn first_quantity(number: &str, founding: &Payload) -> Option<i64> {
     }
 }
 
+/// The making of a lot, and a move for each correction of its quantity.
+fn with_corrections(making: StockMove, lot: &LotState, later: &[DecodedRecord]) -> Vec<StockMove> {
+    let mut made = making.millionths;
+    let mut signed = making.signed;
+    let mut moves = Vec::new();
+    for DecodedRecord { stored, payload } in later {
+        let Payload::GoodsCorrected(correction) = payload else {
+            continue;
+        };
+        let stated = match correction.reason {
+            CorrectionReason::DidNotOccur => Some(0),
+            _ => correction.quantity.as_ref().and_then(Quantity::millionths),
+        };
+        if let Some(stated) = stated.filter(|stated| correction.record == lot.founded && *stated != made) {
+            // It changes what was made, so it stands before all counts.
+            signed = signed.plus_millis(1);
+            moves.push(StockMove {
+                record: Some(stored.record.id()),
+                product: None,
+                kind: "corrected",
+                signed,
+                millionths: stated - made,
+                ..making.clone()
+            });
+            made = stated;
+        }
+    }
+    moves.insert(0, making);
+    moves
+}
+
+/// Adds the moves that open one of our lots. Returns their day, if a shipment brings the lot and decides that.
+fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>) -> Result<Option<NaiveDate>> {
+    let delivery = receipts::delivery_of(derivation.pending, &Stock::new(derivation.subject, None));
+    if let Some(shipment) = derivation.or_mark(delivery)?.flatten()
+        && let Some(found) = derivation
+            .or_mark(derivation.pending.find_with_outbox(&shipment))?
+            .flatten()
+        && let Some(entered) = Delivery::read(derivation, &shipment, &found)?.enter(derivation, &opening, lot.unit)?
+    {
+        if entered.is_reduced {
+            derivation.relate_ranked(RECEIVED, derivation.subject.as_str(), 0, None);
+        }
+        return Ok(Some(entered.day));
+    }
+    for moved in opening {
+        derivation.add_stock(moved);
+    }
+    Ok(None)
+}
+
 /// The moves of one of our lots. If its records cannot be read, its state still gives their sum.
 pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: Option<&LotRecords>) -> Result<()> {
     if lot.undone {
@@ -252,48 +329,39 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
         lot: derivation.subject.clone(),
         received_in: None,
         product: None,
+        supplier_product: None,
+        place: StockPlace::OnHand,
+        counterpart: None,
         kind,
         day,
         signed,
         millionths,
+        counted: None,
     };
-    let mut made = records
+    let made = records
         .and_then(|records| first_quantity(number, &records.founding.payload))
         .unwrap_or(lot.made - lot.missing - lot.scrapped);
-    let mut later = records.into_iter().flat_map(|records| &records.later);
+    let later = records.map_or(&[][..], |records| &records.later);
     let count = later
+        .iter()
         .find(|decoded| matches!(&decoded.payload, Payload::StockAdjusted(entry) if entry.lot != *derivation.subject));
     let (record, kind) = count.map_or((lot.founded, "made"), |count| (count.stored.record.id(), "surplus"));
-    derivation.add_stock(StockMove {
+    let making = StockMove {
         product: product_of(lot).map(|product| (product.clone(), lot.unit)),
         ..new_move(Some(record), kind, made_on, made)
-    });
+    };
+    let opened_on = open_lot(derivation, lot, with_corrections(making, lot, later))?.unwrap_or(made_on);
     if lot.singled > 0 {
-        derivation.add_stock(new_move(None, "serialised", made_on, -lot.singled));
+        derivation.add_stock(new_move(None, "serialised", opened_on, -lot.singled));
     }
-    let Some(records) = records else { return Ok(()) };
-    let mut signed = signed;
-    for DecodedRecord { stored, payload } in &records.later {
+    for DecodedRecord { stored, payload } in later {
         if let Payload::StockAdjusted(entry) = payload
             && Stock::of(entry) == Stock::new(derivation.subject, None)
         {
-            add_entry(derivation, stored.record.id(), entry, made_on);
-        }
-        let Payload::GoodsCorrected(correction) = payload else {
-            continue;
-        };
-        let stated = match correction.reason {
-            CorrectionReason::DidNotOccur => Some(0),
-            _ => correction.quantity.as_ref().and_then(Quantity::millionths),
-        };
-        if let Some(stated) = stated.filter(|stated| correction.record == lot.founded && *stated != made) {
-            // It changes what was made, so it stands before all counts.
-            signed = signed.plus_millis(1);
-            let corrected = new_move(Some(stored.record.id()), "corrected", made_on, stated - made);
-            derivation.add_stock(StockMove { signed, ..corrected });
-            made = stated;
+            add_entry(derivation, stored.record.id(), entry, opened_on);
         }
     }
+    let Some(records) = records else { return Ok(()) };
     if let Payload::Processed(step) = &records.founding.payload
         && step.outputs.first().is_some_and(|output| output.number == *number)
     {
@@ -330,7 +398,7 @@ pub(super) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-/// What we have packed into a shipment, and what it has delivered to us.
+/// What we have packed into a shipment, and what it brings to us.
 pub(super) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation {
         workspace,
@@ -349,62 +417,70 @@ pub(super) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     };
     let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
-    let (mut packings, mut delivery) = (Vec::new(), None);
+    let mut first_packing = None;
     for decoded in &found.records {
-        let id = decoded.stored.record.id();
-        let day = |place, at| booking_day(&corrections.place_and_time(&id, place, at).1);
-        match &decoded.payload {
-            Payload::Packed(packed) if packed.shipment == *subject => {
-                add_uses(derivation, decoded, "packed", day(&packed.place, &packed.at), None);
-                packings.push(packed);
-            }
-            Payload::Delivered(delivered) => {
-                delivery = Some((&decoded.stored.record, day(&delivered.place, &delivered.at)))
-            }
-            _ => {}
+        if let Payload::Packed(packed) = &decoded.payload
+            && packed.shipment == *subject
+        {
+            let record = &decoded.stored.record;
+            let day = booking_day(&corrections.place_and_time(&record.id(), &packed.place, &packed.at).1);
+            add_uses(derivation, decoded, "packed", day, None);
+            first_packing.get_or_insert((record, day));
         }
     }
-    let Some((record, day)) = delivery else { return Ok(()) };
+    let Some((packing, day)) = first_packing else {
+        return Ok(());
+    };
     // Only another firm's partner can be linked to us.
-    let consignee = match derivation.is_ours() {
-        true => shipment.consignee.clone(),
-        false => names::resolve(workspace, &shipment.consignee)?,
+    let consignee = if derivation.is_ours() {
+        shipment.consignee.clone()
+    } else {
+        names::resolve(workspace, &shipment.consignee)?
     };
     if consignee != PartyRef::Party(workspace.party()) {
         return Ok(());
     }
-    add_receipts(derivation, &packings, record, day)
+    open_received(derivation, found, packing, day)
 }
 
-/// Opens a stock for each lot that was delivered to us, with its counts and scrap.
-fn add_receipts(derivation: &Derivation<'_>, packings: &[&Packed], delivery: &Record, day: NaiveDate) -> Result<()> {
-    let mut received = BTreeMap::<Subject, (i64, Unit)>::new();
-    let contents = packings.iter().flat_map(|packed| packed.total_contents());
-    for content in contents.filter(|content| content.subject.type_name() == "lot") {
-        let (sum, _) = received.entry(content.subject).or_insert((0, content.quantity.unit));
-        *sum = sum.saturating_add(content.quantity.millionths().unwrap_or_default());
-    }
-    for (lot, (millionths, unit)) in received {
-        let product = match derivation.pending.try_state(&lot)?.as_deref() {
+/// Opens a stock for each lot that is packed for us, with its counts and scrap.
+fn open_received(derivation: &Derivation<'_>, found: &PendingSubject, packing: &Record, day: NaiveDate) -> Result<()> {
+    let delivery = Delivery::read(derivation, derivation.subject, found)?;
+    for (lot, (millionths, unit)) in inbound::packed_lots(derivation.subject, &found.records) {
+        let named = match derivation.pending.try_state(&lot)?.as_deref() {
             Some(State::Lot(lot)) => product_of(lot).cloned(),
             _ => None,
         };
-        for goods in product.iter().chain([&lot]) {
-            derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
-        }
-        derivation.add_stock(StockMove {
-            record: Some(delivery.id()),
+        let product = named
+            .as_ref()
+            .map(|named| stock_product(derivation.pending, derivation.subject, &lot, named));
+        let product = product.transpose()?;
+        let opening = StockMove {
+            record: Some(packing.id()),
             lot: lot.clone(),
             received_in: Some(derivation.subject.clone()),
             // A lot whose product is withheld stands for it.
-            product: Some((product.unwrap_or_else(|| lot.clone()), unit)),
-            kind: "received",
+            product: Some((product.clone().unwrap_or_else(|| lot.clone()), unit)),
+            supplier_product: named.filter(|named| Some(named) != product.as_ref()),
+            place: StockPlace::InTransit,
+            counterpart: None,
+            kind: "sent",
             day,
-            signed: delivery.claimed(),
+            signed: packing.claimed(),
             millionths,
-        });
+            counted: None,
+        };
+        let Some(entered) = delivery.enter(derivation, &[opening], unit)? else {
+            continue;
+        };
+        if entered.place == StockPlace::InTransit {
+            continue;
+        }
+        for goods in product.iter().chain([&lot]) {
+            derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
+        }
         for (record, entry) in Stock::new(&lot, Some(derivation.subject)).entries(derivation.pending)? {
-            add_entry(derivation, record, &entry, day);
+            add_entry(derivation, record, &entry, entered.day);
         }
     }
     Ok(())

@@ -2,6 +2,7 @@
 //! subject at a time; this module stores them, queries them, and finds those that are out of date.
 
 mod changes;
+mod counts;
 mod dump;
 mod money;
 mod ranks;
@@ -12,11 +13,12 @@ mod stock;
 
 pub use crate::views::documents::{DocumentFilter, DocumentRow};
 pub use changes::{ModelScope, StaleSubject};
+pub use counts::DatedMove;
 pub use money::{FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
 pub use relations::{Related, RelatedPage, Relation};
 pub use sales::{MonthlySales, SalesEntry, SalesFilter, SalesPage, month_number};
 pub use save::DerivedRows;
-pub use stock::{ListedMove, LotStock, MovePage, StockBalance, StockMove};
+pub use stock::{ListedMove, LotStock, MovePage, StockBalance, StockMove, StockPlace};
 
 use crate::error::{NodeError, Result};
 use crate::store::Sql;

@@ -1,4 +1,4 @@
-//! Stock as signed moves of lots. What is on hand is nothing but their sum.
+//! Stock as signed moves of lots. What is at a place is nothing but their sum.
 
 use super::{ReadModel, SUBJECT, day_number, intern, parse_subject};
 use crate::error::{NodeError, Result};
@@ -6,8 +6,23 @@ use crate::store::Sql;
 use crate::views::VIEWS_FILE;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject, Time};
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, Row, params};
+use serde::Serialize;
 use systems::shared::goods::Unit;
+
+/// Where goods of ours are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum StockPlace {
+    /// With us and accepted.
+    OnHand = 0,
+    /// On the way to us.
+    InTransit = 1,
+    /// Received from a member, but not usable under the rules until the shipment is delivered.
+    AwaitingDelivery = 2,
+    /// With us, but rejected at the goods receipt.
+    Blocked = 3,
+}
 
 /// What one record adds to a stock. As in the rules, a lot has one stock at its maker and one for each delivery.
 #[derive(Clone, Debug)]
@@ -20,6 +35,12 @@ pub struct StockMove {
     pub received_in: Option<Subject>,
     /// The lot's product and unit, on the one move that opens the stock. Without such a move a stock is not ours.
     pub product: Option<(Subject, Unit)>,
+    /// On that move, if `product` is our article for another firm's: that one. The stock is found under both.
+    pub supplier_product: Option<Subject>,
+    /// The place that changes by `millionths`. Of a move to or from what is on hand, it is that.
+    pub place: StockPlace,
+    /// Of a move between two places: the one that changes by the opposite amount.
+    pub counterpart: Option<StockPlace>,
     /// What has happened.
     pub kind: &'static str,
     /// Its business date.
@@ -28,6 +49,16 @@ pub struct StockMove {
     pub signed: Time,
     /// In millionths of the lot's unit; negative for what leaves.
     pub millionths: i64,
+    /// Of a count: the total that it found.
+    pub counted: Option<i64>,
+}
+
+impl StockMove {
+    /// What it adds to a place.
+    #[must_use]
+    pub fn change_at(&self, place: StockPlace) -> i64 {
+        self.millionths * (i64::from(self.place == place) - i64::from(self.counterpart == Some(place)))
+    }
 }
 
 /// What is on hand of a lot.
@@ -41,15 +72,23 @@ pub struct LotStock {
     pub millionths: i64,
 }
 
-/// A stock with its unit.
+/// A stock by place, in millionths of its unit.
 #[derive(Clone, Debug)]
 pub struct StockBalance {
     /// The lot.
     pub lot: Subject,
     /// See [`StockMove::received_in`].
     pub received_in: Option<Subject>,
-    /// In millionths of `unit`.
+    /// Its product, or our article for that; the lot itself if the product is withheld.
+    pub product: Subject,
+    /// See [`StockPlace::OnHand`].
     pub millionths: i64,
+    /// See [`StockPlace::InTransit`].
+    pub in_transit: i64,
+    /// See [`StockPlace::AwaitingDelivery`].
+    pub awaiting_delivery: i64,
+    /// See [`StockPlace::Blocked`].
+    pub blocked: i64,
     /// The lot's unit.
     pub unit: Unit,
 }
@@ -65,6 +104,8 @@ pub struct ListedMove {
     pub record: Option<Hash>,
     /// What has happened.
     pub kind: String,
+    /// See [`StockMove::place`].
+    pub place: StockPlace,
     /// Its business date.
     pub day: NaiveDate,
     /// In millionths of `unit`.
@@ -78,7 +119,7 @@ pub struct ListedMove {
 pub struct MovePage {
     /// The number of all moves.
     pub total: u32,
-    /// The sums of the newer ones.
+    /// What the newer ones add to what is on hand.
     pub skipped: Vec<(Unit, i64)>,
     /// The page.
     pub rows: Vec<ListedMove>,
@@ -88,19 +129,64 @@ fn parse_unit(text: String) -> Result<Unit> {
     serde_json::from_value(text.into()).map_err(|_| NodeError::damaged(VIEWS_FILE, "a unit is malformed"))
 }
 
-/// The condition for our stocks of the product or lot `?1`.
-fn stocks_of(goods: &Subject) -> &'static str {
-    match goods.type_name() {
-        "lot" => "stocks.lot = (SELECT number FROM identifiers WHERE text = ?1) AND stocks.product IS NOT NULL",
-        _ => "stocks.product = (SELECT number FROM identifiers WHERE text = ?1)",
+fn parse_place(number: i64) -> Result<StockPlace> {
+    match number {
+        0 => Ok(StockPlace::OnHand),
+        1 => Ok(StockPlace::InTransit),
+        2 => Ok(StockPlace::AwaitingDelivery),
+        3 => Ok(StockPlace::Blocked),
+        _ => Err(NodeError::damaged(VIEWS_FILE, "a place is malformed")),
     }
+}
+
+/// The columns that name a stock for [`read_balance`]. Its four sums follow them.
+const STOCK_NAMES: &str = "(SELECT text FROM identifiers WHERE number = stocks.lot),
+    (SELECT text FROM identifiers WHERE number = stocks.received_in),
+    (SELECT text FROM identifiers WHERE number = stocks.product), stocks.unit";
+
+/// A packing does not know where its goods were. What it takes beyond those on hand was sold afloat.
+fn read_balance(row: &Row<'_>) -> Result<StockBalance> {
+    let mut rest = row.get::<_, i64>(4)?.max(0);
+    let mut take = |amount: i64| {
+        let part = amount.clamp(0, rest);
+        rest -= part;
+        part
+    };
+    let blocked = take(row.get(7)?);
+    let awaiting_delivery = take(row.get(6)?);
+    let in_transit = take(row.get(5)?);
+    let received_in: Option<String> = row.get(1)?;
+    Ok(StockBalance {
+        lot: parse_subject(&row.get::<_, String>(0)?)?,
+        received_in: received_in.as_deref().map(parse_subject).transpose()?,
+        product: parse_subject(&row.get::<_, String>(2)?)?,
+        millionths: rest,
+        in_transit,
+        awaiting_delivery,
+        blocked,
+        unit: parse_unit(row.get(3)?)?,
+    })
+}
+
+/// The table of our stocks of the product or lot `?1`.
+pub(super) fn stocks_of(goods: &Subject, with_spent: bool) -> String {
+    let number = "(SELECT number FROM identifiers WHERE text = ?1)";
+    let left = if with_spent { "" } else { "AND held > 0" };
+    if goods.type_name() == "lot" {
+        return format!("(SELECT * FROM stocks WHERE lot = {number} AND product IS NOT NULL {left}) AS stocks");
+    }
+    let index = if with_spent { "stocks_product" } else { "stocks_held" };
+    format!(
+        "(SELECT * FROM stocks INDEXED BY {index} WHERE product = {number} {left}
+          UNION ALL SELECT * FROM stocks WHERE supplier_product = {number} {left}) AS stocks"
+    )
 }
 
 pub(super) fn insert(views: &Connection, id: i64, moves: &[StockMove]) -> Result<()> {
     let number_of = |subject: &Subject| intern(views, subject.as_str());
     for (position, moved) in (0_u32..).zip(moves) {
         views.execute_cached(
-            "INSERT INTO stock_moves VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)",
+            "INSERT INTO stock_moves VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18)",
             params![
                 id,
                 position,
@@ -116,7 +202,14 @@ pub(super) fn insert(views: &Connection, id: i64, moves: &[StockMove]) -> Result
                 day_number(moved.day),
                 moved.millionths,
                 moved.signed.millis(),
-                moved.product.as_ref().map(|(_, unit)| format!("{unit:?}"))
+                moved.product.as_ref().map(|(_, unit)| format!("{unit:?}")),
+                moved.supplier_product.as_ref().map(number_of).transpose()?,
+                moved.place as i64,
+                moved.counterpart.map_or(moved.millionths, |_| 0),
+                moved.change_at(StockPlace::InTransit),
+                moved.change_at(StockPlace::AwaitingDelivery),
+                moved.change_at(StockPlace::Blocked),
+                moved.counted
             ],
         )?;
     }
@@ -126,37 +219,53 @@ pub(super) fn insert(views: &Connection, id: i64, moves: &[StockMove]) -> Result
 impl ReadModel<'_> {
     /// Our stocks of a product or lot, by lot.
     pub fn stock_balances(self, goods: &Subject, with_spent: bool) -> Result<Vec<StockBalance>> {
-        let (of, left) = (stocks_of(goods), if with_spent { "" } else { "AND millionths > 0" });
         let sql = format!(
-            "SELECT (SELECT text FROM identifiers WHERE number = lot),
-               (SELECT text FROM identifiers WHERE number = received_in), millionths, unit
-             FROM stocks WHERE {of} {left} ORDER BY 1, 2"
+            "SELECT {STOCK_NAMES}, held, in_transit, awaiting_delivery, blocked FROM {} ORDER BY 1, 2",
+            stocks_of(goods, with_spent)
+        );
+        self.0
+            .read(|views| views.query_all(&sql, [goods.as_str()], read_balance))
+    }
+
+    /// The stocks at the end of a day, by product and lot: all, or those of a product or lot.
+    pub fn stock_balances_on(
+        self,
+        day: NaiveDate,
+        goods: Option<&Subject>,
+        with_spent: bool,
+    ) -> Result<Vec<StockBalance>> {
+        let stocks = goods.map_or_else(|| "stocks".to_owned(), |goods| stocks_of(goods, true));
+        let sql = format!(
+            "SELECT {STOCK_NAMES}, sum(model.held), sum(model.in_transit), sum(model.awaiting_delivery), sum(model.blocked)
+             FROM {stocks} CROSS JOIN stock_moves AS model USING(lot, received_in)
+             WHERE stocks.product IS NOT NULL AND model.day <= ?2
+             GROUP BY stocks.lot, stocks.received_in HAVING ?3 OR sum(model.held) > 0 ORDER BY 3, 1, 2"
         );
         self.0.read(|views| {
-            views.query_all(&sql, [goods.as_str()], |row| {
-                let (lot, received_in, millionths, unit): (String, Option<String>, i64, String) = row.try_into()?;
-                Ok(StockBalance {
-                    lot: parse_subject(&lot)?,
-                    received_in: received_in.as_deref().map(parse_subject).transpose()?,
-                    millionths,
-                    unit: parse_unit(unit)?,
-                })
-            })
+            views.query_all(
+                &sql,
+                params![goods.map(Subject::as_str), day_number(day), with_spent],
+                read_balance,
+            )
         })
     }
 
     /// The moves of a product or lot. They are sorted in an index, and only those of the page are read.
     pub fn stock_moves(self, goods: &Subject, offset: u32, limit: u32) -> Result<MovePage> {
         let all = format!(
-            "FROM stocks CROSS JOIN stock_moves AS model USING(lot, received_in) WHERE {}",
-            stocks_of(goods)
+            "FROM {} CROSS JOIN stock_moves AS model USING(lot, received_in)",
+            stocks_of(goods, true)
         );
         let order = "ORDER BY model.day DESC, model.signed DESC, model.millionths, model.id DESC, model.position DESC";
-        let sorted = format!("SELECT id, position, model.millionths, stocks.unit {all} {order} LIMIT ?2 OFFSET ?3");
-        let sums = format!("SELECT unit, sum(millionths) FROM ({sorted}) GROUP BY unit");
+        // Whatever happens to a stock that is still in transit happens there.
+        let sorted = format!(
+            "SELECT id, position, model.millionths, stocks.unit, iif(stocks.in_transit > 0, 1, model.place) AS place
+             {all} {order} LIMIT ?2 OFFSET ?3"
+        );
+        let sums = format!("SELECT unit, sum(millionths) FROM ({sorted}) WHERE place = 0 GROUP BY unit");
         let page = format!(
             "SELECT {SUBJECT}, (SELECT text FROM identifiers WHERE number = lot), record, kind, day, page.millionths,
-               page.unit FROM ({sorted}) AS page CROSS JOIN stock_moves AS model USING(id, position) {order}"
+               page.unit, page.place FROM ({sorted}) AS page CROSS JOIN stock_moves AS model USING(id, position) {order}"
         );
         self.0.read(|views| {
             let skipped = views.query_all(&sums, params![goods.as_str(), offset, 0], |row| {
@@ -168,6 +277,7 @@ impl ReadModel<'_> {
                     lot: parse_subject(&row.get::<_, String>(1)?)?,
                     record: row.get::<_, Option<[u8; 32]>>(2)?.map(Hash),
                     kind: row.get(3)?,
+                    place: parse_place(row.get(7)?)?,
                     day: NaiveDate::from_num_days_from_ce_opt(row.get(4)?).unwrap_or_default(),
                     millionths: row.get(5)?,
                     unit: parse_unit(row.get(6)?)?,
@@ -175,24 +285,6 @@ impl ReadModel<'_> {
             })?;
             let total = views.query_value(&format!("SELECT count(*) {all}"), [goods.as_str()])?;
             Ok(MovePage { total, skipped, rows })
-        })
-    }
-
-    /// Our stocks of a product of which something is left, by lot.
-    pub fn stock(self, product: &Subject) -> Result<Vec<LotStock>> {
-        let sql = "SELECT (SELECT text FROM identifiers WHERE number = lot),
-                     (SELECT text FROM identifiers WHERE number = received_in), millionths
-                   FROM stocks INDEXED BY stocks_on_hand
-                   WHERE product = (SELECT number FROM identifiers WHERE text = ?1) AND millionths > 0 ORDER BY 1, 2";
-        self.0.read(|views| {
-            views.query_all(sql, [product.as_str()], |row| {
-                let (lot, received_in, millionths): (String, Option<String>, i64) = row.try_into()?;
-                Ok(LotStock {
-                    lot: parse_subject(&lot)?,
-                    received_in: received_in.as_deref().map(parse_subject).transpose()?,
-                    millionths,
-                })
-            })
         })
     }
 }

@@ -61,24 +61,38 @@ CREATE TABLE open_items(
   amount INTEGER NOT NULL, unreadable INTEGER NOT NULL, PRIMARY KEY(party, account, currency, due, id)) WITHOUT ROWID;
 CREATE INDEX open_items_id ON open_items(id);
 
--- `received_in` is 0 for what we have made ourselves.
+-- `received_in` is 0 for what we have made ourselves. `held` is what a move adds to all places together; the three
+-- columns after it are the parts of that which are not on hand.
 CREATE TABLE stock_moves(
   id INTEGER NOT NULL, position INTEGER NOT NULL, lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER,
   record BLOB, kind TEXT NOT NULL, day INTEGER NOT NULL, millionths INTEGER NOT NULL, signed INTEGER NOT NULL, unit TEXT,
-  PRIMARY KEY(id, position)) WITHOUT ROWID;
-CREATE INDEX stock_moves_lot ON stock_moves(lot, received_in, day, signed, millionths);
+  supplier_product INTEGER, place INTEGER NOT NULL,
+  held INTEGER NOT NULL, in_transit INTEGER NOT NULL, awaiting_delivery INTEGER NOT NULL, blocked INTEGER NOT NULL,
+  counted INTEGER, PRIMARY KEY(id, position)) WITHOUT ROWID;
+CREATE INDEX stock_moves_lot ON stock_moves(lot, received_in, day, signed, millionths, place);
+CREATE INDEX stock_moves_counted ON stock_moves(day, lot, received_in) WHERE counted IS NOT NULL;
 -- The running sums of the moves, so that neither spent lots nor earlier packings cost time.
 CREATE TABLE stocks(
-  lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER, millionths INTEGER NOT NULL, unit TEXT,
+  lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER, supplier_product INTEGER, unit TEXT,
+  held INTEGER NOT NULL, in_transit INTEGER NOT NULL, awaiting_delivery INTEGER NOT NULL, blocked INTEGER NOT NULL,
   PRIMARY KEY(lot, received_in)) WITHOUT ROWID;
-CREATE INDEX stocks_on_hand ON stocks(product) WHERE millionths > 0;
+CREATE INDEX stocks_held ON stocks(product) WHERE held > 0;
 CREATE INDEX stocks_product ON stocks(product, unit);
+CREATE INDEX stocks_supplier_product ON stocks(supplier_product) WHERE supplier_product IS NOT NULL;
 CREATE TRIGGER stock_move_added AFTER INSERT ON stock_moves BEGIN
-  INSERT INTO stocks VALUES(new.lot, new.received_in, new.product, new.millionths, new.unit) ON CONFLICT(lot, received_in)
-    DO UPDATE SET millionths = millionths + new.millionths, product = coalesce(new.product, product), unit = coalesce(new.unit, unit);
+  INSERT INTO stocks VALUES(new.lot, new.received_in, new.product, new.supplier_product, new.unit,
+      new.held, new.in_transit, new.awaiting_delivery, new.blocked) ON CONFLICT(lot, received_in)
+    DO UPDATE SET held = held + new.held, in_transit = in_transit + new.in_transit,
+      awaiting_delivery = awaiting_delivery + new.awaiting_delivery, blocked = blocked + new.blocked,
+      product = coalesce(new.product, product), supplier_product = coalesce(new.supplier_product, supplier_product),
+      unit = coalesce(new.unit, unit);
 END;
 CREATE TRIGGER stock_move_removed AFTER DELETE ON stock_moves BEGIN
-  INSERT INTO stocks VALUES(old.lot, old.received_in, NULL, -old.millionths, NULL) ON CONFLICT(lot, received_in)
-    DO UPDATE SET millionths = millionths - old.millionths, product = iif(old.product IS NULL, product, NULL);
-  DELETE FROM stocks WHERE lot = old.lot AND received_in = old.received_in AND product IS NULL AND millionths = 0;
+  INSERT INTO stocks VALUES(old.lot, old.received_in, NULL, NULL, NULL,
+      -old.held, -old.in_transit, -old.awaiting_delivery, -old.blocked) ON CONFLICT(lot, received_in)
+    DO UPDATE SET held = held - old.held, in_transit = in_transit - old.in_transit,
+      awaiting_delivery = awaiting_delivery - old.awaiting_delivery, blocked = blocked - old.blocked,
+      product = iif(old.product IS NULL, product, NULL), supplier_product = iif(old.product IS NULL, supplier_product, NULL);
+  DELETE FROM stocks WHERE lot = old.lot AND received_in = old.received_in AND product IS NULL
+    AND held = 0 AND in_transit = 0 AND awaiting_delivery = 0 AND blocked = 0;
 END;

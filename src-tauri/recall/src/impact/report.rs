@@ -465,6 +465,7 @@ pub(super) fn build(
         about: to_be_named(snapshot, faulty, reach),
         lots,
         holders,
+        possible_holders: None,
         gaps: gaps.collect(),
         unconfirmed: snapshot.is_unconfirmed(),
     })

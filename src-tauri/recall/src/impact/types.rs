@@ -15,6 +15,10 @@ pub struct RecallImpact {
     pub lots: Vec<ImpactLot>,
     /// Who got them: we first, then the others by name.
     pub holders: Vec<ImpactHolder>,
+    /// Who got goods of these products whose lot is unknown. They are in none of the sums.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub possible_holders: Option<Vec<ImpactHolder>>,
     /// Where the records leave doubt.
     pub gaps: Vec<ImpactGap>,
     /// It takes records into account that are not confirmed yet.
@@ -217,4 +221,10 @@ pub enum GapCode {
     LinkedByEvents,
     /// Goods of a lot were shipped according to EPCIS events, which may repeat a shipment or give no quantity.
     ShippedByEvents,
+    /// Goods of an affected product were shipped with their lot unknown.
+    LotUnknown,
+    /// A lot may hold the same goods as an affected one.
+    PossiblySameLot,
+    /// An affected lot does not carry the recall on the ledger.
+    NotMarked,
 }

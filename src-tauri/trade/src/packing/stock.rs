@@ -11,7 +11,7 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::blocking::recalled_at;
 use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::lot_numbers::has_number;
-use goods::supply_chain::stock::on_hand;
+use goods::supply_chain::stock::packable;
 use ledger::{Subject, Time};
 use node::model::LotStock;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -69,7 +69,7 @@ pub struct Stock {
 /// Our stocks of the catalogue's products that have something left and are known to be free of recalls, also of their
 /// inputs.
 fn lots_in_stock(workspace: &Workspace, catalogue: &Catalogue) -> Result<Vec<LotStock>> {
-    let stocks = on_hand(workspace, catalogue.products())?;
+    let stocks = packable(workspace, catalogue.products())?;
     Ok(workspace.node.with_outbox(|tables| {
         let mut lots = Vec::new();
         for stock in &stocks {

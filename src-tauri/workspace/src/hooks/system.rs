@@ -12,7 +12,7 @@ use crate::signing::correction::{Correction, Step};
 use crate::signing::types::SigningEffect;
 use base::convert::parse_party;
 use base::error::{Result, UserError};
-use ledger::{Hash, Party, Record, Subject};
+use ledger::{Hash, Party, Record, Subject, Time};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 use systems::{KindId, Payload};
@@ -97,6 +97,11 @@ pub trait BusinessSystem: Sync {
     /// Finds a problem that the rules cannot see. `earlier` are the records signed together with this one.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         Ok(None)
+    }
+
+    /// The goods that suppliers have recalled and that nobody here has released, each with the time of the recall.
+    fn recalled_by_suppliers(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+        Ok(Vec::new())
     }
 
     /// The problem, if a payload binds its author to a private amount that cannot be read here.

@@ -96,11 +96,11 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
-/** The state of our own lot does not count what came back by a shipment. Another firm's balance is not stock. */
+/** The state of our own lot knows nothing of returns and receipts. Another firm's balance is not stock. */
 function useStock({ subject, left }: LotView) {
   const enabled = subject.startsWith(`lot:${useSession().party}:`);
   const { data } = useCall({ call: "stock-on-hand", subject, offset: 0 }, { enabled });
-  return enabled && ((data?.stocks.some((stock) => stock.received_in) && data.totals[0]) || left);
+  return enabled && (data?.totals[0] ?? left);
 }
 
 function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {

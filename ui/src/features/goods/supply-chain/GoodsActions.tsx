@@ -26,10 +26,10 @@ interface Situation {
   isLoading: boolean;
 }
 
-function useSituation({ row, view }: Detail): Situation {
+function useSituation({ row }: Detail): Situation {
   const { subject } = row;
   const isOurs = subject.includes(`:${useSession().party}:`);
-  const enabled = row.type === "lot" && !(isOurs && view.type === "lot" && view.left.value > 0);
+  const enabled = row.type === "lot";
   const { data, isLoading } = useCall({ call: "stock-on-hand", subject, offset: 0 }, { enabled });
   return {
     isOurs,

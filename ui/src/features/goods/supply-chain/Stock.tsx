@@ -3,12 +3,12 @@
 import { useState } from "react";
 import type { StockMovement, StockOnHandRow } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Link, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
 import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { useLocale } from "../../../shared/format";
 import { Pager } from "../../../shared/Pager";
-import { navigate, recordUrl, subjectUrl } from "../../../shared/route";
+import { navigate, recordUrl, routeUrl, subjectUrl } from "../../../shared/route";
 import { saveFile } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
 import "./stock.css";
@@ -27,6 +27,7 @@ function MovementRow({ moved, withLot }: { moved: StockMovement; withLot: boolea
       <td>
         {record ? <Link href={recordUrl(record)}>{kind}</Link> : kind}{" "}
         {document && <Link href={subjectUrl(document[0])}>{document[1]}</Link>}
+        {moved.place && ` (${t(`stock.places.${moved.place}`)})`}
       </td>
       {withLot && (
         <td>
@@ -40,26 +41,52 @@ function MovementRow({ moved, withLot }: { moved: StockMovement; withLot: boolea
   );
 }
 
+/** The sums that are shown beside what is on hand, by their labels. */
+const OTHER_SUMS = {
+  "stock.recalled": "recalled",
+  "stock.moves.rejected": "blocked",
+  "stock.places.awaiting-delivery": "awaiting_delivery",
+  "stock.places.in-transit": "under_way",
+} as const;
+
+function StockItem({ stock }: { stock: StockOnHandRow }) {
+  const { t, f } = useLocale();
+  const { awaited_in, awaiting_delivery, blocked, received_in, rejected_in } = stock;
+  return (
+    <span>
+      {" · "}
+      <Link href={subjectUrl(stock.lot)}>{stockName(stock)}</Link> {f.quantity(awaiting_delivery ?? stock.quantity)}
+      {awaited_in && <Link href={subjectUrl(awaited_in)}> ({t("states.under-way")})</Link>}
+      {awaiting_delivery && received_in && (
+        <Link href={subjectUrl(received_in)}> ({t("stock.places.awaiting-delivery")})</Link>
+      )}
+      {stock.recalled && <Link href={routeUrl(["goods", "recalls"])}> ({t("stock.places.blocked")})</Link>}
+      {blocked && rejected_in && (
+        <Link href={subjectUrl(rejected_in)}> (+ {t("send-back.rejected", { quantity: f.quantity(blocked) })})</Link>
+      )}
+    </span>
+  );
+}
+
 function OnHand({ subject }: { subject: string }) {
   const { t, f } = useLocale();
   const [offset, setOffset] = useState(0);
   const asked = useCall({ call: "stock-on-hand", subject, offset }, { keepPrevious: true });
   if (!asked.data) return <QueryError query={asked} />;
-  const { totals, stocks, total, under_way } = asked.data;
-  const isListed = total > 1 || stocks[0]?.lot !== subject || under_way;
+  const { totals, stocks, total, awaiting_delivery } = asked.data;
+  const others = Object.entries(OTHER_SUMS).flatMap(([label, name]) => {
+    const sums = asked.data[name];
+    return sums ? [` · ${f.pair(t(label), f.list(sums.map(f.quantity)))}`] : [];
+  });
+  const isListed = total > 1 || stocks[0]?.lot !== subject || others.length > 0;
   return (
     <>
       <Paragraph data-testid="on-hand">
         <strong>{t("stock.on-hand", { quantity: f.list(totals.map(f.quantity)) })}</strong>
-        {under_way && ` · ${t("stock.under-way", { quantity: f.list(under_way.map(f.quantity)) })}`}
-        {(isListed ? stocks : []).map((stock) => (
-          <span key={stock.lot + stock.received_in}>
-            {" · "}
-            <Link href={subjectUrl(stock.lot)}>{stockName(stock)}</Link> {f.quantity(stock.quantity)}
-            {stock.awaited_in && <Link href={subjectUrl(stock.awaited_in)}> ({t("states.under-way")})</Link>}
-          </span>
-        ))}
+        {others.join("")}
+        {isListed && stocks.map((stock) => <StockItem key={stock.lot + stock.received_in} stock={stock} />)}
       </Paragraph>
+      {awaiting_delivery && <Hint>{t("stock.awaiting-why")}</Hint>}
       <Pager offset={offset} size={STOCK_PAGE_SIZE} total={total} onTurn={setOffset} />
     </>
   );

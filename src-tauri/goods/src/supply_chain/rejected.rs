@@ -1,0 +1,207 @@
+//! Lets rejected goods leave only as a return or as scrap, and missing ones not at all.
+//!
+//! On the ledger they leave as accepted goods do. A sealed note says that they were the rejected ones, and counts only
+//! as far as the packing or scrap stands, so voiding that blocks them again.
+
+use super::booking::entry_order;
+use super::counts::{Stock, lot_state};
+use super::receipts;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Record, Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::corrections::Corrections;
+use systems::shared::goods::{EventTime, Quantity};
+use systems::shared::stock::uses;
+use systems::supply_chain::records::AdjustmentReason;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::records::details::{self, Change, Details};
+use workspace::records::parts;
+use workspace::records::subjects::parse_payload;
+
+/// How rejected goods leave. Neither way names a record, since a correction enters that again under another id.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Disposal {
+    /// In this shipment.
+    Return(Subject),
+    /// By the scrap entry with this time.
+    Scrap(Time),
+}
+
+/// Details about the shipment that brought the goods. Every version counts.
+#[derive(Serialize, Deserialize)]
+struct DisposalNote {
+    lot: Subject,
+    disposal: Disposal,
+    millionths: i64,
+}
+
+impl Details for DisposalNote {
+    const NAME: &'static str = "rejected_disposal";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The record that must precede the packing or scrap of rejected goods from a delivery.
+pub fn change(
+    workspace: &Workspace,
+    delivery: &Subject,
+    lot: &Subject,
+    disposal: Disposal,
+    millionths: i64,
+) -> Result<Change> {
+    let note = DisposalNote {
+        lot: lot.clone(),
+        disposal,
+        millionths,
+    };
+    details::change(workspace, delivery, &note)
+}
+
+fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<BTreeMap<Disposal, i64>> {
+    let mut notes = receipts::versions::<DisposalNote>(pending, delivery)?;
+    notes.retain(|note| note.lot == stock.lot);
+    Ok(notes.into_iter().map(|note| (note.disposal, note.millionths)).collect())
+}
+
+/// Rejected goods that have left.
+pub(super) struct Departure {
+    pub at: EventTime,
+    /// The place of the packing or scrap among the moves of its day.
+    pub signed: Time,
+    pub millionths: i64,
+}
+
+fn taken_from(stock: &Stock, payload: &Payload) -> i64 {
+    let all = uses(payload).into_iter();
+    all.filter(|one| *one.goods == stock.lot && one.received_in == stock.received_in.as_ref())
+        .fold(0, |sum, one| sum.saturating_add(one.amount))
+}
+
+/// What the standing records of a disposal take from a stock.
+fn booked(pending: &PendingView<'_>, stock: &Stock, disposal: &Disposal) -> Result<Vec<Departure>> {
+    let mut found = Vec::new();
+    match disposal {
+        Disposal::Scrap(time) => {
+            for (_, entry) in stock.entries(pending)? {
+                if entry.reason == AdjustmentReason::Scrap && entry.at.time == *time {
+                    found.push(Departure {
+                        millionths: entry.taken(),
+                        signed: entry_order(&entry.at),
+                        at: entry.at,
+                    });
+                }
+            }
+        }
+        Disposal::Return(shipment) => {
+            let records = pending
+                .find_with_outbox(shipment)?
+                .map(|found| found.records)
+                .unwrap_or_default();
+            let corrections = Corrections::among(records.iter().map(|decoded| &decoded.payload));
+            for decoded in &records {
+                if let Payload::Packed(packed) = &decoded.payload {
+                    let record = &decoded.stored.record;
+                    found.push(Departure {
+                        at: corrections.place_and_time(&record.id(), &packed.place, &packed.at).1,
+                        signed: record.claimed(),
+                        millionths: taken_from(stock, &decoded.payload),
+                    });
+                }
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// How the rejected goods of a stock have left, up to `rejected` in all.
+pub(super) fn departures(
+    pending: &PendingView<'_>,
+    delivery: &Subject,
+    stock: &Stock,
+    mut rejected: i64,
+) -> Result<Vec<Departure>> {
+    let mut found = Vec::new();
+    if rejected == 0 {
+        return Ok(found);
+    }
+    for (disposal, mut stated) in noted(pending, delivery, stock)? {
+        for departure in booked(pending, stock, &disposal)? {
+            let millionths = departure.millionths.min(stated).min(rejected);
+            if millionths > 0 {
+                stated -= millionths;
+                rejected -= millionths;
+                found.push(Departure {
+                    millionths,
+                    ..departure
+                });
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// How much of the rejected goods a disposal may still take.
+fn allowance(pending: &PendingView<'_>, stock: &Stock, disposal: Option<&Disposal>) -> Result<i64> {
+    let Some((delivery, disposal)) = receipts::delivery_of(pending, stock)?.zip(disposal) else {
+        return Ok(0);
+    };
+    let Some(stated) = noted(pending, &delivery, stock)?.remove(disposal) else {
+        return Ok(0);
+    };
+    let taken: i64 = booked(pending, stock, disposal)?.iter().map(|one| one.millionths).sum();
+    Ok((stated - taken).max(0))
+}
+
+/// What the records before a document take. Reservations count with the record that closes them.
+fn taken_earlier(workspace: &Workspace, stock: &Stock, earlier: &[Record]) -> Result<i64> {
+    let mut sum = 0_i64;
+    for payload in earlier.iter().filter_map(parse_payload) {
+        match payload {
+            Payload::PackingReserved(_) | Payload::InputsReserved(_) => {}
+            Payload::Packed(_) | Payload::Processed(_) => {
+                sum = sum.saturating_add(taken_from(stock, &parts::join(workspace, payload, earlier)?));
+            }
+            _ => sum = sum.saturating_add(taken_from(stock, &payload)),
+        }
+    }
+    Ok(sum)
+}
+
+/// The refusal of a record that takes missing or rejected goods. `earlier` are the records signed together with it.
+pub(super) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+    let disposal = match payload {
+        Payload::Packed(packed) => Some(Disposal::Return(packed.shipment.clone())),
+        Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Scrap => {
+            Some(Disposal::Scrap(entry.at.time))
+        }
+        Payload::Processed(_) => None,
+        _ => return Ok(None),
+    };
+    let mut wanted = BTreeMap::<Stock, i64>::new();
+    for one in uses(payload).iter().filter(|one| one.goods.type_name() == "lot") {
+        let sum = wanted.entry(Stock::new(one.goods, one.received_in)).or_default();
+        *sum = sum.saturating_add(one.amount);
+    }
+    let pending = PendingView::new(workspace);
+    for (stock, amount) in wanted {
+        // A key for logistics alone never reads the receipts, and must still pack.
+        let Some(withheld) = if_here(receipts::withheld(&pending, &stock))?.filter(|found| found.total() > 0) else {
+            continue;
+        };
+        let allowed = allowance(&pending, &stock, disposal.as_ref())?.min(withheld.rejected);
+        let balance = receipts::ledger_balance(&pending, &stock)? - taken_earlier(workspace, &stock, earlier)?;
+        let usable = (balance - withheld.total()).max(0) + allowed;
+        if amount > usable {
+            let unit = lot_state(workspace, &stock.lot)?.unit;
+            let error = ErrorCode::StockWithheld.with("value", number_of(&stock.lot));
+            return Ok(Some(error.with("left", Quantity::from_millionths(usable, unit))));
+        }
+    }
+    Ok(None)
+}
