@@ -136,6 +136,7 @@ payloads! {
     Departed(logistics::records::Departed) = "logistics.departed.1" => Void,
     Arrived(logistics::records::Arrived) = "logistics.arrived.1" => Void,
     Delivered(logistics::records::Delivered) = "logistics.delivered.1" => Void,
+    ShipmentReceived(logistics::records::ShipmentReceived) = "logistics.received.1" => Void,
     HandoverOffered(logistics::records::HandoverOffered) = "logistics.handover-offered.1" => Void,
     HandoverAccepted(logistics::records::HandoverAccepted) = "logistics.handover-accepted.1" => Void,
     HandoverEnded(logistics::records::HandoverEnded) = "logistics.handover-ended.1" => Procedure("handover"),

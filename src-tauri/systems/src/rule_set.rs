@@ -23,16 +23,19 @@ pub enum RuleSet {
     Two,
     /// Set 2 with the additions that `rule_set_3.json` lists. Frozen too.
     Three,
+    /// Set 3 with the additions that `rule_set_4.json` lists. It only grows: what it has accepted keeps its result.
+    Four,
 }
 
-static DOCUMENT_HASHES: LazyLock<[Hash; 3]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
+static DOCUMENT_HASHES: LazyLock<[Hash; 4]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static CONTENTS: LazyLock<[Contents; 3]> = LazyLock::new(|| {
+static CONTENTS: LazyLock<[Contents; 4]> = LazyLock::new(|| {
     let mut all = Contents::default();
     [
         include_str!("rule_set_1.json"),
         include_str!("rule_set_2.json"),
         include_str!("rule_set_3.json"),
+        include_str!("rule_set_4.json"),
     ]
     .map(|text| {
         // The files are constants, which tests read.
@@ -57,9 +60,9 @@ fn hash_of(document: &Value) -> Hash {
 
 impl RuleSet {
     /// Every set this program has, oldest first.
-    pub const ALL: [Self; 3] = [Self::One, Self::Two, Self::Three];
+    pub const ALL: [Self; 4] = [Self::One, Self::Two, Self::Three, Self::Four];
     /// The set under which new ledgers begin.
-    pub const NEWEST: Self = Self::Three;
+    pub const NEWEST: Self = Self::Four;
 
     /// Its number, from 1.
     #[must_use]
@@ -74,6 +77,7 @@ impl RuleSet {
             Self::One => serde_json::from_str(include_str!("rule_set_1.json")).unwrap_or_default(),
             Self::Two => json!({ "extends": hash_of(&Self::One.document()), "form": "sealroad-rules.2" }),
             Self::Three => json!({ "extends": hash_of(&Self::Two.document()), "form": "sealroad-rules.3" }),
+            Self::Four => json!({ "extends": hash_of(&Self::Three.document()), "form": "sealroad-rules.4" }),
         }
     }
 
@@ -112,7 +116,10 @@ impl RuleSet {
     }
 
     /// Rejects a payload that a node with only this rule set could not parse.
-    pub(crate) fn check_payload(self, payload: &Payload) -> Result<()> {
+    ///
+    /// # Errors
+    /// `shared.rule-set`, or the rule by which such a node refuses the value.
+    pub fn check_payload(self, payload: &Payload) -> Result<()> {
         self.check_identifiers(payload)?;
         let is_later_change = Change::of(payload).is_some_and(Change::needs_set_3);
         require(!is_later_change || self >= Self::Three, "shared.rule-set", "change")?;
@@ -120,6 +127,10 @@ impl RuleSet {
         require(!corrects_source || self >= Self::Three, "shared.rule-set", "origin")?;
         check_inline_lines(payload)?;
         check_known_kinds(self.kinds(), payload)?;
+        let voids_known_kind = payload
+            .voided()
+            .is_none_or(|original| self.kinds().contains(original.kind_text()));
+        require(voids_known_kind, "shared.rule-set", "original")?;
         let is_dated = matches!(payload, Payload::Invoiced(invoice) if invoice.payment_period.is_some());
         require(!is_dated || self >= Self::Three, "shared.rule-set", "payment_period")?;
         let has_other_orders = matches!(payload, Payload::Invoiced(invoice) if invoice.needs_set_3());
@@ -136,7 +147,7 @@ impl RuleSet {
                 require(!borrows, "shared.rule-set", "profile.roles")?;
                 require(!has_later_members(payload), "shared.rule-set", "")
             }
-            Self::Two | Self::Three => Ok(()),
+            Self::Two | Self::Three | Self::Four => Ok(()),
         }
     }
 }
@@ -207,6 +218,7 @@ mod tests {
             "5eb9a47fa10a858cfd59bdb487304ab5865656e91971775b59af95b916a9379c",
             "8ffd37bcf659002038271d0b06ef422096040e613557ceb0322aa9848ffd5a32",
             "68aed8f1264470e095893b6e2e11bcdc1ffd8a1f597384924476ef773940a709",
+            "9c102de174185ff7b615bb6d8b22edd4309e03a7610560d82c7d8186b30b1053",
         ];
         assert_eq!(RuleSet::ALL.map(|set| set.hash().to_string()), pinned);
         for set in RuleSet::ALL {
@@ -225,7 +237,7 @@ mod tests {
                 "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1"
             ]
         );
-        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137]);
+        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 138]);
     }
 
     /// A set includes those before it, so nothing is removed, and nothing is added without a new set.

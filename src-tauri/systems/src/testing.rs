@@ -70,6 +70,8 @@ pub(crate) struct World {
     same_block: bool,
     /// Whether records are marked as brought.
     pub(crate) brings: bool,
+    /// Whether records take received goods from stocks, as on a shared ledger.
+    pub(crate) takes_from_stock: bool,
     /// What the void of each record sets back.
     overwritten: BTreeMap<Hash, Overwritten>,
 }
@@ -97,6 +99,7 @@ impl Default for World {
             time: Self::start_time(),
             same_block: false,
             brings: false,
+            takes_from_stock: false,
             overwritten: BTreeMap::new(),
         }
     }
@@ -235,7 +238,11 @@ impl World {
         if vectors::folder().is_some() && payload.access_set(author).is_err() {
             self.write_malformed_vector(*author, payload.kind(), payload.body());
         }
-        payload.access_set_with_subscribers(author, subscribers_of)
+        let access = payload.access_set_with_subscribers(author, subscribers_of)?;
+        if self.takes_from_stock {
+            return crate::shared::stock::take_from_stock(access, author, payload);
+        }
+        Ok(access)
     }
 
     /// Signs a record: `M` with its root key, `M/K` as M with the key of K.

@@ -19,6 +19,7 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../../..");
 const KINDS_WITHOUT_FORM = ["parties.registered", "supply-chain.event-captured", "alliance.double-voted"];
 /** Kinds that are signed from a dialog. */
 const DIALOG_KINDS = [
+  "logistics.received",
   "supply-chain.series-made",
   "parties.account-stated",
   "parties.consent-asked",

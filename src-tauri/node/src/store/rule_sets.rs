@@ -14,6 +14,7 @@ pub(super) const fn format_for_rule_set(set: RuleSet) -> i64 {
         RuleSet::One => LEDGER_SCHEMA_VERSION,
         RuleSet::Two => 7,
         RuleSet::Three => 8,
+        RuleSet::Four => 9,
     }
 }
 

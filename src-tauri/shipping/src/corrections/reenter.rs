@@ -94,7 +94,7 @@ pub(super) fn journeys(workspace: &Workspace, correction: &mut Correction) -> Re
                 return Err(step.in_the_way(workspace, error)?);
             }
         }
-        if before.state.stage == Stage::Delivered && state_of(workspace, &shipment)?.stage != Stage::Delivered {
+        if before.state.is_with_consignee() && !state_of(workspace, &shipment)?.is_with_consignee() {
             require_unused(workspace, &History::load(workspace, &shipment)?)?;
         }
     }

@@ -69,11 +69,15 @@ fn resting_on(workspace: &Workspace, correction: &Correction, original: &Step, h
             ids(later)
         }
         Payload::Delivered(_) => {
-            if !correction.is_replaced {
+            if !correction.is_replaced && !state.received {
                 require_unused(workspace, history)?;
             }
             let is_dropped = correction.target == Some(id) && !correction.is_replaced;
             goods_receipts(workspace, orders().filter(|_| is_dropped), &history.subject)?
+        }
+        Payload::ShipmentReceived(_) if state.stage != Stage::Delivered => {
+            require_unused(workspace, history)?;
+            Vec::new()
         }
         Payload::CustodyStated(_) | Payload::HandoverAccepted(_) => {
             ids(without_ended_offers(history, history.after(&id)))

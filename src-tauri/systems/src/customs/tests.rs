@@ -31,7 +31,7 @@ fn private_values() -> Value {
     json!({"values": {"currency": "EUR", "freight": 500, "lines": [14_000]}})
 }
 
-fn filing_step(label: &'static str, who: &'static str, number: &str, rule: &'static str) -> Step {
+pub(crate) fn filing_step(label: &'static str, who: &'static str, number: &str, rule: &'static str) -> Step {
     Step(label, who, "customs.filed", filing_body(number, declaration()), rule)
 }
 
@@ -63,7 +63,7 @@ fn decision_body(decision: &str, on: u32) -> Value {
         "reason": {"en": "Random check"}, "at_fault": false, "at": day(on)})
 }
 
-fn decision_step(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
+pub(crate) fn decision_step(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
     Step(label, "D", "customs.decided", decision_body(what, on), rule)
 }
 

@@ -17,6 +17,7 @@
 //! goods or goods delivered to it. After delivery the consignee draws on the shipment's contents. The state keeps the
 //! last eight movements, which can be corrected; the newest departure or arrival can be undone. A delivery recorded by
 //! another party awaits the consignee's confirmation. A *reported* departure or arrival may skip events or come late.
+//! The consignee's receipt lets it draw on the contents before the delivery, and changes neither stage nor custody.
 //!
 //! Sources: DCSA Track & Trace 3.0; UN/CEFACT Multi-Modal Transport reference model; CMR (Geneva, 1956) Articles 8, 9,
 //! 13, 17; COTIF-CIM (1999) Articles 17, 23; ISO 6346:2022; UPU S10; UN/ECE Recommendations 15, 19, 20, 21; EPCIS 2.0

@@ -192,7 +192,7 @@ fn check_available(
             let state = ctx.require_state(before, "received_in")?;
             let is_received = state
                 .shipment()
-                .is_some_and(|facts| facts.delivered && packs_for(meta, packing, facts.consignee, ctx));
+                .is_some_and(|facts| facts.with_consignee && packs_for(meta, packing, facts.consignee, ctx));
             require(is_received, "logistics.not-received", "received_in")?;
             Some(stock::left(meta.party, before, &content.subject, packing.sources, ctx)?)
         }

@@ -97,7 +97,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, 
     let orders = state.tells.iter().skip(state.held.len());
     require_unchanged(orders.eq(plan.orders.iter().flatten()), "orders")?;
     // Orders, filings and the delivery were checked against these parties.
-    if !state.tells.is_empty() || state.stage == Stage::Delivered {
+    if !state.tells.is_empty() || state.is_with_consignee() {
         require_unchanged(plan.consignor == state.consignor, "consignor")?;
         require_unchanged(plan.consignee == state.consignee, "consignee")?;
     }
@@ -107,10 +107,10 @@ pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, 
     let packages = state.packages_with(plan);
     check::range(packages.into(), 0, MAX_PACKAGES, "details.cargo.packages")?;
     require_unchanged(packages > 0 || !state.has_departed(), "cargo")?;
-    require_unchanged(packages == state.packages || state.stage != Stage::Delivered, "cargo")?;
+    require_unchanged(packages == state.packages || !state.is_with_consignee(), "cargo")?;
     let in_own_custody = super::rules::has_custody(meta, &record.subject(meta.party)?, state) && state.offer.is_none();
     let unused = state.tells.is_empty() && state.contents().next().or(state.newest_reservation()).is_none();
-    let may_cancel = in_own_custody && unused && !state.has_departed();
+    let may_cancel = in_own_custody && unused && !state.has_departed() && !state.received;
     require(
         record.lifecycle == Lifecycle::Active || may_cancel,
         "logistics.cancel",

@@ -4,6 +4,7 @@ mod custody;
 mod exception;
 mod movement;
 mod ranges;
+mod receipt;
 mod shipment;
 mod voided;
 
@@ -11,6 +12,7 @@ pub use custody::*;
 pub use exception::*;
 pub use movement::*;
 pub use ranges::{MAX_PACKED_PACKAGES, count_packages, repeated_mark};
+pub use receipt::ShipmentReceived;
 pub use shipment::*;
 pub use voided::Restored;
 

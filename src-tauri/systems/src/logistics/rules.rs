@@ -8,7 +8,7 @@ use super::packing;
 pub(crate) use super::packing::leaves_room;
 use super::records::{
     Arrived, Confirmed, Corrected, CorrectionReason, CustodyStated, Delivered, Departed, ExceptionRaised,
-    ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered,
+    ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered, ShipmentReceived,
 };
 use super::state::{MAX_AWAITING, MAX_OPEN_EXCEPTIONS, Movement, Offer, ShipmentState, Stage};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
@@ -33,6 +33,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::Departed(record) => check_departed(meta, record, ctx),
         Payload::Arrived(record) => check_arrived(meta, record, ctx),
         Payload::Delivered(record) => check_delivered(meta, record, ctx),
+        Payload::ShipmentReceived(record) => check_received(meta, record, ctx),
         Payload::HandoverOffered(record) => check_handover_offered(meta, record, ctx),
         Payload::HandoverAccepted(record) => check_handover_accepted(meta, record, ctx),
         Payload::HandoverEnded(record) => check_handover_ended(meta, record, ctx),
@@ -150,6 +151,22 @@ fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>)
     require_package_count(record.packages, shipment.packages)
 }
 
+/// A delivery does not refuse it, because the consignee may have signed it offline, with records that follow it.
+fn check_received(meta: &RecordMeta<'_>, record: &ShipmentReceived, ctx: &Context<'_>) -> Result<()> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require(
+        is_party(&shipment.consignee, meta.party),
+        "logistics.not-consignee",
+        "shipment",
+    )?;
+    require(!shipment.received, "logistics.received-again", "shipment")?;
+    require(
+        shipment.has_left_sender(&record.shipment),
+        "logistics.not-sent",
+        "shipment",
+    )
+}
+
 fn check_handover_offered(meta: &RecordMeta<'_>, record: &HandoverOffered, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
     require_custody(meta, &record.shipment, shipment)?;
@@ -224,7 +241,7 @@ fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: 
     )?;
     let reserved = match ctx.alliance.rules {
         RuleSet::One => 0,
-        RuleSet::Two | RuleSet::Three => reserved_slots(meta.party, &record.shipment, shipment),
+        RuleSet::Two | RuleSet::Three | RuleSet::Four => reserved_slots(meta.party, &record.shipment, shipment),
     };
     let fits = shipment.exceptions.len() + reserved < MAX_OPEN_EXCEPTIONS;
     require(fits, "logistics.exceptions-full", "shipment")
@@ -307,6 +324,26 @@ pub const RULES: &[Rule] = &[
         "logistics.void-received",
         "Goods that a consignee may have taken cannot return to the packer's stock as well.",
         "protocol section 43; mass balance, ISO 22095:2020"
+    ),
+    rule!(
+        "logistics.not-consignee",
+        "Only the consignee takes a shipment's goods into its stock.",
+        "protocol section 20"
+    ),
+    rule!(
+        "logistics.not-sent",
+        "A receipt must not bind goods that are still with their sender.",
+        "protocol section 20"
+    ),
+    rule!(
+        "logistics.received-again",
+        "A shipment has one receipt, so that one void takes it back.",
+        "protocol section 20"
+    ),
+    rule!(
+        "logistics.with-consignee",
+        "The contents of a shipment stand while its consignee may use them.",
+        "protocol section 20; mass balance, ISO 22095:2020"
     ),
     rule!(
         "logistics.void-used",
@@ -395,7 +432,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.not-received",
-        "Another owner's goods can be packed only after their delivery to the author.",
+        "Another owner's goods can be packed only after the author has received them.",
         "R34: transfers not held show a counterfeit"
     ),
     rule!(

@@ -52,7 +52,7 @@ pub enum Stage {
 pub enum Repacking {
     /// So many packings were voided after later events, and may be entered anew before them.
     Open(u8),
-    /// A delivery was voided, and the rules could not see whether goods were taken.
+    /// A delivery or receipt was voided, and the rules could not see whether goods were taken.
     Barred,
 }
 
@@ -105,6 +105,9 @@ pub struct ShipmentState {
     pub packages: u32,
     /// The last known place.
     pub place: Option<StoredPlace>,
+    /// From rule set 4 on: the consignee has stated that it has the goods.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub received: bool,
     /// The record with which a seller closed a return using this shipment. A shipment closes only one return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refunded: Option<Hash>,
@@ -201,6 +204,7 @@ impl ShipmentState {
             origin: StoredPlace::from_place(&first.from),
             packages: 0,
             place: None,
+            received: false,
             refunded: None,
             repacking: None,
             stage: Stage::Planned,
@@ -248,6 +252,20 @@ impl ShipmentState {
         let bytes = |subject: &Subject| subject.as_str().len() + 20;
         let contents = self.contents().chain(more).chain(self.newest_reservation());
         contents.chain(orders).map(bytes).sum()
+    }
+
+    /// Whether the consignee may use its goods: it is delivered, or the consignee has signed their receipt.
+    #[must_use]
+    pub fn is_with_consignee(&self) -> bool {
+        self.received || self.stage == Stage::Delivered
+    }
+
+    /// Whether it has departed, or has passed from its planner to somebody other than the consignor.
+    #[must_use]
+    pub fn has_left_sender(&self, subject: &Subject) -> bool {
+        let planner = subject.owner().map(PartyRef::Party);
+        let is_handed_over = self.holder != self.consignor && planner.as_ref() != Some(&self.holder);
+        self.has_departed() || (self.stage == Stage::Packed && is_handed_over)
     }
 
     /// Whether the holder is a partner without a key.
@@ -386,6 +404,7 @@ impl ShipmentState {
                 let unconfirmed = (consignee != PartyRef::Party(*meta.party)).then_some(&consignee);
                 next.transfer_custody(meta, &consignee, unconfirmed);
             }
+            Payload::ShipmentReceived(_) => next.received = true,
             Payload::HandoverOffered(_) | Payload::HandoverAccepted(_) | Payload::HandoverEnded(_) => {
                 next.apply_handover(meta, payload);
             }
@@ -620,6 +639,7 @@ impl SubjectState for ShipmentState {
         Some(ShipmentFacts {
             former_readers: self.former_readers,
             delivered: self.stage == Stage::Delivered,
+            with_consignee: self.is_with_consignee(),
             refunded: self.refunded.is_some(),
             consignee: &self.consignee,
             consignor: &self.consignor,

@@ -42,6 +42,7 @@ pub fn shipment_of(payload: &Payload, author: &Party) -> Option<Subject> {
         Payload::Departed(record) => &record.shipment,
         Payload::Arrived(record) => &record.shipment,
         Payload::Delivered(record) => &record.shipment,
+        Payload::ShipmentReceived(record) => &record.shipment,
         Payload::HandoverOffered(record) => &record.shipment,
         Payload::HandoverAccepted(record) => &record.shipment,
         Payload::CustodyStated(record) => &record.shipment,

@@ -2,6 +2,7 @@
 
 mod corrections;
 mod ranges;
+mod received;
 mod reported;
 mod returns;
 pub(crate) mod voided;
@@ -516,6 +517,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         exception_scenario(),
         received_goods(),
         ranges::package_ranges(),
+        received::use_before_delivery(),
         voided::own_journey(),
         voided::other_firms(),
         corrections::correction_by_former_holder(),

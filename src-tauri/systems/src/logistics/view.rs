@@ -30,6 +30,10 @@ pub struct ShipmentView {
     pub holder: PartyRef,
     /// Current stage.
     pub stage: Stage,
+    /// `true` if the consignee has signed that it has the goods, which does not change the stage.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub received: Option<bool>,
     /// Route.
     pub legs: Vec<Leg>,
     /// Container.
@@ -164,6 +168,7 @@ pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRec
         consignee: state.consignee.clone(),
         holder: state.holder.clone(),
         stage: state.stage,
+        received: state.received.then_some(true),
         legs: plan.legs.clone(),
         container: plan.container.clone(),
         tracking: plan.tracking.clone(),

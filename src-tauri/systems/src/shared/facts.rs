@@ -65,6 +65,8 @@ pub struct ShipmentFacts<'a> {
     pub former_readers: bool,
     /// It has been delivered.
     pub delivered: bool,
+    /// The consignee may use its goods: it is delivered, or the consignee has signed their receipt.
+    pub with_consignee: bool,
     /// It was used to close a return.
     pub refunded: bool,
     /// The consignee.

@@ -250,7 +250,10 @@ impl SubjectState for StockState {
     fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         // The shipment may now be packed with other goods, and the list has room for one load.
-        if matches!(payload.voided(), Some(Payload::Delivered(_))) {
+        if matches!(
+            payload.voided(),
+            Some(Payload::Delivered(_) | Payload::ShipmentReceived(_))
+        ) {
             next.taken.retain(|(_, amount)| *amount != 0);
         }
         for one in uses(payload) {

@@ -210,9 +210,10 @@ fn check_processed(meta: &RecordMeta<'_>, record: &Processed, ctx: &Context<'_>)
     }
 }
 
-fn require_delivered(meta: &RecordMeta<'_>, shipment: &Subject, ctx: &Context<'_>) -> Result<()> {
+fn require_received(meta: &RecordMeta<'_>, shipment: &Subject, ctx: &Context<'_>) -> Result<()> {
     let facts = ctx.require_state(shipment, "received_in")?.shipment();
-    let is_received = facts.is_some_and(|facts| facts.delivered && *facts.consignee == PartyRef::Party(*meta.party));
+    let is_received =
+        facts.is_some_and(|facts| facts.with_consignee && *facts.consignee == PartyRef::Party(*meta.party));
     require(is_received, "supply-chain.not-received", "received_in")
 }
 
@@ -238,7 +239,7 @@ fn check_input<'a>(
             lot.left
         }
         Some(shipment) => {
-            require_delivered(meta, shipment, ctx)?;
+            require_received(meta, shipment, ctx)?;
             stock::left(meta.party, shipment, &input.lot, sources, ctx)?
         }
     };

@@ -354,8 +354,9 @@ fn largest_shipment_state_with_filings_fits_size_limit() {
         packages: 1_000_000,
         place: Some(spot),
         refunded: Some(hash),
-        // Together these two are shorter than `refunded` and than `offer`, and no state has both of those.
+        // Together these three are shorter than `refunded` and than `offer`, and no state has both of those.
         former_readers: false,
+        received: false,
         repacking: None,
         stage: Stage::Delivered,
         tells: (0..8).map(filing).collect(),

@@ -42,6 +42,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
             case.require_consents([&shipment.holder])
         }
         Payload::Delivered(delivered) => case.check_delivery(delivered),
+        Payload::ShipmentReceived(_) => case.check_receipt(),
         Payload::CustodyStated(stated) => case.check_statement(stated),
         Payload::HandoverOffered(_) => open_offer(shipment, &void.record).map(drop),
         Payload::HandoverAccepted(accepted) => case.check_acceptance(accepted),
@@ -54,9 +55,10 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
     }
 }
 
-/// Requires that no goods can be in a stock that the rules have not seen. On a firm's own ledger there is no other firm
-/// to deceive, and the application looks at the stock.
+/// Requires that the consignee has signed no receipt, and that no goods can be in a stock that the rules have not seen.
+/// On a firm's own ledger there is no other firm to deceive, and the application looks at the stock.
 pub(in crate::logistics) fn require_unreceived(shipment: &ShipmentState, ctx: &Context<'_>) -> Result<()> {
+    require(!shipment.received, "logistics.with-consignee", "shipment")?;
     let is_barred = shipment.repacking == Some(Repacking::Barred) && stock::applies(ctx);
     require(!is_barred, "logistics.void-received", "shipment")
 }
@@ -85,6 +87,7 @@ impl Case<'_> {
 
     fn check_plan(&self) -> Result<()> {
         let shipment = self.shipment;
+        require(!shipment.received, "logistics.with-consignee", "record")?;
         let is_ours = has_custody(self.meta, self.subject, shipment) && shipment.offer.is_none();
         let is_empty = shipment.contents().next().or(shipment.newest_reservation()).is_none();
         let is_free = !shipment.has_departed() && shipment.held.iter().all(Option::is_none);
@@ -127,7 +130,8 @@ impl Case<'_> {
     fn check_delivery(&self, delivered: &Delivered) -> Result<()> {
         let (shipment, restored) = (self.shipment, Restored::of(self.void));
         require_stage(shipment, &[Stage::Delivered])?;
-        let is_used = shipment.refunded.is_some() || stock::has_taken(self.meta.party, &delivered.shipment, self.ctx)?;
+        let loses_used_goods = !shipment.received && stock::has_taken(self.meta.party, &delivered.shipment, self.ctx)?;
+        let is_used = shipment.refunded.is_some() || loses_used_goods;
         require(!is_used, "logistics.void-used", "record")?;
         let may_hold = restored.party.as_ref().is_none_or(|holder| match holder {
             PartyRef::Party(party) => party == self.meta.party,
@@ -140,6 +144,16 @@ impl Case<'_> {
             .map_or(!must_name, |named| named == shipment.consignee);
         require(may_hold && is_named, "shared.void-differs", "restores")?;
         self.require_consents([&shipment.consignee, &shipment.consignor])
+    }
+
+    /// Nobody must agree: no order, contract or score has heard of the receipt.
+    fn check_receipt(&self) -> Result<()> {
+        let is_used = stock::has_taken(self.meta.party, self.subject, self.ctx)?;
+        require(
+            !is_used || self.shipment.stage == Stage::Delivered,
+            "logistics.void-used",
+            "record",
+        )
     }
 
     fn check_statement(&self, stated: &CustodyStated) -> Result<()> {

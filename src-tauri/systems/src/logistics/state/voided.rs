@@ -29,6 +29,10 @@ impl ShipmentState {
             Payload::Departed(_) => self.undo_movement(&void.record, Stage::AtPlace, &restored),
             Payload::Arrived(_) => self.undo_movement(&void.record, Stage::UnderWay, &restored),
             Payload::Delivered(_) => self.undo_delivery(meta, &void.record, former),
+            Payload::ShipmentReceived(_) => {
+                self.received = false;
+                self.bar_unseen_stock(meta);
+            }
             Payload::CustodyStated(stated) => {
                 self.holder = stated.from.clone();
                 self.forget_time(stated.at.time);
@@ -145,6 +149,17 @@ impl ShipmentState {
     }
 
     fn undo_delivery(&mut self, meta: &RecordMeta<'_>, record: &Hash, holder: PartyRef) {
+        self.stage = Stage::AtPlace;
+        self.holder = holder;
+        self.remove_event(record);
+        self.bar_unseen_stock(meta);
+    }
+
+    /// Bars repacking if a void takes the goods from a consignee that may have used them.
+    fn bar_unseen_stock(&mut self, meta: &RecordMeta<'_>) {
+        if self.is_with_consignee() {
+            return;
+        }
         let keeps_stock = match &self.consignee {
             PartyRef::Party(party) => party == meta.party,
             PartyRef::Partner(partner) => owned_by(partner, meta.party),
@@ -153,7 +168,5 @@ impl ShipmentState {
         if self.newest_reservation().is_some() || (!keeps_stock && !self.amounts.is_empty()) {
             self.repacking = Some(Repacking::Barred);
         }
-        (self.stage, self.holder) = (Stage::AtPlace, holder);
-        self.remove_event(record);
     }
 }

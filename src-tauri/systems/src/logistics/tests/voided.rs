@@ -147,7 +147,7 @@ fn void_restores_the_states_whichever_set_accepted_the_original() {
             };
             world.alliance.rules = rules;
             world = run(world, vec![labelled_step("wrong", "M", kind, body.clone(), "")]);
-            world.alliance.rules = RuleSet::Three;
+            world.alliance.rules = rules.max(RuleSet::Three);
             world = run(
                 world,
                 vec![step(

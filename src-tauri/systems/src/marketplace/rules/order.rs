@@ -359,12 +359,7 @@ fn check_received(meta: &RecordMeta<'_>, record: &Received, ctx: &Context<'_>) -
     require_buyer(meta, order)?;
     require_stage(order, FULFILMENT_STAGES)?;
     let facts = ctx.require_state(&record.shipment, "shipment")?.shipment();
-    let handed = facts.is_some_and(|facts| facts.delivered || is_party(facts.holder, meta.party));
-    // The buyer can record a receipt even if the carrier never reports the delivery.
-    let tracked = order
-        .shipment_index(&record.shipment)
-        .map(|index| &order.shipments[index]);
-    let tracked = tracked.filter(|tracked| handed || tracked.arrived.is_some());
+    let tracked = order.countable_shipment(&record.shipment, facts, meta.party);
     let tracked = tracked.ok_or_else(|| Violation::new("marketplace.not-delivered", "shipment"))?;
     let is_recount = record.instead.is_some();
     require(

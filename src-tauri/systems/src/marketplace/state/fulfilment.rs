@@ -8,12 +8,13 @@ use crate::marketplace::records::Received;
 use crate::shared::binary::shorten;
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{BlockContext, Lookup, RecordMeta, Result, owned_by};
+use crate::shared::facts::ShipmentFacts;
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::order_terms::{MAX_LISTED_SHIPMENTS, short_mark};
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::{StoredPlace, is_party};
 use crate::shared::void::Void;
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
 /// A shipment as tracked by its order.
@@ -123,6 +124,20 @@ impl OrderState {
             ShipmentId::Subject(subject) => subject == shipment,
             ShipmentId::Mark { mark, .. } => *mark == wanted,
         })
+    }
+
+    /// A shipment whose goods `author` may count on the order: it is delivered, in the author's custody, or reported at
+    /// the delivery place. The consignee's own receipt is not enough, because a count dates the seller's delivery.
+    #[must_use]
+    pub fn countable_shipment(
+        &self,
+        shipment: &Subject,
+        facts: Option<ShipmentFacts<'_>>,
+        author: &Party,
+    ) -> Option<&OrderShipment> {
+        let is_handed_over = facts.is_some_and(|facts| facts.delivered || is_party(facts.holder, author));
+        let tracked = self.shipments.get(self.shipment_index(shipment)?)?;
+        (is_handed_over || tracked.arrived.is_some()).then_some(tracked)
     }
 
     /// Shortens the ids to what a packed list holds.

@@ -129,10 +129,10 @@ fn partner_gets_random_id_under_set_2_only() {
 fn newer_vat_numbers_need_set_3_in_clear_and_sealed() {
     let refused = Some("parties.identifier");
     for (number, expected) in [
-        ("CY60012345N", [refused, refused, None]),
-        ("CZ7801233540", [refused, refused, None]),
-        ("CY10259033P", [None; 3]),
-        ("CZ8405045330", [None; 3]),
+        ("CY60012345N", [refused, refused, None, None]),
+        ("CZ7801233540", [refused, refused, None, None]),
+        ("CY10259033P", [None; 4]),
+        ("CZ8405045330", [None; 4]),
     ] {
         let mut profile = json!({"name": {"en": "Weber"}, "country": "CY", "roles": ["buyer"],
             "identifiers": [{"scheme": "eu-vat", "value": number}]});

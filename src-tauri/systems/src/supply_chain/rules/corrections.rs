@@ -1,6 +1,6 @@
 //! The rules of counts and scrap, of voids, and of making void goods again under their number (rule set 3).
 
-use super::{goods_status, lot_state, require_delivered, require_not_before};
+use super::{goods_status, lot_state, require_not_before, require_received};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{Context, RecordMeta, Result, Violation, owned_by, require, type_of};
 use crate::shared::goods::{PartyRef, Quantity};
@@ -22,7 +22,7 @@ pub(super) fn check_adjusted(meta: &RecordMeta<'_>, record: &StockAdjusted, ctx:
     let left = match &record.received_in {
         None => require(owned_by(&record.lot, meta.party), "shared.not-yours", "lot").map(|()| lot.left)?,
         Some(shipment) => {
-            require_delivered(meta, shipment, ctx)?;
+            require_received(meta, shipment, ctx)?;
             let holders = record.reservations.iter().flatten().chain([shipment]);
             let mut amounts = holders.filter_map(|holder| ctx.state(holder)?.amount_held(&record.lot));
             require(amounts.next().is_some(), "supply-chain.not-received", "received_in")?;

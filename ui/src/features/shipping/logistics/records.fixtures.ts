@@ -47,6 +47,7 @@ export const LOGISTICS_BODIES = {
   "logistics.departed.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, mode: "rail", seals: ["HB 1"] },
   "logistics.arrived.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, mode: "rail" },
   "logistics.delivered.1": { shipment: SHIPMENT, place: PLACE, at: EVENT_TIME, packages: 3 },
+  "logistics.received.1": { shipment: SHIPMENT },
   "logistics.handover-offered.1": { shipment: SHIPMENT, to: { party: C }, place: PLACE, at: EVENT_TIME, packages: 3 },
   "logistics.handover-accepted.1": {
     shipment: SHIPMENT,
