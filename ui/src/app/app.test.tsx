@@ -123,7 +123,7 @@ describe("table", () => {
     renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     expect(await screen.findByTestId("action-supply-chain.processed")).toBeEnabled();
     await user.click(screen.getByTestId("action-more"));
-    expect(await screen.findByText(/This needs rule set/)).toBeVisible();
+    expect(await screen.findByText(/This needs a newer rule set/)).toBeVisible();
     expect(screen.queryByText("This recall is not active for these goods.")).toBeNull();
     expect(screen.queryByTestId("action-supply-chain.recall-ended")).toBeNull();
   });

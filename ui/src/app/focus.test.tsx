@@ -73,7 +73,7 @@ describe("keyboard focus", () => {
     await openFirstRow(user);
     screen.getByTestId("action-more").focus();
     await user.keyboard("{Enter}");
-    const refused = await screen.findByRole("menuitem", { name: /This needs rule set/ });
+    const refused = await screen.findByRole("menuitem", { name: /This needs a newer rule set/ });
     await user.keyboard("{ArrowDown}");
     expect(refused).toHaveFocus();
     await user.keyboard("k{Escape}");
