@@ -420,6 +420,7 @@ error_codes! {
     MoveField = "move.field",
     MoveInvitationOld = "move.invitation-old",
     MoveRejected = "move.rejected",
+    MoveNewerRules = "move.newer-rules",
     MoveRestart = "move.restart",
     MoveRootReplaced = "move.root-replaced",
     MoveRules = "move.rules",

@@ -8,7 +8,7 @@ use node::Participation;
 use std::collections::{BTreeSet, HashMap};
 use systems::brought::{is_of_deal, may_follow_later};
 use systems::shared::stock;
-use systems::{Payload, State};
+use systems::{Payload, RuleSet, State};
 use workspace::open_ledger::Workspace;
 use workspace::records::subjects::parse_payload;
 
@@ -108,15 +108,16 @@ fn gives_goods_back(record: &Record) -> bool {
 }
 
 /// Plays what moves, and then the finished deals one by one. Returns the positions of the refused copies.
-fn refused_out_of_order(old: &Workspace, pairs: &[Pair], deals: &[u32]) -> Result<Vec<usize>> {
-    let (mut rehearsal, mut order) = (Rehearsal::new(old)?, Vec::from_iter(0..pairs.len()));
+fn refused_out_of_order(old: &Workspace, rules: RuleSet, pairs: &[Pair], deals: &[u32]) -> Result<Vec<usize>> {
+    let mut rehearsal = Rehearsal::new(old, rules)?;
+    let mut order = Vec::from_iter(0..pairs.len());
     order.sort_by_key(|at| deals[*at]);
     order.retain(|at| rehearsal.play(&pairs[*at].copy).is_err());
     Ok(order)
 }
 
 /// For each record, the number of its finished deal, or 0 if it moves.
-pub(super) fn deals(old: &Workspace, pairs: &[Pair]) -> Result<Vec<u32>> {
+pub(super) fn deals(old: &Workspace, rules: RuleSet, pairs: &[Pair]) -> Result<Vec<u32>> {
     old.node.wait_for_views();
     let (firsts, open) = (group(pairs), open_subjects(old, pairs)?);
     let groups_where = |test: &dyn Fn(&Pair) -> bool| -> BTreeSet<usize> {
@@ -143,7 +144,7 @@ pub(super) fn deals(old: &Workspace, pairs: &[Pair]) -> Result<Vec<u32>> {
         }
         let number = |first: &usize| finished.get(first).map_or(0, |first| saturating_u32(*first as u64 + 1));
         let deals: Vec<u32> = firsts.iter().map(number).collect();
-        let refused = refused_out_of_order(old, pairs, &deals)?;
+        let refused = refused_out_of_order(old, rules, pairs, &deals)?;
         if refused.is_empty() {
             return Ok(deals);
         }

@@ -12,6 +12,7 @@ use ledger::{Hash, Record, Subject};
 use membership::alliance::validators::current_validators;
 use node::{ArchivedRecord, Invitation, Node, StoredRecord};
 use std::collections::{BTreeSet, HashMap};
+use systems::RuleSet;
 use systems::brought::{self, Prefix};
 use systems::parties::state::PartyState;
 use workspace::keys;
@@ -90,6 +91,7 @@ impl Plan {
     pub(crate) fn new(
         old: &Workspace,
         network: Hash,
+        rules: RuleSet,
         alliance: Option<&Node>,
         received: Option<Archive>,
     ) -> Result<Self> {
@@ -109,7 +111,9 @@ impl Plan {
         there.extend(archived.filter_map(|one| Some((brought::original(&one.record)?, (one.record.clone(), (0, 0))))));
         let ids = there.iter().map(|(original, (copy, _))| (*original, copy.id()));
         plan.copies.0.extend(ids);
-        let (mut rehearsal, mut positions, mut pairs) = (Rehearsal::new(old)?, HashMap::new(), Vec::new());
+        let mut rehearsal = Rehearsal::new(old, rules)?;
+        let mut positions = HashMap::new();
+        let mut pairs = Vec::new();
         // Who validated the old ledger means nothing in the new one.
         for stored in records.iter().filter(|one| one.record.kind().system() != "alliance") {
             let record = &stored.record;
@@ -148,15 +152,15 @@ impl Plan {
         }
         drop(rehearsal);
         plan.archive = received;
-        plan.divide(old, pairs, alliance)?;
+        plan.divide(old, rules, pairs, alliance)?;
         Ok(plan)
     }
 
     /// Sorts the copies into those that the alliance has, needs, and does not get.
-    fn divide(&mut self, old: &Workspace, pairs: Vec<Pair>, alliance: Option<&Node>) -> Result<()> {
+    fn divide(&mut self, old: &Workspace, rules: RuleSet, pairs: Vec<Pair>, alliance: Option<&Node>) -> Result<()> {
         let decides = self.obstacles.is_empty() && !self.follows;
         let deals = match decides {
-            true => finished::deals(old, &pairs)?,
+            true => finished::deals(old, rules, &pairs)?,
             false => vec![0; pairs.len()],
         };
         self.archived = saturating_u32(deals.iter().filter(|deal| **deal > 0).collect::<BTreeSet<_>>().len() as u64);
@@ -280,7 +284,12 @@ pub(crate) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePr
     if let Some((_, code)) = refusals.into_iter().find(|(applies, _)| *applies) {
         return Err(code.into());
     }
-    let plan = Plan::new(old, network, None, None)?;
+    // The move plans again under the set that the validators have.
+    let stated = RuleSet::ALL
+        .into_iter()
+        .find(|set| Some(set.number()) == invitation.rules);
+    let rules = stated.unwrap_or(RuleSet::NEWEST).max(RuleSet::Three);
+    let plan = Plan::new(old, network, rules, None, None)?;
     let mut preview = MovePreview {
         network: invitation.genesis.name().to_owned(),
         validators: invitation.seats.iter().map(|one| one.name.clone()).collect(),

@@ -1,22 +1,25 @@
 //! Runs copies through the rules of an alliance, in memory.
 
 use super::root_key::new_party;
-use base::error::{Result, UserError};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
 use ledger::{Hash, Record, Subject, Time, Validator, ValidatorSet};
 use std::collections::{BTreeMap, HashMap};
-use systems::{Alliance, BlockContext, Context, Entry, RuleSet, ValidatedPayload};
+use systems::{Alliance, BlockContext, Context, Entry, Payload, RuleSet, ValidatedPayload};
+use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 
 /// An empty alliance that has admitted the firm.
 pub(super) struct Rehearsal {
     alliance: Alliance,
+    language: Language,
     time: Time,
     entries: HashMap<Subject, Entry>,
     records: HashMap<Hash, Record>,
 }
 
 impl Rehearsal {
-    pub(super) fn new(old: &Workspace) -> Result<Self> {
+    pub(super) fn new(old: &Workspace, rules: RuleSet) -> Result<Self> {
         // An operator needs no admission.
         let party = new_party(old)?;
         let operator = Validator {
@@ -28,8 +31,9 @@ impl Rehearsal {
             alliance: Alliance {
                 profile: ledger::validators::Profile::Alliance,
                 validators: ValidatorSet::new(vec![operator]).map_err(UserError::bad_reply)?,
-                rules: RuleSet::Three,
+                rules,
             },
+            language: settings::language(&old.local_store)?,
             time: old.clock.now(),
             entries: HashMap::new(),
             records: HashMap::new(),
@@ -62,6 +66,23 @@ impl Rehearsal {
             self.entries.insert(subject.clone(), entry);
         }
         self.records.insert(record.id(), record.clone());
-        Ok(verdict?)
+        verdict.map_err(|violation| {
+            self.newer_rules_error(payload.payload())
+                .unwrap_or_else(|| violation.into())
+        })
+    }
+
+    /// Names the kind of a refused record, if it needs a later rule set than the alliance has.
+    fn newer_rules_error(&self, payload: &Payload) -> Option<UserError> {
+        let current = self.alliance.rules;
+        let needed = RuleSet::ALL
+            .into_iter()
+            .find(|set| set.check_payload(payload).is_ok())?;
+        let kind = translate(self.language, &format!("kinds.{}", payload.kind_id().name()), &[]);
+        let error = ErrorCode::MoveNewerRules
+            .with("kind", kind)
+            .with("needed", needed.number())
+            .with("current", current.number());
+        (needed > current).then_some(error)
     }
 }

@@ -6,6 +6,7 @@ use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_pay
 use base::convert::encode_base64;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
+use systems::RuleSet;
 
 pub(super) fn solo_firm() -> Machine {
     let folder = TestFolder::new();
@@ -228,4 +229,60 @@ fn what_cannot_move_is_named_and_nothing_starts() {
     assert_eq!(firm.call(json!({ "call": "home" }))["waiting"][0]["code"], "move-waits");
     assert_eq!(firm.call(json!({ "call": "move-cancel" }))["stage"], "none");
     wait_for(&firm, "none");
+}
+
+fn rule_set(firm: &Machine) -> RuleSet {
+    firm.app().workspace().unwrap().node.rule_status().current
+}
+
+#[test]
+fn firm_on_the_newest_set_moves_into_an_alliance_on_set_3() {
+    let firm = solo_firm();
+    fill(&firm);
+    let network = TestNetwork::under(1, RuleSet::Three);
+    let before = lists(&firm);
+    assert_eq!(rule_set(&firm), RuleSet::NEWEST);
+    start(&firm, &network);
+    network.vote(&firm.party, "admitted");
+    wait_for(&firm, "done");
+    firm.wait_until_sent();
+    assert_eq!(lists(&firm), before);
+    assert_eq!(rule_set(&firm), RuleSet::Three);
+}
+
+#[test]
+fn record_of_set_4_is_named_and_moves_once_the_alliance_has_that_set() {
+    let firm = solo_firm();
+    let sign = |kind: &str, body| firm.sign(kind, body, json!({}));
+    let shipment = firm.subject("shipment", "S-9");
+    let origin = place("Ningbo", "CNNBO");
+    let supplier = json!({ "number": "K", "profile": profile("Rhine Home", "DE", "buyer") });
+    sign("parties.partner-named.1", supplier);
+    let plan = json!({ "number": "S-9", "consignor": { "partner": firm.subject("partner", "K") },
+        "consignee": { "party": firm.party }, "cargo": { "description": "Lamps", "packages": 1 },
+        "legs": [{ "from": origin, "to": place("Hamburg", "DEHAM"), "mode": "vessel" }] });
+    sign("logistics.shipment-planned.1", plan);
+    let departure = json!({ "shipment": shipment, "place": origin, "mode": "vessel",
+        "at": { "time": SystemClock.now(), "zone": "+08:00" } });
+    sign("logistics.departed.1", departure);
+    sign("logistics.received.1", json!({ "shipment": shipment }));
+
+    let network = TestNetwork::under(1, RuleSet::Three);
+    let operator = &network.validators[0];
+    let invitation = operator.call(json!({ "call": "invite" }))["file"]["content"].take();
+    let obstacles = firm.call(json!({ "call": "move-preview", "invitation": invitation }))["obstacles"].take();
+    assert_eq!(obstacles.as_array().unwrap().len(), 1);
+    assert!(obstacles[0]["name"].as_str().unwrap().ends_with(" S-9"));
+    assert_eq!(obstacles[0]["why"]["code"], "move.newer-rules");
+    let values = json!({ "kind": "Received by the consignee", "needed": "4", "current": "3" });
+    assert_eq!(obstacles[0]["why"]["values"], values);
+
+    operator.call(json!({ "call": "approve-rules" }));
+    operator.wait_until(&json!({ "call": "network" }), "the switch", |page| {
+        page["rules"]["current"] == RuleSet::NEWEST.number()
+    });
+    start(&firm, &network);
+    network.vote(&firm.party, "admitted");
+    wait_for(&firm, "done");
+    assert!(operator.state(&shipment).shipment().unwrap().with_consignee);
 }

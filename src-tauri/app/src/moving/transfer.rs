@@ -141,7 +141,8 @@ impl Transfer {
     }
 
     fn plan(&self, old: &Workspace, status: &mut MoveStatus, received: Option<Archive>) -> Result<Option<Plan>> {
-        let plan = Plan::new(old, self.node.network(), Some(&self.node), received)?;
+        let rules = self.node.rule_status().current;
+        let plan = Plan::new(old, self.node.network(), rules, Some(&self.node), received)?;
         status.copied = plan.copied;
         status.total = plan.copied + saturating_u32(plan.missing.len() as u64);
         status.obstacle = plan.obstacles.first().cloned();
