@@ -1,5 +1,5 @@
-//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds both earlier
-//! releases, and names the first in `SEALROAD_OTHER_BUILD` and the second in `SEALROAD_RELEASED_BUILD`.
+//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds the three
+//! releases, and names them in `SEALROAD_OTHER_BUILD`, `SEALROAD_RELEASED_BUILD` and `SEALROAD_THIRD_BUILD`.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
@@ -19,26 +19,30 @@ fn format_version(data: &str) -> i64 {
 #[test]
 #[ignore = "needs SEALROAD_OTHER_BUILD: `cargo xtask builds` sets it"]
 fn validators_of_two_builds_agree() {
-    let other = std::env::var("SEALROAD_OTHER_BUILD").expect("SEALROAD_OTHER_BUILD is not set");
-    let scratch = TempFolder::new("builds");
-    // The older build creates the network, because it refuses the newer build's format.
-    create_network(scratch.path(), Some(&other));
-    update_one_by_one(&scratch, &other);
-    // Only a switch of the rule set raises the format.
-    for at in 0..VALIDATORS {
-        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 6);
-    }
+    assert_update_keeps_format("SEALROAD_OTHER_BUILD", 6);
 }
 
 #[test]
 #[ignore = "needs SEALROAD_RELEASED_BUILD: `cargo xtask builds` sets it"]
 fn alliance_on_set_2_goes_on_with_the_second_release() {
-    let released = std::env::var("SEALROAD_RELEASED_BUILD").unwrap();
+    assert_update_keeps_format("SEALROAD_RELEASED_BUILD", 7);
+}
+
+#[test]
+#[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
+fn alliance_on_set_3_goes_on_with_the_third_release() {
+    assert_update_keeps_format("SEALROAD_THIRD_BUILD", 8);
+}
+
+/// Updates an alliance of the build that a variable names. Only a switch of the rule set raises the format.
+fn assert_update_keeps_format(variable: &str, format: i64) {
+    let released = std::env::var(variable).expect(variable);
     let scratch = TempFolder::new("builds");
+    // The older build creates the network, because it refuses the newer build's format.
     create_network(scratch.path(), Some(&released));
     update_one_by_one(&scratch, &released);
     for at in 0..VALIDATORS {
-        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 7);
+        assert_eq!(format_version(&validator_dir(scratch.path(), at)), format);
     }
 }
 

@@ -1,11 +1,12 @@
-//! Tests that an alliance at work goes from the program of the second release to this one, a machine at a time, and
-//! then to rule set 3.
+//! Tests that an alliance at work goes from the program of a release to this one, a machine at a time, and then to the
+//! newest rule set.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, create_network, validator_dir, wrapped_command};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
+use systems::RuleSet;
 use test_support::{TempFolder, poll};
 
 const THIS_BUILD: &str = env!("CARGO_BIN_EXE_sealroad-terminal");
@@ -158,11 +159,20 @@ fn assert_lists(scratch: &TempFolder, open_amount: &str) {
 
 #[test]
 #[ignore = "needs SEALROAD_RELEASED_BUILD: `cargo xtask builds` sets it"]
-fn working_alliance_goes_from_the_second_release_to_set_3() {
-    let (released, scratch) = (
-        std::env::var("SEALROAD_RELEASED_BUILD").unwrap(),
-        TempFolder::new("upgrade"),
-    );
+fn working_alliance_is_updated_from_the_second_release() {
+    update_working_alliance("SEALROAD_RELEASED_BUILD", RuleSet::Two);
+}
+
+#[test]
+#[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
+fn working_alliance_is_updated_from_the_third_release() {
+    update_working_alliance("SEALROAD_THIRD_BUILD", RuleSet::Three);
+}
+
+/// `variable` names the released program, whose newest set is `rules`.
+fn update_working_alliance(variable: &str, rules: RuleSet) {
+    let released = std::env::var(variable).expect(variable);
+    let scratch = TempFolder::new("upgrade");
     let run = |line: &str| run(THIS_BUILD, &scratch, line);
     create_network(scratch.path(), Some(&released));
     let start = |program: &str, at| {
@@ -190,10 +200,10 @@ fn working_alliance_goes_from_the_second_release_to_set_3() {
     assert_lists(&scratch, "32.02");
 
     for at in 1..VALIDATORS {
-        desktop.wait_for("network", |page| page["rules"]["current"] == 2);
+        desktop.wait_for("network", |page| page["rules"]["current"] == rules.number());
         run(&format!("network approve-rules --data lane/validator-{at}"));
     }
-    desktop.wait_for("network", |page| page["rules"]["current"] == 3);
+    desktop.wait_for("network", |page| page["rules"]["current"] == RuleSet::NEWEST.number());
     desktop.sign(&json!({ "call": "review-void", "record": old_payment }));
     desktop.wait_until_confirmed();
     assert_lists(&scratch, "33.02");
