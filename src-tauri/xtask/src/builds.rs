@@ -18,14 +18,14 @@ const THIRD_RELEASE: &str = "c9197422";
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
     let test = Cmd::new(
-        "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade",
+        "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade compat::third_release",
         60,
     );
     let test = test.env("SEALROAD_OTHER_BUILD", build_commit(FIRST_RELEASE, "app")?);
     let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
     let test = test.env("SEALROAD_THIRD_BUILD", build_commit(THIRD_RELEASE, "sealroad")?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
-    Ok(step.require([Min(Before("passed"), 5.0)]).run().failed == 0)
+    Ok(step.require([Min(Before("passed"), 6.0)]).run().failed == 0)
 }
 
 /// Builds the CLI of a commit, unless an earlier run has.

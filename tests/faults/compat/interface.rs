@@ -86,11 +86,20 @@ fn call_replies_keep_their_members() {
 pub fn assert_calls_repeat(scratch: &TempFolder, count: usize) {
     let calls = read_json(scratch, "calls.json");
     assert_eq!(calls.as_array().unwrap().len(), count);
-    let app = open_workspace(scratch, "firm");
-    for call in calls.as_array().unwrap() {
-        let (request, old) = (&call["request"], &call["reply"]);
-        let new = app.call(request.clone()).unwrap();
-        let stored = ["drafts", "blocks"].iter().any(|name| request["call"] == *name);
-        assert_eq!(breaking_changes(old, Some(&new), stored, &request.to_string()), [""; 0]);
+    for calls in calls
+        .as_array()
+        .unwrap()
+        .chunk_by(|one, next| one["folder"] == next["folder"])
+    {
+        let app = open_workspace(scratch, calls[0]["folder"].as_str().unwrap_or("firm"));
+        for call in calls {
+            let request = &call["request"];
+            let new = app.call(request.clone()).unwrap();
+            let stored = ["drafts", "blocks"].iter().any(|name| request["call"] == *name);
+            assert_eq!(
+                breaking_changes(&call["reply"], Some(&new), stored, &request.to_string()),
+                [""; 0]
+            );
+        }
     }
 }

@@ -7,6 +7,7 @@ mod interface;
 mod reading;
 mod rollback;
 mod second_release;
+mod third_release;
 mod upgrade;
 mod voids;
 
@@ -38,6 +39,15 @@ fn run(scratch: &TempFolder, line: &str) -> Output {
     let arguments: Vec<&str> = line.split_whitespace().collect();
     let mut command = sealroad_command(&[], &arguments);
     command.current_dir(scratch.path()).output().unwrap()
+}
+
+fn read_text(scratch: &TempFolder, file: &str) -> String {
+    std::fs::read_to_string(scratch.join(file)).unwrap()
+}
+
+fn assert_runs(scratch: &TempFolder, line: &str) {
+    let output = run(scratch, line);
+    assert!(output.status.success(), "{line}: {output:?}");
 }
 
 /// Runs a command that must succeed and parses its JSON output.

@@ -2,21 +2,11 @@
 
 use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
 use super::upgrade::{force_rebuild, rule_set_history};
-use super::{extract, open_workspace, read_json, run, run_json};
+use super::{assert_runs, extract, open_workspace, read_json, read_text, run_json};
 use serde_json::{Value, json};
 use systems::RuleSet;
-use test_support::TempFolder;
 
 const ARCHIVE: &str = "5fc36cd6.zip";
-
-fn read_text(scratch: &TempFolder, file: &str) -> String {
-    std::fs::read_to_string(scratch.join(file)).unwrap()
-}
-
-fn assert_runs(scratch: &TempFolder, line: &str) {
-    let output = run(scratch, line);
-    assert!(output.status.success(), "{line}: {output:?}");
-}
 
 #[test]
 fn commands_keep_their_flags_exit_codes_and_output() {
