@@ -717,6 +717,7 @@ error_codes! {
     StatusWithdrawn = "status.withdrawn",
     StockInUse = "stock.in-use",
     StockLines = "stock.lines",
+    StockLotNumber = "stock.lot-number",
     StockManyUses = "stock.many-uses",
     StockNotHeld = "stock.not-held",
     StockQuantity = "stock.quantity",

@@ -332,6 +332,7 @@ impl Reader<'_> {
                 .iter()
                 .filter(|lot| named.contains(&lot.id) || notice.names.contains(&lot.product));
             recalls.push(StatedRecall {
+                cartons: Vec::new(),
                 id: Hash::of(
                     json!([notice.record, notice.since, notice.hazard])
                         .to_string()

@@ -20,8 +20,13 @@ fn is_same(known: &StatedRecall, stated: &StatedRecall) -> bool {
 fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> StatedRecall {
     let items = stated.items.union(&known.items);
     let partial = items.filter(|one| !stated.covers_whole(&one.lot) && !known.covers_whole(&one.lot));
+    let mut cartons = stated.cartons.clone();
+    cartons.extend(known.cartons.iter().cloned());
+    cartons.sort_by(|one, other| one.lot.cmp(&other.lot));
+    cartons.dedup_by(|one, other| one.lot == other.lot);
     StatedRecall {
         status,
+        cartons,
         lots: stated.lots.union(&known.lots).cloned().collect(),
         items: partial.cloned().collect(),
         ..known.clone()

@@ -56,6 +56,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
         stock::derive_lot(derivation, lot, records)?;
     }
+    derivation.or_mark(super::lot_identity::derive(derivation))?;
     derivation.or_mark(serials::search::derive(derivation, lot))?;
     derivation.or_mark(home::derive_lot(derivation, lot, records))?;
     published::derive(derivation)

@@ -14,6 +14,7 @@ pub mod epcis;
 pub mod expiry;
 pub mod home;
 pub mod inbound;
+pub mod lot_identity;
 pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;
@@ -25,6 +26,7 @@ pub mod receipts;
 pub mod rejected;
 mod sign_preview;
 pub mod stock;
+pub mod supplier_recalls;
 pub mod suppliers;
 
 use crate::serials;
@@ -52,6 +54,10 @@ impl BusinessSystem for SupplyChain {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         derive::derive(derivation)
+    }
+
+    fn carton_number(&self, pending: &PendingView<'_>, lot: &ledger::Subject) -> Result<Option<String>> {
+        lot_identity::carton_number(pending, lot).map(Some)
     }
 
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {

@@ -191,6 +191,20 @@ pub struct StatedRecall {
     /// Of a lot that is named here, nothing else is recalled.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub items: BTreeSet<RecalledItems>,
+    /// What the cartons of `lots` show, by which typed deliveries are found.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cartons: Vec<RecalledCarton>,
+}
+
+/// The numbers on the cartons of a recalled lot.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecalledCarton {
+    pub lot: Subject,
+    /// The issuer's article number.
+    pub article: String,
+    pub number: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<String>,
 }
 
 impl StatedRecall {

@@ -5,14 +5,16 @@ use super::page;
 use super::types::RecallHoldings;
 use base::convert::parse_subject;
 use base::error::Result;
+use goods::supply_chain::lot_identity::{LotNumber, all_numbers};
 use goods::supply_chain::recall_cases::Case;
 use goods::supply_chain::recall_types::RecallTerms;
-use goods::supply_chain::suppliers::{self, RecalledItems, StatedRecall, SupplierNotice};
+use goods::supply_chain::suppliers::{self, RecalledCarton, RecalledItems, StatedRecall, SupplierNotice};
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::query::pending::PendingView;
 
 /// A shorter lot number may be any figure of the text.
 const MIN_HIDDEN_BYTES: usize = 4;
@@ -121,17 +123,31 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
             });
         }
     }
+    let pending = PendingView::new(workspace);
+    let articles: BTreeMap<&String, &String> = holder
+        .lines
+        .iter()
+        .map(|line| (&line.goods.lot, &line.goods.article))
+        .collect();
+    let mut cartons = Vec::new();
+    for (lot, article) in articles {
+        let lot = parse_subject(lot)?;
+        let LotNumber { number, former } = all_numbers(&pending, &lot)?;
+        cartons.push(RecalledCarton {
+            lot,
+            article: article.clone(),
+            number,
+            former,
+        });
+    }
     Ok(Some(StatedRecall {
         id: case.details.id.clone(),
         number: Some(case.details.number.clone()),
         status: case.status(),
         since: case.since,
         terms: case.details.terms.clone(),
-        lots: holder
-            .lines
-            .iter()
-            .map(|line| parse_subject(&line.goods.lot))
-            .collect::<Result<_>>()?,
+        lots: cartons.iter().map(|carton| carton.lot.clone()).collect(),
         items,
+        cartons,
     }))
 }

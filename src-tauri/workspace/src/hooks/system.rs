@@ -44,6 +44,11 @@ pub trait BusinessSystem: Sync {
         ""
     }
 
+    /// The number that people know a lot by, which may differ from the one in its subject.
+    fn carton_number(&self, pending: &PendingView<'_>, lot: &Subject) -> Result<Option<String>> {
+        Ok(None)
+    }
+
     /// What a list shows beside a row of one of this system's types.
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         Ok(None)

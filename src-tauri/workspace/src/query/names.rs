@@ -1,7 +1,10 @@
 //! Resolves subjects and parties to display names and table rows.
 
+use super::pending::PendingView;
 use crate::local::contacts::ContactCard;
 use crate::open_ledger::Workspace;
+use crate::reads::or_mark_row;
+use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
@@ -12,6 +15,37 @@ use systems::view::Row;
 
 /// The table row of a subject; only its number if the ledger does not hold it.
 pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
+    let mut row = stored_row(workspace, subject)?;
+    if row.r#type == "lot" {
+        row.number = shown_number(&PendingView::new(workspace), subject)?;
+    }
+    Ok(row)
+}
+
+/// The number on a lot's cartons; of any other subject, [`number_of`].
+pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<String> {
+    if subject.type_name() == "lot" {
+        for system in pending.workspace.systems {
+            if let Some(number) = system.carton_number(pending, subject)? {
+                return Ok(number);
+            }
+        }
+    }
+    Ok(number_of(subject))
+}
+
+/// Gives the lots among rows of the tables their carton numbers.
+pub fn show_carton_numbers(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
+    for row in rows.iter_mut().filter(|row| row.r#type == "lot") {
+        let read = shown_number(pending, &parse_subject(&row.subject)?);
+        if let Some(number) = or_mark_row(read.map(Some), row)? {
+            row.number = number;
+        }
+    }
+    Ok(())
+}
+
+fn stored_row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     if let Some(row) = workspace.node.row(subject)? {
         return Ok(row.for_reader(&workspace.party()));
     }
@@ -32,7 +66,7 @@ pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     Ok(row)
 }
 
-/// Replaces each row with its version in `tables`.
+/// Replaces each row with its version in `tables`. A lot keeps its carton number, which they lack.
 pub fn refresh_rows<'a>(
     workspace: &Workspace,
     tables: &Tables<'_>,
@@ -40,7 +74,10 @@ pub fn refresh_rows<'a>(
 ) -> Result<(), NodeError> {
     for row in rows {
         let found = row.subject.parse::<Subject>().ok().map(|subject| tables.row(&subject));
-        if let Some(found) = found.transpose()?.flatten() {
+        if let Some(mut found) = found.transpose()?.flatten() {
+            if found.r#type == "lot" {
+                found.number = std::mem::take(&mut row.number);
+            }
             *row = found.for_reader(&workspace.party());
         }
     }
@@ -133,7 +170,7 @@ pub fn contact_name(workspace: &Workspace, cards: &[ContactCard], party: &Party)
     ))
 }
 
-/// The owner's number for a subject.
+/// The number under which its owner stores a subject. People know a lot by its [`shown_number`].
 pub fn number_of(subject: &Subject) -> String {
     Row::from_subject(subject).number
 }

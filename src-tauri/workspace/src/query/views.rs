@@ -1,9 +1,9 @@
 //! Loads the view of a subject from its state and records.
 
-use super::disclosed;
 use super::pending::PendingView;
 use super::timeline::{self, DecodedRecord};
 use super::view_types::View;
+use super::{disclosed, names};
 use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
 use base::error::Result;
@@ -37,11 +37,15 @@ pub fn build_view(
     records: &[DecodedRecord],
 ) -> Result<Option<View>> {
     let now = pending.workspace.clock.now();
-    Lookups::run(|lookups| {
+    let mut view = Lookups::run(|lookups| {
         view_of(subject, entry, records, now, |other| {
             lookups.value(pending.try_state(other))
         })
-    })
+    })?;
+    if let Some(View::Lot(lot)) = &mut view {
+        lot.number = names::shown_number(pending, subject)?;
+    }
+    Ok(view)
 }
 
 fn view_of(

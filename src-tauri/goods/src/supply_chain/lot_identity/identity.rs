@@ -1,0 +1,153 @@
+//! Reads what identifies the goods of a lot, and compares two lots.
+
+use super::numbers::{self, LotNumber, split_suffix};
+use super::supplier_lots;
+use crate::supply_chain::articles::our_product;
+use crate::supply_chain::lot_numbers::qualified_number;
+use crate::supply_chain::lot_records::LotRecords;
+use crate::supply_chain::stock::product_of;
+use base::error::Result;
+use ledger::Subject;
+use node::number_key;
+use std::collections::BTreeSet;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+
+/// Whose goods a lot holds, and under which numbers.
+#[derive(Clone)]
+pub(crate) struct Identity {
+    /// Resolved; our own firm for what we have made.
+    pub(crate) supplier: PartyRef,
+    /// Ours, if we have one for a member's. None if a supplier's notice does not name it.
+    pub(crate) product: Option<Subject>,
+    /// The supplier's carton number.
+    pub(crate) number: String,
+    /// The number under which the supplier's own ledger stores it.
+    pub(crate) stored_by_supplier: Option<String>,
+    /// Other numbers that its cartons may show.
+    pub(crate) possible: BTreeSet<String>,
+    /// It came without a lot number.
+    pub(crate) is_unnumbered: bool,
+}
+
+impl Identity {
+    /// None for a lot that is void or not disclosed.
+    pub(crate) fn read(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Self>> {
+        Self::with_numbers(pending, lot, numbers::all_numbers(pending, lot)?)
+    }
+
+    pub(super) fn with_numbers(pending: &PendingView<'_>, lot: &Subject, numbers: LotNumber) -> Result<Option<Self>> {
+        let workspace = pending.workspace;
+        let Some(owner) = lot.owner() else { return Ok(None) };
+        let is_ours = owner == workspace.party();
+        let state = if is_ours {
+            pending.signed_state(lot)?
+        } else {
+            pending.try_state(lot)?
+        };
+        let product = match state.as_deref() {
+            Some(State::Lot(state)) if !state.void => product_of(state),
+            _ => None,
+        };
+        let Some(product) = product else { return Ok(None) };
+        let mut identity = Self {
+            supplier: PartyRef::Party(owner),
+            product: Some(our_product(pending, product)?),
+            number: numbers.number,
+            stored_by_supplier: None,
+            possible: numbers.former.into_iter().collect(),
+            is_unnumbered: false,
+        };
+        if !is_ours {
+            identity.stored_by_supplier = Some(number_of(lot));
+        } else if let Some(maker) = LotRecords::read(pending, lot)?.and_then(|records| records.maker) {
+            identity.supplier = names::resolve(workspace, &maker)?;
+            identity.add_purchase(pending, lot, product)?;
+        }
+        Ok(Some(identity))
+    }
+
+    /// Adds what files and receipts have left about a bought-in lot.
+    fn add_purchase(&mut self, pending: &PendingView<'_>, lot: &Subject, product: &Subject) -> Result<()> {
+        let is_renumbered = !self.possible.is_empty();
+        let stated = supplier_lots::stated(pending, lot)?;
+        if let Some(several) = stated.as_ref().filter(|numbers| numbers.len() > 1) {
+            self.possible.extend(several.iter().cloned());
+            return Ok(());
+        }
+        for (partner, theirs) in supplier_lots::filed(pending, lot)? {
+            if names::resolve(pending.workspace, &PartyRef::Partner(partner))? == self.supplier {
+                self.stored_by_supplier = Some(theirs);
+            }
+        }
+        if let Some(only) = stated.as_ref().and_then(BTreeSet::first) {
+            self.number.clone_from(only);
+            return Ok(());
+        }
+        self.possible.extend(self.stored_by_supplier.clone());
+        // Earlier releases stored a further delivery of X as X/2, which a supplier may also print.
+        let mut stem = self.number.as_str();
+        if self.number == number_of(lot)
+            && let Some((before, _)) = split_suffix(&self.number)
+        {
+            let article = qualified_number("", &number_of(product));
+            stem = before.strip_suffix(&article).unwrap_or(before);
+            if is_stored(pending, before)? {
+                self.possible.insert(stem.to_owned());
+            }
+        }
+        let lacks_number = (stated.is_some() && !is_renumbered)
+            || self.is_shipment_number(pending, &self.number)?
+            || self.is_shipment_number(pending, stem)?;
+        self.is_unnumbered = lacks_number && self.stored_by_supplier.is_none();
+        Ok(())
+    }
+
+    /// A receipt without a lot number gives its lot that of the shipment.
+    fn is_shipment_number(&self, pending: &PendingView<'_>, number: &str) -> Result<bool> {
+        let Ok(shipment) = Subject::owned("shipment", &pending.workspace.party(), number) else {
+            return Ok(false);
+        };
+        Ok(match pending.signed_state(&shipment)?.as_deref() {
+            Some(State::Shipment(state)) => names::resolve(pending.workspace, &state.consignor)? == self.supplier,
+            _ => false,
+        })
+    }
+
+    fn numbers(&self) -> impl Iterator<Item = &String> {
+        self.possible.iter().chain([&self.number])
+    }
+
+    /// The targets under which the index lists it.
+    pub(super) fn keys(&self) -> BTreeSet<String> {
+        let all = self.numbers().chain(&self.stored_by_supplier);
+        all.map(|number| number_key(number)).collect()
+    }
+
+    fn is_same_kind(&self, other: &Self) -> bool {
+        self.supplier == other.supplier && (self.product.is_none() || self.product == other.product)
+    }
+
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        let is_same_source = self.supplier == other.supplier
+            && self.stored_by_supplier.is_some()
+            && self.stored_by_supplier == other.stored_by_supplier;
+        is_same_source || (self.is_same_kind(other) && self.number == other.number)
+    }
+
+    /// Whether the other lot may hold goods of this one. Case and punctuation are easily mistyped.
+    pub(super) fn may_be_in(&self, other: &Self) -> bool {
+        let is_shared = |ours: &String| other.numbers().any(|theirs| number_key(theirs) == number_key(ours));
+        self.is_same_kind(other) && (other.is_unnumbered || self.numbers().any(is_shared))
+    }
+}
+
+/// Whether a lot of ours has ever had this stored number.
+fn is_stored(pending: &PendingView<'_>, number: &str) -> Result<bool> {
+    match Subject::owned("lot", &pending.workspace.party(), number) {
+        Ok(lot) => Ok(pending.signed_state(&lot)?.is_some()),
+        Err(_) => Ok(false),
+    }
+}

@@ -1,0 +1,173 @@
+//! Finds lots by their carton numbers, in the read model.
+
+use super::identity::Identity;
+use super::{numbers, replaced};
+use base::error::Result;
+use ledger::Subject;
+use node::model::{ReadModel, Related};
+use node::{SealedIndex, number_key};
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::read_model::{self, Derivation, Role};
+
+/// Lots by `SUPPLIER KEY`, for each [`Identity::keys`]. The data is the product.
+const IDENTITY: Role = Role::new("lot-identity", &["lot"]);
+/// Lots that came without a number, by supplier. The data is the product.
+const UNNUMBERED: Role = Role::new("lot-unnumbered", &["lot"]);
+/// Lots by the key of each present or former carton number that is not their stored one, the first to bear it first.
+/// The data is the number.
+const CARTON_NUMBER: Role = Role::new("carton-number", &["lot"]);
+/// Lots by those that they replace.
+const REPLACES: Role = Role::new("replaces-lot", &["lot"]);
+
+/// Lets a table of lots be searched by carton number.
+pub const SEARCH_INDEX: SealedIndex = SealedIndex {
+    numbers: CARTON_NUMBER.name,
+    chips: "",
+    never_late: "",
+    sort_keys: &[],
+};
+
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { pending, subject, .. } = *derivation;
+    let all = numbers::all_numbers(pending, subject)?;
+    let stored = number_of(subject);
+    for number in all.former.iter().chain([&all.number]).filter(|one| **one != stored) {
+        let mut versions = numbers::versions(pending, subject)?.into_iter();
+        let first = versions.find(|version| version.value.as_ref().is_some_and(|one| one.number == *number));
+        let rank = first.map_or(0, |version| version.signed.millis());
+        derivation.relate_ranked(CARTON_NUMBER, &number_key(number), rank, Some(number.clone()));
+    }
+    let Some(identity) = Identity::with_numbers(pending, subject, all)? else {
+        return Ok(());
+    };
+    let supplier = names::id_of(&identity.supplier);
+    let product = identity.product.as_ref().map(Subject::to_string);
+    for key in identity.keys() {
+        derivation.relate_ranked(IDENTITY, &format!("{supplier} {key}"), 0, product.clone());
+    }
+    if identity.is_unnumbered {
+        derivation.relate_ranked(UNNUMBERED, &supplier, 0, product);
+    }
+    for predecessor in replaced::void_predecessors(pending, subject)? {
+        derivation.relate(REPLACES, predecessor.as_str());
+    }
+    Ok(())
+}
+
+/// The lots that hold certain goods.
+#[derive(Clone, Debug, Default)]
+pub struct Matches {
+    pub same: BTreeSet<Subject>,
+    /// Only a person can tell whether these do.
+    pub possible: BTreeSet<Subject>,
+}
+
+/// Answers any number of questions from one state of the read model, which lacks planned records.
+pub struct LotIndex<'a> {
+    pending: PendingView<'a>,
+    model: ReadModel<'a>,
+    identities: BTreeMap<Subject, Option<Identity>>,
+}
+
+impl<'a> LotIndex<'a> {
+    pub fn open(workspace: &'a Workspace) -> Result<Self> {
+        Ok(Self {
+            model: read_model::current(workspace, IDENTITY.types)?,
+            pending: PendingView::new(workspace),
+            identities: BTreeMap::new(),
+        })
+    }
+
+    fn related(&self, role: Role, target: &str) -> Result<Vec<Related>> {
+        Ok(self.model.related(role.name, target, 0, u32::MAX)?.rows)
+    }
+
+    pub(crate) fn identity(&mut self, lot: &Subject) -> Result<Option<Identity>> {
+        if let Some(known) = self.identities.get(lot) {
+            return Ok(known.clone());
+        }
+        let identity = Identity::read(&self.pending, lot)?;
+        self.identities.insert(lot.clone(), identity.clone());
+        Ok(identity)
+    }
+
+    /// The lots that have or had this carton number under another stored one, the first to bear it first.
+    pub fn numbered(&self, number: &str) -> Result<Vec<Subject>> {
+        let mut found = self.related(CARTON_NUMBER, &number_key(number))?;
+        found.retain(|one| one.data.as_deref() == Some(number));
+        // All computers must agree on the first.
+        found.sort_by(|one, other| (one.rank, &one.subject).cmp(&(other.rank, &other.subject)));
+        Ok(found.into_iter().map(|one| one.subject).collect())
+    }
+
+    /// The lot that has taken the place of a void one, or else the lot itself.
+    pub fn successor(&self, lot: &Subject) -> Result<Subject> {
+        let next = self.related(REPLACES, lot.as_str())?.into_iter().next();
+        Ok(next.map_or_else(|| lot.clone(), |next| next.subject))
+    }
+
+    fn candidates(&self, identity: &Identity) -> Result<BTreeSet<Subject>> {
+        let supplier = names::id_of(&identity.supplier);
+        let product = identity.product.as_ref().map(Subject::to_string);
+        let is_of_product = |one: &Related| product.is_none() || one.data == product;
+        let mut found = self.related(UNNUMBERED, &supplier)?;
+        found.retain(is_of_product);
+        for key in identity.keys() {
+            let numbered = self.related(IDENTITY, &format!("{supplier} {key}"))?.into_iter();
+            found.extend(numbered.filter(|one| identity.stored_by_supplier.is_some() || is_of_product(one)));
+        }
+        Ok(found.into_iter().map(|one| one.subject).collect())
+    }
+
+    /// Adds the lots that hold these goods, and in turn those that are the same as one of them.
+    pub(crate) fn extend(&mut self, matches: &mut Matches, mut open: Vec<Identity>) -> Result<()> {
+        while let Some(identity) = open.pop() {
+            for lot in self.candidates(&identity)? {
+                if matches.same.contains(&lot) {
+                    continue;
+                }
+                let Some(other) = self.identity(&lot)? else { continue };
+                if identity.is_same(&other) {
+                    matches.same.insert(lot);
+                    open.push(other);
+                } else if identity.may_be_in(&other) {
+                    matches.possible.insert(lot);
+                }
+            }
+        }
+        matches.possible.retain(|lot| !matches.same.contains(lot));
+        Ok(())
+    }
+
+    /// These goods with all other deliveries of the lots among them.
+    pub fn matches<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
+        let mut matches = Matches::default();
+        let mut open = Vec::new();
+        for one in goods {
+            matches.same.insert(one.clone());
+            if one.type_name() == "lot" {
+                let lot = self.successor(one)?;
+                open.extend(self.identity(&lot)?);
+                matches.same.insert(lot);
+            }
+        }
+        self.extend(&mut matches, open)?;
+        Ok(matches)
+    }
+}
+
+/// These goods with all other deliveries of the lots among them. A derivation cannot ask.
+pub fn same_lots<'s>(workspace: &Workspace, goods: impl IntoIterator<Item = &'s Subject>) -> Result<BTreeSet<Subject>> {
+    Ok(LotIndex::open(workspace)?.matches(goods)?.same)
+}
+
+/// Like [`LotIndex::successor`] for any goods. Only a void lot waits for the read model.
+pub(crate) fn successor(workspace: &Workspace, goods: Subject) -> Result<Subject> {
+    if replaced::is_void(&PendingView::new(workspace), &goods)? {
+        return LotIndex::open(workspace)?.successor(&goods);
+    }
+    Ok(goods)
+}

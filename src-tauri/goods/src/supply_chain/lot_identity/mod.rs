@@ -1,0 +1,21 @@
+//! Tells which lots of the ledger are one lot of goods: those of one product, supplier and number on the carton.
+//!
+//! The rules know a lot by its stored number, which is unique in a firm and never changes. Where the carton has another,
+//! that is a publication on the lot.
+
+mod identity;
+mod index;
+mod numbers;
+mod replaced;
+mod supplier_lots;
+
+pub(super) use identity::Identity;
+pub(super) use index::derive;
+pub(crate) use index::successor;
+pub use index::{LotIndex, Matches, SEARCH_INDEX, same_lots};
+pub use numbers::{
+    LotNumber, NewDelivery, all_numbers, attested_number, carton_number, has_number, new_delivery, renumber,
+};
+pub(crate) use numbers::{publish, stored_plain, withdraw};
+pub(crate) use replaced::{former_products, is_void, void_predecessors};
+pub use supplier_lots::may_hold;

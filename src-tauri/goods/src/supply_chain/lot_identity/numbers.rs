@@ -1,0 +1,265 @@
+//! Reads and writes the number on a lot's cartons.
+
+use super::{replaced, supplier_lots};
+use crate::history;
+use crate::publications::{self, Publication};
+use crate::serials::query::product_of;
+use crate::supply_chain::lot_numbers::{plain_number, qualified_number, stored_number};
+use crate::supply_chain::suppliers::own_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::projection::AttestedGoods;
+use systems::{KindId, Payload, RuleSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+
+/// Code points of a lot number.
+const MAX_NUMBER_CHARS: usize = 60;
+
+/// The number on a lot's cartons.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LotNumber {
+    pub number: String,
+    /// The numbers that older labels may show, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<String>,
+}
+
+impl LotNumber {
+    /// Makes the present number a former one.
+    pub(crate) fn change_to(&mut self, number: &str) {
+        self.former.push(std::mem::replace(&mut self.number, number.to_owned()));
+        self.former.retain(|old| old != number);
+    }
+}
+
+impl Publication for LotNumber {
+    const TOPIC: &'static str = "lot-number";
+}
+
+fn is_valid(number: &str) -> bool {
+    (1..=MAX_NUMBER_CHARS).contains(&number.chars().count()) && !number.contains(char::is_control)
+}
+
+fn checked(typed: &str) -> Result<&str> {
+    let number = typed.trim();
+    if is_valid(number) {
+        return Ok(number);
+    }
+    let error = ErrorCode::StockLotNumber.at("number");
+    Err(error.with("value", number).with("most", MAX_NUMBER_CHARS))
+}
+
+fn attested(lot: &AttestedGoods) -> Option<LotNumber> {
+    let mut own = lot.publications.iter().filter(|one| one.material.is_none());
+    let publication = own.find(|one| one.topic == LotNumber::TOPIC)?;
+    let stated = LotNumber::deserialize(&publication.value).ok();
+    stated.filter(|stated| is_valid(&stated.number))
+}
+
+/// The carton number of a lot in a statement; of other goods, their own number.
+pub fn attested_number(goods: &AttestedGoods) -> String {
+    if goods.subject.type_name() != "lot" {
+        return number_of(&goods.subject);
+    }
+    let article = goods.product.as_ref().map(number_of).unwrap_or_default();
+    attested(goods).map_or_else(|| plain_number(&goods.subject, &article), |stated| stated.number)
+}
+
+/// One publication of a lot's number.
+pub(super) struct Version {
+    pub(super) signed: Time,
+    /// None for a withdrawal.
+    pub(super) value: Option<LotNumber>,
+}
+
+/// Oldest first. A disclosure has only the newest.
+pub(super) fn versions(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Version>> {
+    if lot.owner() != Some(pending.workspace.party())
+        && let Some(goods) = pending.workspace.node.disclosed_goods(lot)?
+    {
+        return Ok(vec![Version {
+            signed: Time::MIN,
+            value: goods.facts.as_ref().and_then(attested),
+        }]);
+    }
+    let mut found = Vec::new();
+    for decoded in history::standing(pending, lot, &[KindId::Published])? {
+        if let Payload::Published(published) = &decoded.payload
+            && published.topic == LotNumber::TOPIC
+        {
+            let stated = LotNumber::deserialize(&published.value).ok();
+            found.push(Version {
+                signed: decoded.stored.record.claimed(),
+                value: stated.filter(|stated| is_valid(&stated.number)),
+            });
+        }
+    }
+    Ok(found)
+}
+
+/// The current publication of a lot's number.
+fn published(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<LotNumber>> {
+    Ok(versions(pending, lot)?.pop().and_then(|newest| newest.value))
+}
+
+/// The stored number, without the article number that tells it from another product's.
+pub(crate) fn stored_plain(workspace: &Workspace, lot: &Subject) -> Result<String> {
+    let stored = number_of(lot);
+    if !stored.ends_with(')') {
+        return Ok(stored);
+    }
+    Ok(product_of(workspace, lot)?.map_or(stored, |product| plain_number(lot, &number_of(&product))))
+}
+
+/// The stored number of a further delivery.
+fn suffixed(number: &str, delivery: u32) -> String {
+    format!("{number:.55}/{delivery}")
+}
+
+/// The stem and the delivery of a number that looks like a [`suffixed`] one.
+pub(super) fn split_suffix(number: &str) -> Option<(&str, u32)> {
+    let (stem, suffix) = number.rsplit_once('/')?;
+    let delivery: u32 = suffix.parse().ok()?;
+    (delivery >= 2 && delivery.to_string() == suffix).then_some((stem, delivery))
+}
+
+/// The carton number of a lot without a publication. Earlier releases published none for a file's further delivery.
+fn unpublished_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
+    let stored = stored_plain(pending.workspace, lot)?;
+    let Some((_, delivery)) = split_suffix(&stored) else {
+        return Ok(stored);
+    };
+    let mut filed = supplier_lots::filed(pending, lot)?
+        .into_iter()
+        .map(|(_, number)| number);
+    Ok(filed
+        .find(|theirs| suffixed(theirs, delivery) == stored)
+        .unwrap_or(stored))
+}
+
+fn current_number(pending: &PendingView<'_>, lot: &Subject, versions: &[Version]) -> Result<String> {
+    let mut stated = versions.last().and_then(|newest| newest.value.as_ref());
+    // The void of a lot withdraws its number, since other goods may get the subject.
+    if stated.is_none() && versions.len() > 1 && replaced::is_void(pending, lot)? {
+        stated = versions.iter().rev().find_map(|version| version.value.as_ref());
+    }
+    stated.map_or_else(|| unpublished_number(pending, lot), |stated| Ok(stated.number.clone()))
+}
+
+/// The number that a lot's cartons and papers show; of any other subject, its own number. A derivation may ask.
+pub fn carton_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
+    if lot.type_name() != "lot" {
+        return Ok(number_of(lot));
+    }
+    current_number(pending, lot, &versions(pending, lot)?)
+}
+
+/// The carton number with all earlier ones, also those of the lots that it replaces.
+pub fn all_numbers(pending: &PendingView<'_>, lot: &Subject) -> Result<LotNumber> {
+    let versions = versions(pending, lot)?;
+    let number = current_number(pending, lot, &versions)?;
+    let mut former = Vec::new();
+    for predecessor in replaced::predecessors(pending, lot)?.iter().rev() {
+        former.push(if replaced::is_void(pending, predecessor)? {
+            carton_number(pending, predecessor)?
+        } else {
+            stored_plain(pending.workspace, predecessor)?
+        });
+    }
+    // Every version, so that neither of two computers that renumber at once loses its labels.
+    for stated in versions.into_iter().filter_map(|version| version.value) {
+        former.extend(stated.former);
+        former.push(stated.number);
+    }
+    let mut seen = BTreeSet::from([number.clone()]);
+    former.retain(|old| is_valid(old) && seen.insert(old.clone()));
+    Ok(LotNumber { number, former })
+}
+
+/// Whether a typed number names a lot: its carton number, or the stored form of that.
+pub fn has_number(pending: &PendingView<'_>, lot: &Subject, typed: &str) -> Result<bool> {
+    let number = carton_number(pending, lot)?;
+    let addition = typed.strip_prefix(&number);
+    let is_stored_form = addition.is_some_and(|rest| rest.starts_with(['/', ' '])) && number_of(lot) == typed;
+    Ok(number == typed || is_stored_form)
+}
+
+/// The lot of the ledger for one delivery.
+pub struct NewDelivery {
+    pub lot: Subject,
+    /// The stored number, for the record that makes it.
+    pub number: String,
+    /// To be signed after that record.
+    pub changes: Vec<Change>,
+}
+
+/// Finds a free stored number for goods with this carton number. `taken` collects those that are not planned yet.
+pub fn new_delivery(
+    workspace: &Workspace,
+    product: &Subject,
+    carton: &str,
+    taken: &mut BTreeSet<String>,
+) -> Result<NewDelivery> {
+    let carton = checked(carton)?;
+    let is_free = |number: &String| -> Result<bool> {
+        if taken.contains(number) || !is_valid(number) {
+            return Ok(false);
+        }
+        let state = workspace.pending_state(&own_subject(workspace, "lot", number)?)?;
+        Ok(state.is_none_or(|state| state.is_vacant()))
+    };
+    let mut number = stored_number(workspace, product, carton, taken.contains(carton))?;
+    let mut delivery = 1;
+    while !is_free(&number)? {
+        delivery += 1;
+        number = suffixed(carton, delivery);
+    }
+    taken.insert(number.clone());
+    let lot = own_subject(workspace, "lot", &number)?;
+    let mut changes = Vec::from_iter(supplier_lots::forget(workspace, &lot)?);
+    let is_evident = number == carton || number == qualified_number(carton, &number_of(product));
+    if !is_evident && workspace.node.rule_status().current >= RuleSet::Two {
+        let stated = LotNumber {
+            number: carton.to_owned(),
+            former: Vec::new(),
+        };
+        changes.push(publications::change(&lot, "", Some(&stated)));
+    }
+    Ok(NewDelivery { lot, number, changes })
+}
+
+/// The records that give one of our lots this carton number; none if it has it.
+pub fn renumber(workspace: &Workspace, lot: &Subject, number: &str) -> Result<Vec<Change>> {
+    let number = checked(number)?;
+    let mut stated = all_numbers(&PendingView::new(workspace), lot)?;
+    if stated.number == number {
+        return Ok(Vec::new());
+    }
+    stated.change_to(number);
+    Ok(vec![publications::change(lot, "", Some(&stated))])
+}
+
+/// The record that lets a lot's evidence show these numbers; none if it does already, or cannot.
+pub(crate) fn publish(workspace: &Workspace, lot: &Subject, numbers: &LotNumber) -> Result<Option<Change>> {
+    let pending = PendingView::new(workspace);
+    if workspace.node.rule_status().current < RuleSet::Two || replaced::is_void(&pending, lot)? {
+        return Ok(None);
+    }
+    let is_shown = match published(&pending, lot)? {
+        Some(stated) => stated.number == numbers.number && numbers.former.iter().all(|old| stated.former.contains(old)),
+        None => numbers.former.is_empty() && stored_plain(workspace, lot)? == numbers.number,
+    };
+    Ok((!is_shown).then(|| publications::change(lot, "", Some(numbers))))
+}
+
+/// The record that must precede the void of a lot, so that other goods do not inherit its number with its subject.
+pub(crate) fn withdraw(workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
+    let pending = PendingView::new(workspace);
+    let is_needed = published(&pending, lot)?.is_some() && !replaced::is_void(&pending, lot)?;
+    Ok(is_needed.then(|| publications::change::<LotNumber>(lot, "", None)))
+}

@@ -1,0 +1,81 @@
+//! Finds our lots of the goods that a supplier on another ledger recalls.
+
+use super::lot_identity::{Identity, LotIndex, Matches};
+use super::suppliers::{Articles, Deliveries, SupplierNotice};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+
+/// Our product for a supplier's article number: the one that is tied to it, or else ours of that number.
+fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Result<Option<Subject>> {
+    let articles = Articles::read(workspace, supplier)?.0;
+    let tied = articles.iter().find(|(theirs, _)| theirs == article);
+    let number = tied.map_or(article, |(_, ours)| ours.as_str());
+    let Ok(product) = Subject::owned("product", &workspace.party(), number) else {
+        return Ok(None);
+    };
+    Ok(workspace.pending_state(&product)?.map(|_| product))
+}
+
+fn products_of(index: &mut LotIndex<'_>, lots: &BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
+    let mut products = BTreeSet::new();
+    for lot in lots {
+        products.extend(index.identity(lot)?.and_then(|identity| identity.product));
+    }
+    Ok(products)
+}
+
+/// Our lots of one lot in a notice, whether they came by file or were typed.
+pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Matches> {
+    let mut index = LotIndex::open(workspace)?;
+    let (_, filed) = Deliveries::read(workspace, &notice.supplier, lot)?;
+    let mut matches = index.matches(filed.0.values())?;
+    let stated = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+    let mut identity = Identity {
+        supplier: names::resolve(workspace, &PartyRef::Partner(notice.supplier.clone()))?,
+        product: None,
+        number: stated.map_or_else(|| number_of(lot), |stated| stated.number.clone()),
+        stored_by_supplier: Some(number_of(lot)),
+        possible: stated.iter().flat_map(|stated| stated.former.clone()).collect(),
+        is_unnumbered: false,
+    };
+    let mut products = products_of(&mut index, &matches.same)?;
+    if products.is_empty() {
+        let mut by_number = Matches::default();
+        index.extend(&mut by_number, vec![identity.clone()])?;
+        products = products_of(&mut index, &by_number.same)?;
+        let named = stated.map(|stated| product_for(workspace, &notice.supplier, &stated.article));
+        match named.transpose()?.flatten() {
+            Some(product) if products.contains(&product) => products = BTreeSet::from([product]),
+            None if products.len() == 1 => {}
+            // The number alone does not tell which product is meant.
+            _ => {
+                by_number.possible.append(&mut by_number.same);
+                return Ok(by_number);
+            }
+        }
+    }
+    for product in products {
+        identity.product = Some(product);
+        index.extend(&mut matches, vec![identity.clone()])?;
+    }
+    Ok(matches)
+}
+
+/// Our lots of those that a notice recalls as a whole. A derivation cannot ask.
+pub fn lots_of(workspace: &Workspace, notice: &SupplierNotice) -> Result<Matches> {
+    let mut all = Matches::default();
+    for lot in notice.recall.lots.iter().filter(|lot| notice.recall.covers_whole(lot)) {
+        let found = deliveries_of(workspace, notice, lot)?;
+        all.same.extend(found.same);
+        all.possible.extend(found.possible);
+    }
+    // A member's own lots are named by its mail.
+    let is_ours = |lot: &Subject| lot.owner() == Some(workspace.party());
+    all.same.retain(is_ours);
+    all.possible.retain(|lot| is_ours(lot) && !all.same.contains(lot));
+    Ok(all)
+}
