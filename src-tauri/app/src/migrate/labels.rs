@@ -14,6 +14,7 @@ use goods::publications::{self, Publication};
 use goods::serials::query::Labelled;
 use goods::serials::series::{series_of, sign_with_list};
 use goods::serials::warnings::SerialWarnings;
+use goods::supply_chain::lot_identity::LotNumber;
 use goods::{labels, serials};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
@@ -224,6 +225,7 @@ impl<'a> Missing<'a> {
             }
         }
         self.add_publications::<SerialWarnings>()?;
+        self.add_publications::<LotNumber>()?;
         if self.add_publications::<PublishedContent>()?
             && let Some(picture) = details::read::<Picture>(&source.ledger, self.old)?
         {

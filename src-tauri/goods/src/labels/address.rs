@@ -3,9 +3,13 @@
 //! Goods whose GTIN and lot number allow it have a GS1 Digital Link; all others a path of our own. Every directory of an
 //! address is a safe file name, so a static site can hold it.
 
+use super::deliveries::LotLabel;
 use super::former;
 use crate::serials;
-use crate::supply_chain::lot_numbers::{plain_number, qualified_number};
+use crate::supply_chain::lot_identity::{
+    self, all_numbers, carton_number, former_products, stored_plain, void_predecessors,
+};
+use crate::supply_chain::lot_numbers::qualified_number;
 use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};
@@ -18,6 +22,7 @@ use systems::shared::context::type_of;
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::query::timeline;
 use workspace::records::details::{self, Change, Details};
 
@@ -94,8 +99,10 @@ pub struct Address {
     pub gtin: Option<String>,
     /// The article or lot number.
     pub number: String,
-    /// The same as labels show it: a lot's number among those of its product.
+    /// The same as labels show it: of a lot, its carton number.
     pub printed: String,
+    /// Whether the Digital Link of `gtin` and `printed` leads to this lot.
+    has_lot_link: bool,
 }
 
 /// Whether GS1 allows a text as a lot or serial number.
@@ -130,10 +137,18 @@ impl Address {
             "product" => Some(goods.clone()),
             _ => serials::query::product_of(workspace, goods)?,
         };
+        let printed = carton_number(&PendingView::new(workspace), goods)?;
+        let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
+        let has_lot_link = match gtin.as_ref().filter(|_| type_of(goods) == "lot") {
+            Some(_) if printed == stored_plain(workspace, goods)? => is_plain_segment(&printed),
+            Some(gtin) => has_digital_link(workspace, goods, gtin, &printed)?,
+            None => false,
+        };
         Ok(Self {
             goods: goods.clone(),
-            printed: plain_number(goods, &product.as_ref().map(number_of).unwrap_or_default()),
-            gtin: product.map(|product| gtin(workspace, &product)).transpose()?.flatten(),
+            printed,
+            gtin,
+            has_lot_link,
             number: ids::decode(serials::query::local_part(goods)),
         })
     }
@@ -145,7 +160,7 @@ impl Address {
     fn gs1_directory(&self) -> Option<String> {
         let gtin = self.gtin.as_ref()?;
         match self.is_lot() {
-            true => is_plain_segment(&self.printed).then(|| format!("01/{gtin}/10/{}", self.printed)),
+            true => self.has_lot_link.then(|| format!("01/{gtin}/10/{}", self.printed)),
             false => Some(format!("01/{gtin}")),
         }
     }
@@ -169,23 +184,37 @@ impl Address {
     }
 
     /// Every directory that a label of these goods may name: with each GTIN that the product has had and without, here
-    /// and on an old ledger.
+    /// and on an old ledger, and under each of its numbers.
     pub(crate) fn all_directories(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
         let mut all = BTreeSet::from([self.directory(), self.own_directory()]);
-        for goods in former_subjects(workspace, &self.goods)? {
-            all.insert(Self { goods, ..self.clone() }.own_directory());
-        }
-        for gtin in all_gtins(workspace, &self.goods)? {
-            // The address of a GTIN alone belongs to the product of ours that has it now.
-            let is_ours = |product: &Subject| product.owner() == self.goods.owner();
-            if self.is_lot() || !products_with(workspace, &gtin)?.iter().any(is_ours) {
-                all.extend(
+        let pending = PendingView::new(workspace);
+        for stored in void_predecessors(&pending, &self.goods)?.iter().chain([&self.goods]) {
+            for goods in former_subjects(workspace, stored)?.into_iter().chain([stored.clone()]) {
+                let number = ids::decode(serials::query::local_part(&goods));
+                all.insert(
                     Self {
-                        gtin: Some(gtin),
+                        goods,
+                        number,
                         ..self.clone()
                     }
-                    .gs1_directory(),
+                    .own_directory(),
                 );
+            }
+        }
+        for gtin in all_gtins(workspace, &self.goods)? {
+            if self.is_lot() {
+                let numbers = all_numbers(&pending, &self.goods)?;
+                for number in numbers.former.iter().chain([&numbers.number]) {
+                    if has_digital_link(workspace, &self.goods, &gtin, number)? {
+                        all.insert(format!("01/{gtin}/10/{number}"));
+                    }
+                }
+                continue;
+            }
+            // The address of a GTIN alone belongs to the product of ours that has it now.
+            let is_ours = |product: &Subject| product.owner() == self.goods.owner();
+            if !products_with(workspace, &gtin)?.iter().any(is_ours) {
+                all.insert(format!("01/{gtin}"));
             }
         }
         Ok(all)
@@ -208,6 +237,27 @@ impl Address {
     }
 }
 
+/// A page shows one lot of the ledger, so of those with one GTIN and number only the first has the Digital Link.
+fn has_digital_link(workspace: &Workspace, lot: &Subject, gtin: &str, number: &str) -> Result<bool> {
+    if !is_plain_segment(number) {
+        return Ok(false);
+    }
+    let data = LabelData {
+        gtin: Some(gtin.to_owned()),
+        lot: Some(number.to_owned()),
+        ..LabelData::default()
+    };
+    let stored = data.find_stored(workspace)?;
+    if stored.as_ref() == Some(lot) {
+        return Ok(true);
+    }
+    let bearers = LotLabel { gtin, number, stored }.bearers(workspace)?;
+    Ok(bearers
+        .iter()
+        .find(|one| one.owner() == lot.owner())
+        .is_none_or(|first| first == lot))
+}
+
 fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
     if let Some(goods) = workspace.node.disclosed_goods(product)? {
         let code = goods.facts.and_then(|facts| facts.code);
@@ -219,12 +269,22 @@ fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
     })
 }
 
-/// Every GTIN that a product, or a lot's product, has had.
+/// Every GTIN that a product, or any product as which a lot was entered, has had.
 pub fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<String>> {
     let product = serials::query::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
-    let mut all = former::read(workspace, &product)?.gtins;
-    all.extend(gtin(workspace, &product)?);
-    for version in timeline::history_of_kinds(workspace, &product, &[KindId::ProductDefined, KindId::ProductAmended])? {
+    let mut products = former_products(&PendingView::new(workspace), goods)?;
+    products.insert(product);
+    let mut all = BTreeSet::new();
+    for product in &products {
+        all.extend(gtins_of_product(workspace, product)?);
+    }
+    Ok(all)
+}
+
+fn gtins_of_product(workspace: &Workspace, product: &Subject) -> Result<BTreeSet<String>> {
+    let mut all = former::read(workspace, product)?.gtins;
+    all.extend(gtin(workspace, product)?);
+    for version in timeline::history_of_kinds(workspace, product, &[KindId::ProductDefined, KindId::ProductAmended])? {
         let typed = version.payload.product().and_then(|details| details.gtin.as_ref());
         all.extend(typed.map(|gtin| format!("{gtin:0>14}")));
     }
@@ -314,6 +374,17 @@ impl LabelData {
     /// The lot on the label, or the product if it names neither lot nor serial number; ours before another firm's.
     /// `None` if we do not know it. It may be void, and need not have the serial number: see [`serials::made`].
     pub fn find(&self, workspace: &Workspace) -> Result<Option<Subject>> {
+        let stored = self.find_stored(workspace)?;
+        match (&self.gtin, &self.lot) {
+            (Some(gtin), Some(number)) => LotLabel { gtin, number, stored }.find(workspace, self.serial.as_deref()),
+            _ => stored
+                .map(|goods| lot_identity::successor(workspace, goods))
+                .transpose(),
+        }
+    }
+
+    /// The goods that are stored under the label's number.
+    fn find_stored(&self, workspace: &Workspace) -> Result<Option<Subject>> {
         let candidates = match (&self.lot, &self.product, &self.gtin) {
             (Some(number), _, Some(gtin)) => {
                 let mut lots = numbered(workspace, "lot", number)?;
@@ -336,11 +407,10 @@ impl LabelData {
         for goods in &candidates {
             let is_it = match &self.mark {
                 Some(wanted) => mark(goods) == *wanted,
-                None => {
-                    Address::of(workspace, goods)?.gtin == self.gtin
-                        || serials::query::product_of(workspace, goods)?
-                            .is_some_and(|product| claimants.contains(&product))
-                }
+                None => match serials::query::product_of(workspace, goods)? {
+                    Some(product) => claimants.contains(&product) || gtin(workspace, &product)? == self.gtin,
+                    None => false,
+                },
             };
             if is_it {
                 return Ok(Some(goods.clone()));

@@ -1,6 +1,7 @@
 //! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
 
 use super::address::LabelData;
+use super::deliveries::LotLabel;
 use crate::serials;
 use crate::serials::query::Made;
 use crate::supply_chain::lot_numbers::qualified_number;
@@ -180,11 +181,12 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
         .map(|serial| find_item(workspace, gtin, serial))
         .transpose()?
         .flatten();
-    let lot = label
-        .lot()
-        .map(|number| find_lot(workspace, &products, number))
-        .transpose()?
-        .flatten();
+    let find = |number: &str| {
+        let stored = find_lot(workspace, &products, number)?;
+        let found = LotLabel { gtin, number, stored }.find_scanned(workspace, label.serial())?;
+        unless_void(workspace, found)
+    };
+    let lot = label.lot().map(find).transpose()?.flatten();
     let missing = match (label.serial(), label.lot()) {
         (Some(serial), _) if piece.is_none() => Some(("item", serial)),
         (_, Some(number)) if lot.is_none() => Some(("lot", number)),

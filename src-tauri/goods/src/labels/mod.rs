@@ -3,6 +3,7 @@
 pub mod address;
 pub mod calls;
 pub mod codes;
+mod deliveries;
 pub mod former;
 pub mod mentions;
 mod render;
@@ -140,7 +141,7 @@ impl Template {
             LabelSymbol::Datamatrix if elements.is_empty() => vec![Code::DataMatrix(self.url(serial)?)],
             LabelSymbol::Datamatrix => elements.into_iter().map(Code::Gs1DataMatrix).collect(),
             LabelSymbol::Gs1128 if elements.is_empty() => {
-                vec![Code::Code128(serial.unwrap_or(&self.address.number).to_owned())]
+                vec![Code::Code128(serial.unwrap_or(&self.address.printed).to_owned())]
             }
             LabelSymbol::Gs1128 => {
                 elements.retain(|one| element_string(one).len() <= MAX_GS1_128_LENGTH);
@@ -325,7 +326,7 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
     let code = |serial: Option<&str>| secret.zip(serial).map(|(secret, serial)| secret.code(serial));
     let labels = units.iter().map(|serial| template.draw(*serial, code(*serial)));
     let first = units.first().copied().flatten();
-    let number = Vec::from_iter([Some(template.address.number.as_str()), first].into_iter().flatten()).join("-");
+    let number = Vec::from_iter([Some(template.address.printed.as_str()), first].into_iter().flatten()).join("-");
     let (ending, content) = match format {
         LabelFormat::Pdf => {
             let title = translate(template.language, "labels.file-title", &[("number", &number)]);

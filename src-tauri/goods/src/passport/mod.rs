@@ -17,17 +17,20 @@ pub mod types;
 
 pub(crate) use page::render;
 
+use crate::supply_chain::lot_identity;
 use crate::{labels, serials};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
-use ledger::{Subject, ids};
+use ledger::Subject;
 use page::PageData;
 use systems::shared::context::type_of;
 use types::PassportStatus;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::records::submit::POLL_INTERVAL;
+use workspace::signing::review::sign_changes;
 
 /// How often the outbox is polled for records that a passport must include: five seconds.
 const CONFIRMATION_POLLS: u32 = 250;
@@ -35,7 +38,10 @@ const CONFIRMATION_POLLS: u32 = 250;
 /// One of our products, lots or items, by its subject or by the number of a lot or product.
 fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let us = workspace.party();
-    let numbered = ["lot", "product"].map(|kind| Subject::owned(kind, &us, text).ok());
+    let numbered = [
+        lot_identity::own_lot(workspace, text)?,
+        Subject::owned("product", &us, text).ok(),
+    ];
     for goods in parse_subject(text).into_iter().chain(numbered.into_iter().flatten()) {
         if goods.owner() != Some(us) || !matches!(type_of(&goods), "product" | "lot" | "item") {
             return Err(ErrorCode::PassportNotOurs.at("subject"));
@@ -55,10 +61,10 @@ fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>
     Ok(serials::query::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
 }
 
-/// The goods whose page has the address of these: for an item its lot.
+/// The goods whose page has the address of these: for an item its lot, for a replaced lot its successor.
 fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
     if type_of(&goods) != "item" {
-        return Ok(goods);
+        return lot_identity::successor(workspace, goods);
     }
     Ok(serials::query::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
 }
@@ -68,6 +74,13 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     moved::require_here(workspace, goods)?;
     journey::refresh(workspace, goods)?;
+    // Earlier releases published no numbers.
+    if type_of(goods) == "lot" && !workspace.is_locked() {
+        let numbers = lot_identity::all_numbers(&PendingView::new(workspace), goods)?;
+        if let Some(change) = lot_identity::publish(workspace, goods, &numbers)? {
+            sign_changes(workspace, vec![change])?;
+        }
+    }
     await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?])
 }
 
@@ -122,7 +135,7 @@ pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -
     };
     settle(workspace, &goods)?;
     let mut data = PageData::of(workspace, &goods)?;
-    let mut number = ids::decode(serials::query::local_part(&goods));
+    let mut number = lot_identity::carton_number(&PendingView::new(workspace), &goods)?;
     if let Some(serial) = serial {
         if !serials::query::made(workspace, &goods, &serial)?.is_made() {
             return Err(ErrorCode::PassportNoSerial.at("serial").with("value", serial));

@@ -4,6 +4,7 @@ use super::{content, journey, own_product};
 use crate::labels::address::Address;
 use crate::serials::list::LeafProof;
 use crate::serials::query::Made;
+use crate::supply_chain::lot_identity::all_numbers;
 use crate::{labels, serials};
 use base::assets;
 use base::error::{ErrorCode, Result, UserError};
@@ -19,6 +20,7 @@ use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
+use workspace::query::pending::PendingView;
 
 /// What precedes the data in the page, which is built with `{}` there.
 const DATA_START: &str = r#"id="passport-data">"#;
@@ -38,6 +40,9 @@ pub(crate) struct PageData {
     pub(crate) places: BTreeMap<String, PagePlace>,
     /// Names of the tariff headings in the evidence, by HS code.
     pub(crate) headings: BTreeMap<String, LocalText>,
+    /// The lot's former numbers. Its evidence lacks them if an earlier release has replaced it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) former_numbers: Vec<String>,
     /// The serial number on the label. Without it, the page takes it from its address.
     pub(crate) serial: Option<String>,
     /// The serial number's leaf in a list.
@@ -96,6 +101,7 @@ impl PageData {
             evidence: Some(evidence),
             url: base_url.as_deref().map(|base| address.url(base, None)),
             base_url,
+            former_numbers: all_numbers(&PendingView::new(workspace), goods)?.former,
             picture: content::picture(workspace, own_product(workspace, goods)?.as_ref())?,
             places: locodes.filter_map(|code| Some((code.clone(), place(&code)?))).collect(),
             headings: unnamed.filter_map(|hs| Some((hs.clone(), heading(&hs)?))).collect(),

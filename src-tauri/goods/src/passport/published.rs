@@ -4,6 +4,7 @@ use super::types::{PassportChange, PublishedPassport};
 use super::{journey, left_behind, moved, own_product};
 use crate::history;
 use crate::labels::address::Address;
+use crate::supply_chain::lot_identity::{is_void, void_predecessors};
 use base::error::Result;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use systems::{KindId, State};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
 
@@ -152,6 +154,14 @@ pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Entry)>> {
 pub(super) fn remember(workspace: &Workspace, pages: &[(Subject, Entry)], folder: Option<&str>) -> Result<()> {
     let entries = pages.iter().map(|(goods, entry)| (goods.to_string(), json!(entry)));
     workspace.local_store.put_all(ENTRIES, entries)?;
+    // The addresses of the lots that they replace forward now.
+    for (goods, page) in pages {
+        for old in void_predecessors(&PendingView::new(workspace), goods)? {
+            if entry(workspace, &old)?.is_some_and(|known| known.base_url == page.base_url) {
+                workspace.local_store.delete(ENTRIES, old.as_str())?;
+            }
+        }
+    }
     Ok(workspace.local_store.put(FOLDER, "last", &json!(folder))?)
 }
 
@@ -197,12 +207,24 @@ pub(super) fn other_outdated_sites(workspace: &Workspace, base_url: &str) -> Res
     Ok(Vec::from_iter(sites))
 }
 
+/// What the page of goods lacks, or that of a lot which they replace and which does not forward yet.
+fn change_of(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<PassportChange>> {
+    let workspace = pending.workspace;
+    for old in void_predecessors(pending, goods)? {
+        if let Some(page) = entry(workspace, &old)?
+            && !is_void(pending, goods)?
+        {
+            return Entry { height: 0, ..page }.change(workspace, goods);
+        }
+    }
+    entry(workspace, goods)?.map_or(Ok(None), |page| page.change(workspace, goods))
+}
+
 /// Lists a product or lot of ours if its published page is out of date.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
     if derivation.is_ours()
-        && let Some(entry) = entry(workspace, subject)?
-        && let Some(change) = entry.change(workspace, subject)?
+        && let Some(change) = change_of(derivation.pending, subject)?
         && moved::answering_alliance(workspace, subject)?.is_none()
     {
         let code = match change {

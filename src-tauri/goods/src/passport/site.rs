@@ -86,9 +86,12 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
         let goods = our_goods(workspace, request.subject.as_deref().unwrap_or_default())?;
         wanted.push(page_goods(workspace, goods)?);
     }
-    for (goods, entry) in published::all(workspace)? {
-        let is_candidate = with_outdated && entry.base_url == base_url && !wanted.contains(&goods);
-        if is_candidate && entry.change(workspace, &goods)?.is_some() {
+    for (written, entry) in published::all(workspace)? {
+        if !with_outdated || entry.base_url != base_url {
+            continue;
+        }
+        let goods = page_goods(workspace, written.clone())?;
+        if !wanted.contains(&goods) && (goods != written || entry.change(workspace, &goods)?.is_some()) {
             match moved::answering_alliance(workspace, &goods)? {
                 Some(_) => elsewhere.push(goods),
                 None => wanted.push(goods),
@@ -107,11 +110,16 @@ fn check_case(workspace: &Workspace, address: &Address, base_url: &str) -> Resul
     let directory = address.directory();
     let collides = |taken: &BTreeSet<String>| taken.iter().any(|other| other.eq_ignore_ascii_case(&directory));
     for (other, entry) in published::all(workspace)? {
-        if collides(&entry.directories) && other != address.goods && entry.base_url == base_url {
+        if collides(&entry.directories)
+            && entry.base_url == base_url
+            && page_goods(workspace, other.clone())? != address.goods
+        {
             // It may have given up the GTIN since it was published.
             let other = Address::of(workspace, &other)?;
             if collides(&other.all_directories(workspace)?) {
-                return Err(ErrorCode::PassportSameAddress.at("subject").with("value", other.number));
+                return Err(ErrorCode::PassportSameAddress
+                    .at("subject")
+                    .with("value", other.printed));
             }
         }
     }

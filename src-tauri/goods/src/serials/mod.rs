@@ -13,6 +13,7 @@ pub mod warnings;
 use crate::labels;
 use crate::labels::address::Address;
 use crate::labels::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine};
+use crate::supply_chain::lot_identity::own_lot;
 use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result};
 use formats::serial_list;
@@ -41,7 +42,10 @@ const FIRST_SERIAL: &str = "SN000001";
 
 /// The product, lot or item with this subject, or our lot or else product with this number.
 pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
-    let ours = ["lot", "product"].map(|kind| Subject::owned(kind, &workspace.party(), text).ok());
+    let ours = [
+        own_lot(workspace, text)?,
+        Subject::owned("product", &workspace.party(), text).ok(),
+    ];
     for goods in text
         .parse::<Subject>()
         .ok()

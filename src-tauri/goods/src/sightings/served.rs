@@ -8,6 +8,7 @@ use crate::labels::{self, codes};
 use crate::passport::did_web::did_document;
 use crate::passport::page::{PageData, ServerReport};
 use crate::serials::query::Made;
+use crate::supply_chain::lot_identity::void_predecessors;
 use crate::{passport, serials};
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 
 /// Pages kept, each until the next block.
 const MAX_CACHED: usize = 64;
@@ -141,11 +143,20 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     goods.map_or_else(unknown, |goods| answer_label(workspace, &goods, &parsed, request.visit))
 }
 
-/// Whether we have labelled goods, or published their passport.
+/// Whether we have labelled goods or a lot that they replace, or published their passport.
 fn is_public(workspace: &Workspace, goods: &Subject) -> Result<bool> {
-    let is_ours = goods.owner() == Some(workspace.party());
-    Ok(is_ours
-        && (passport::published::is_published(workspace, goods)? || serials::query::is_labelled(workspace, goods)?))
+    if goods.owner() != Some(workspace.party()) {
+        return Ok(false);
+    }
+    for one in void_predecessors(&PendingView::new(workspace), goods)?
+        .iter()
+        .chain([goods])
+    {
+        if passport::published::is_published(workspace, one)? || serials::query::is_labelled(workspace, one)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn answer_label(

@@ -30,7 +30,7 @@ calls!(
         production::review_lot(workspace, &lot, &materials, difference, attached)
     }
 
-    /// Review the correction of a lot. Another number or product replaces it, with what was packed or made from it.
+    /// Review the correction of a lot. Another product or unit replaces it, with what was packed or made from it.
     fn review_lot_correction(
         workspace: &Workspace,
         /// One of our lots.

@@ -3,6 +3,8 @@
 use super::{add, later_counts};
 use crate::history;
 use crate::supply_chain::counts::{Stock, lot_state};
+use crate::supply_chain::expiry;
+use crate::supply_chain::lot_identity::{self, NewDelivery, carton_number, new_delivery, same_lots};
 use crate::supply_chain::lot_records::LotRecords;
 use crate::supply_chain::making::country_of;
 use crate::supply_chain::stock::product_of;
@@ -10,11 +12,14 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::{Hash, Subject};
 use serde::Deserialize;
+use std::collections::BTreeSet;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::{Corrected, CorrectionReason, made_goods};
 use systems::{KindId, Payload, RuleSet};
 use ts_rs::TS;
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
+use workspace::query::days::parse_day;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::signing::correction::{Correction, Step};
@@ -25,6 +30,7 @@ use workspace::signing::types::{Correcting, Review};
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct LotDetails {
+    /// The number on its cartons. The lot keeps its subject.
     pub number: Option<String>,
     #[ts(optional, type = "string")]
     pub product: Option<Subject>,
@@ -35,6 +41,8 @@ pub struct LotDetails {
     pub maker: Option<PartyRef>,
     pub place: Option<Place>,
     pub at: Option<EventTime>,
+    /// The expiry date, `2027-03-01`; empty for none.
+    pub expires: Option<String>,
 }
 
 /// A correction without values. The record keeps its note, whatever language its reader has.
@@ -210,45 +218,132 @@ pub fn restate_lot(
         maker: None,
         place: None,
         at: None,
+        expires: None,
     };
     difference(workspace, lot, details, None)?
         .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
+}
+
+/// Voids the making of a lot and enters it with these details. Returns the lot that takes its place.
+fn replace(
+    workspace: &Workspace,
+    lot: &Subject,
+    details: &mut LotDetails,
+    reason: Option<String>,
+) -> Result<(Correction, Subject)> {
+    let state = lot_state(workspace, lot)?;
+    let carton = carton_number(&PendingView::new(workspace), lot)?;
+    let number = details.number.take().unwrap_or_else(|| carton.clone());
+    let product = details
+        .product
+        .as_ref()
+        .or(product_of(&state))
+        .ok_or(ErrorCode::BadRecord)?;
+    // In an alliance, a subject keeps its product.
+    let needs_subject = number != carton || (workspace.is_alliance() && Some(product) != product_of(&state));
+    let successor = if needs_subject {
+        new_delivery(workspace, product, &number, &mut BTreeSet::new())?
+    } else {
+        NewDelivery {
+            lot: lot.clone(),
+            number: number_of(lot),
+            changes: Vec::new(),
+        }
+    };
+    let stored = LotDetails {
+        number: Some(successor.number),
+        ..details.clone()
+    };
+    let mut making = replaced_making(workspace, lot, &stored)?;
+    // The origin is corrected afterwards, so that the successor's evidence shows that too.
+    if workspace.node.rule_status().current >= RuleSet::Three
+        && let Payload::LotMade(made) = &mut making
+        && let Payload::LotMade(first) = records_of(workspace, lot)?.founding.payload
+    {
+        details.origin = Some(std::mem::replace(&mut made.origin, first.origin));
+    }
+    let record = state.founded.to_string();
+    let mut correction = Correction::of(workspace, &Correcting { record, reason }, true)?;
+    add(workspace, &mut correction, making)?;
+    correction.add(workspace, successor.changes)?;
+    Ok((correction, successor.lot))
+}
+
+/// Publishes another number, and says which other deliveries the lot joins or leaves.
+fn renumber(workspace: &Workspace, correction: &mut Correction, lot: &Subject, number: &str) -> Result<()> {
+    let changes = lot_identity::renumber(workspace, lot, number)?;
+    if changes.is_empty() {
+        return Ok(());
+    }
+    let old = carton_number(&PendingView::new(workspace), lot)?;
+    let before = same_lots(workspace, [lot])?;
+    correction.add(workspace, changes)?;
+    let after = same_lots(workspace, [lot])?;
+    for (code, applies) in [
+        ("consequence.lot-renumbered", true),
+        ("consequence.lot-joined", !after.is_subset(&before)),
+        ("consequence.lot-parted", !before.is_subset(&after)),
+    ] {
+        if applies {
+            correction.explain(
+                effect_message(code, [])
+                    .with_value("old", &old)
+                    .with_value("new", number.trim()),
+            );
+        }
+    }
+    Ok(())
+}
+
+fn set_expiry(workspace: &Workspace, correction: &mut Correction, lot: &Subject, typed: &str) -> Result<()> {
+    let day = (!typed.is_empty()).then(|| parse_day(typed, "expires")).transpose()?;
+    let pending = PendingView::new(workspace);
+    if !correction.is_replaced && expiry::of(&pending, lot)? == day {
+        return Ok(());
+    }
+    let effect = match day {
+        Some(day) => effect_message("consequence.lot-expiry-set", []).with_value("day", day),
+        None => effect_message("consequence.lot-expiry-removed", []),
+    };
+    correction.explain(effect.with_value("lot", carton_number(&pending, lot)?));
+    correction.add(workspace, vec![expiry::change(lot, day)]).map(drop)
 }
 
 /// Reviews the correction of a lot: in place if the rules allow that, or else as a replacement.
 pub(crate) fn review(
     workspace: &Workspace,
     lot: &Subject,
-    details: LotDetails,
+    mut details: LotDetails,
     reason: Option<String>,
 ) -> Result<Review> {
-    let (state, number) = (
-        lot_state(workspace, lot)?,
-        details.number.clone().unwrap_or_else(|| number_of(lot)),
-    );
+    let state = lot_state(workspace, lot)?;
     let is_other = |new: &Quantity| new.unit != state.unit || (state.processed && new.millionths() > Some(state.made));
-    let is_replaced = number != number_of(lot)
+    let can_publish = workspace.node.rule_status().current >= RuleSet::Two;
+    let is_replaced = details
+        .number
+        .as_ref()
+        .is_some_and(|number| !can_publish && *number != number_of(lot))
         || details
             .product
             .as_ref()
             .is_some_and(|product| Some(product) != product_of(&state))
         || details.quantity.as_ref().is_some_and(is_other);
     let (mut correction, lot) = if is_replaced {
-        let (making, record) = (replaced_making(workspace, lot, &details)?, state.founded.to_string());
-        let mut correction = Correction::of(workspace, &Correcting { record, reason }, true)?;
-        add(workspace, &mut correction, making)?;
-        let lot = Subject::owned("lot", &workspace.party(), &number);
-        (
-            correction,
-            lot.map_err(|_| ErrorCode::BadSubject.with("value", &number))?,
-        )
+        replace(workspace, lot, &mut details, reason)?
     } else {
         (Correction::begin(reason.as_deref())?, lot.clone())
     };
-    match difference(workspace, &lot, details, correction.reason())? {
-        Some(corrected) => add_correction(workspace, &mut correction, corrected)?,
-        None if is_replaced => {}
-        None => return Err(ErrorCode::StockUnchanged.into()),
+    if let Some(corrected) = difference(workspace, &lot, details.clone(), correction.reason())? {
+        add_correction(workspace, &mut correction, corrected)?;
+    }
+    if let Some(number) = details.number.as_ref().filter(|_| can_publish) {
+        renumber(workspace, &mut correction, &lot, number)?;
+    }
+    if let Some(day) = &details.expires {
+        set_expiry(workspace, &mut correction, &lot, day)?;
+    }
+    if correction.added.is_empty() {
+        return Err(ErrorCode::StockUnchanged.into());
     }
     correction.review(workspace)
 }

@@ -1,6 +1,6 @@
 //! Takes back records about goods.
 //!
-//! What describes a lot is corrected in place (`details`), since other firms hold its goods and labels. Its number,
+//! What describes a lot is corrected in place (`details`), since other firms hold its goods and labels. Its
 //! product and inputs are what other records rest on: changing them replaces the lot, and enters those records again
 //! (`replacement`).
 

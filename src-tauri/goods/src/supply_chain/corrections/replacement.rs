@@ -3,7 +3,9 @@
 use super::details::{blank, current_making};
 use super::{add, goods_of};
 use crate::history;
+use crate::publications::Publication as _;
 use crate::supply_chain::counts::lot_state;
+use crate::supply_chain::lot_identity::{self, LotNumber, all_numbers, carton_number};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use serde::Serialize;
@@ -20,6 +22,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::{recalls, voided};
 use workspace::signing::correction::{Correction, Step};
+use workspace::signing::types::SigningEffect;
 
 /// Records that one replacement enters again.
 const MAX_DEPENDENTS: usize = 50;
@@ -36,7 +39,8 @@ fn replaced(workspace: &Workspace, correction: &Correction) -> Result<Option<Ste
 
 /// Takes back what has taken from goods. Without a successor only counts go along: a packing has other goods too.
 pub(super) fn clear_the_way(workspace: &Workspace, correction: &mut Correction, goods: &Subject) -> Result<()> {
-    let (replaced, number) = (replaced(workspace, correction)?, number_of(goods));
+    let replaced = replaced(workspace, correction)?;
+    let number = carton_number(&PendingView::new(workspace), goods)?;
     let is_surplus =
         matches!(workspace.pending_state(goods)?.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
     if is_surplus && replaced.as_ref().is_some_and(|step| goods_of(step).contains(goods)) {
@@ -65,7 +69,8 @@ pub(super) fn clear_the_way(workspace: &Workspace, correction: &mut Correction, 
             return Err(Step::read(workspace, &record.id())?.in_the_way(workspace, error)?);
         }
     }
-    Ok(())
+    let withdrawal = lot_identity::withdraw(workspace, goods)?;
+    correction.add(workspace, Vec::from_iter(withdrawal)).map(drop)
 }
 
 fn swap(value: &mut Value, successors: &Successors) {
@@ -130,6 +135,11 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
             enter_again(workspace, correction, step, &successors)?;
             entered += 1;
         }
+        if is_use || step.record.id() == target.record.id() {
+            for lot in goods_of(step).iter().filter(|goods| goods.type_name() == "lot") {
+                keep_numbers(workspace, correction, lot, successors.get(lot).unwrap_or(lot))?;
+            }
+        }
         if matches!(step.payload, Payload::Processed(_)) {
             for lot in goods_of(step) {
                 keep_origin(workspace, correction, &lot, successors.get(&lot).unwrap_or(&lot))?;
@@ -141,12 +151,7 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
     }
     for (former, successor) in &successors {
         move_descriptions(workspace, correction, former, &successors)?;
-        let effect = effect_message("consequence.stock-renumbered", []);
-        correction.explain(
-            effect
-                .with_value("old", number_of(former))
-                .with_value("new", number_of(successor)),
-        );
+        correction.explain(replacement_effect(workspace, former, successor)?);
     }
     for successor in &new {
         // Goods whose number is gone may be in any of the new lots.
@@ -159,6 +164,28 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
         )?;
     }
     Ok(successors)
+}
+
+fn replacement_effect(workspace: &Workspace, former: &Subject, successor: &Subject) -> Result<SigningEffect> {
+    let pending = PendingView::new(workspace);
+    let code = if former.type_name() == "lot" {
+        "consequence.lot-replaced"
+    } else {
+        "consequence.stock-renumbered"
+    };
+    Ok(effect_message(code, [])
+        .with_value("old", carton_number(&pending, former)?)
+        .with_value("new", carton_number(&pending, successor)?))
+}
+
+/// Publishes the numbers of a void lot on the one that is made in its place.
+fn keep_numbers(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
+    let mut numbers = Correction::before(|| all_numbers(&PendingView::new(workspace), former))?;
+    if former != lot {
+        numbers.change_to(&carton_number(&PendingView::new(workspace), lot)?);
+    }
+    let publication = lot_identity::publish(workspace, lot, &numbers)?;
+    correction.add(workspace, Vec::from_iter(publication)).map(drop)
 }
 
 /// The origin of a processed lot is stated only by a correction.
@@ -193,6 +220,11 @@ fn move_descriptions(
         KindId::Published,
         KindId::GoodsCorrected,
     ];
+    let mut restated = BTreeSet::from([LotNumber::TOPIC.to_owned()]);
+    restated.extend(correction.added.iter().filter_map(|step| match &step.payload {
+        Payload::Published(new) if successors.get(former) == Some(&new.about) => Some(new.topic.clone()),
+        _ => None,
+    }));
     let records = history::standing(&PendingView::new(workspace), former, &kinds)?;
     for decoded in workspace::query::corrected::apply(workspace, records)? {
         let step = Step {
@@ -204,6 +236,7 @@ fn move_descriptions(
             // A contract would count the same failure twice.
             Payload::Inspected(inspection) if inspection.contract.is_some() => {}
             Payload::GoodsCorrected(_) => {}
+            Payload::Published(published) if restated.contains(&published.topic) => {}
             // The root of a list is bound to the lot's number.
             Payload::SeriesMade(made) if made.series.root.is_some() => {
                 return Err(step.in_the_way(workspace, ErrorCode::StockInUse.with("value", number_of(former)))?);
@@ -251,7 +284,8 @@ fn keep_recalls(
             contact: None,
         };
         add(workspace, correction, Payload::Recalled(again))?;
-        correction.explain(effect_message("consequence.stock-recall-kept", []).with_value("lot", number_of(successor)));
+        let number = carton_number(&PendingView::new(workspace), successor)?;
+        correction.explain(effect_message("consequence.stock-recall-kept", []).with_value("lot", number));
     }
     Ok(())
 }

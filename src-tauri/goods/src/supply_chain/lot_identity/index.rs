@@ -23,7 +23,7 @@ const CARTON_NUMBER: Role = Role::new("carton-number", &["lot"]);
 const REPLACES: Role = Role::new("replaces-lot", &["lot"]);
 
 /// Lets a table of lots be searched by carton number.
-pub const SEARCH_INDEX: SealedIndex = SealedIndex {
+pub(super) const SEARCH_INDEX: SealedIndex = SealedIndex {
     numbers: CARTON_NUMBER.name,
     chips: "",
     never_late: "",
@@ -67,7 +67,7 @@ pub struct Matches {
 
 /// Answers any number of questions from one state of the read model, which lacks planned records.
 pub struct LotIndex<'a> {
-    pending: PendingView<'a>,
+    pub(super) pending: PendingView<'a>,
     model: ReadModel<'a>,
     identities: BTreeMap<Subject, Option<Identity>>,
 }

@@ -5,6 +5,7 @@
 
 mod identity;
 mod index;
+mod lookup;
 mod numbers;
 mod replaced;
 mod supplier_lots;
@@ -12,7 +13,9 @@ mod supplier_lots;
 pub(super) use identity::Identity;
 pub(super) use index::derive;
 pub(crate) use index::successor;
-pub use index::{LotIndex, Matches, SEARCH_INDEX, same_lots};
+pub use index::{LotIndex, Matches, same_lots};
+pub(crate) use lookup::own_lot;
+pub use lookup::{beside_namesake, join_deliveries, search, search_cartons};
 pub use numbers::{
     LotNumber, NewDelivery, all_numbers, attested_number, carton_number, has_number, new_delivery, renumber,
 };

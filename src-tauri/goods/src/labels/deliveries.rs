@@ -1,0 +1,65 @@
+//! Chooses among the lots of the ledger that one label can mean: deliveries, renumbered lots and successors.
+
+use super::address::all_gtins;
+use super::codes::is_made;
+use crate::supply_chain::lot_identity::{LotIndex, is_void};
+use base::error::Result;
+use ledger::Subject;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::recalls::collect_recalls;
+
+/// A GTIN and a lot number on a label.
+pub(super) struct LotLabel<'a> {
+    pub(super) gtin: &'a str,
+    pub(super) number: &'a str,
+    /// The lot that is stored under the number.
+    pub(super) stored: Option<Subject>,
+}
+
+impl LotLabel<'_> {
+    /// The lots that have or had the number, the first to bear it first.
+    pub(super) fn bearers(&self, workspace: &Workspace) -> Result<Vec<Subject>> {
+        let index = LotIndex::open(workspace)?;
+        let mut lots = Vec::from_iter(self.stored.clone());
+        for lot in index.numbered(self.number)? {
+            if all_gtins(workspace, &lot)?.contains(self.gtin) {
+                lots.push(lot);
+            }
+        }
+        lots.iter().map(|lot| index.successor(lot)).collect()
+    }
+
+    /// The first that is not void and has the serial number, or else the first.
+    pub(super) fn find(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
+        let pending = PendingView::new(workspace);
+        let is_meant = |lot: &Subject| -> Result<bool> {
+            let has_serial = serial.map_or(Ok(None), |serial| is_made(workspace, lot, serial))?;
+            Ok(has_serial != Some(false) && !is_void(&pending, lot)?)
+        };
+        if let Some(stored) = &self.stored
+            && is_meant(stored)?
+        {
+            return Ok(Some(stored.clone()));
+        }
+        let bearers = self.bearers(workspace)?;
+        for lot in &bearers {
+            if is_meant(lot)? {
+                return Ok(Some(lot.clone()));
+            }
+        }
+        Ok(bearers.into_iter().next())
+    }
+
+    /// Like [`Self::find`]. Without a serial number a carton may be of any of them, so a recalled one comes first.
+    pub(super) fn find_scanned(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
+        if serial.is_none() {
+            for lot in self.bearers(workspace)? {
+                if !collect_recalls(workspace, std::slice::from_ref(&lot))?.is_empty() {
+                    return Ok(Some(lot));
+                }
+            }
+        }
+        self.find(workspace, serial)
+    }
+}

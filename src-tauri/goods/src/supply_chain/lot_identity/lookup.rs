@@ -1,0 +1,126 @@
+//! Finds the lots that a person means by a number.
+
+use super::index::{LotIndex, SEARCH_INDEX};
+use super::numbers::{NewDelivery, carton_number, has_number, new_delivery};
+use super::replaced::is_void;
+use crate::supply_chain::lot_numbers::stored_number;
+use crate::supply_chain::lot_records::LotRecords;
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use node::RowQuery;
+use std::collections::BTreeSet;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::supply_chain::records::LotMade;
+use systems::view::Row;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+
+impl LotIndex<'_> {
+    /// Our lots that go by this number now, the one that is stored under it first.
+    pub fn own_lots(&self, number: &str) -> Result<Vec<Subject>> {
+        let pending = &self.pending;
+        let us = pending.workspace.party();
+        let stored = Subject::owned("lot", &us, number).ok();
+        let mut found = Vec::new();
+        for lot in stored.into_iter().chain(self.numbered(number)?) {
+            let stands = lot.owner() == Some(us) && pending.signed_state(&lot)?.is_some() && !is_void(pending, &lot)?;
+            if stands && has_number(pending, &lot, number)? {
+                found.push(lot);
+            }
+        }
+        Ok(found)
+    }
+}
+
+/// Our first lot that goes by this number, or else the subject that a lot stored under it would have.
+pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subject>> {
+    let stored = Subject::owned("lot", &workspace.party(), text).ok();
+    if text.parse::<Subject>().is_ok() {
+        return Ok(stored);
+    }
+    Ok(LotIndex::open(workspace)?.own_lots(text)?.into_iter().next().or(stored))
+}
+
+/// Where a lot that a person enters is stored, if other goods of its product have the subject: a lot that has been
+/// renumbered, or another supplier's. The same lot gets none, so that the rules refuse a double entry.
+pub fn beside_namesake(workspace: &Workspace, lot: &LotMade) -> Result<Option<NewDelivery>> {
+    let pending = PendingView::new(workspace);
+    let stored = stored_number(workspace, &lot.product, &lot.number, false)?;
+    let Ok(holder) = Subject::owned("lot", &workspace.party(), &stored) else {
+        return Ok(None);
+    };
+    if pending.signed_state(&holder)?.is_none() || is_void(&pending, &holder)? {
+        return Ok(None);
+    }
+    let resolve = |maker: Option<PartyRef>| maker.map(|maker| names::resolve(workspace, &maker)).transpose();
+    let maker = resolve(lot.maker.clone())?;
+    for other in LotIndex::open(workspace)?.own_lots(&lot.number)? {
+        let is_same_product = pending
+            .signed_state(&other)?
+            .is_some_and(|state| state.links().contains(&lot.product));
+        let known = resolve(LotRecords::read(&pending, &other)?.and_then(|records| records.maker))?;
+        if is_same_product && (known == maker || known.is_none() || maker.is_none()) {
+            return Ok(None);
+        }
+    }
+    new_delivery(workspace, &lot.product, &lot.number, &mut BTreeSet::new()).map(Some)
+}
+
+/// Lets a query of lots that has a text or numbers find carton numbers too, present and former.
+pub fn search_cartons(query: &mut RowQuery) {
+    if !query.text.is_empty() || query.filter.numbers.is_some() {
+        query.documents.sealed = Some(SEARCH_INDEX);
+    }
+}
+
+/// The lots that have the text in a carton number which the tables lack.
+pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>> {
+    let mut query = RowQuery {
+        type_filter: vec!["lot".to_owned()],
+        text: text.to_owned(),
+        limit,
+        reader: Some(workspace.party()),
+        ..RowQuery::default()
+    };
+    search_cartons(&mut query);
+    let pending = PendingView::new(workspace);
+    let key = node::number_key(text);
+    let mut found = Vec::new();
+    for mut row in read_model::rows(workspace, &query)?.rows {
+        let numbers = super::all_numbers(&pending, &parse_subject(&row.subject)?)?;
+        let mut all = numbers.former.iter().chain([&numbers.number]);
+        if all.any(|one| *one != row.number && node::number_key(one).contains(&key)) {
+            row.number.clone_from(&numbers.number);
+            found.push(row);
+        }
+    }
+    Ok(found)
+}
+
+/// Leaves one row for the deliveries of each lot that have one number, with their quantities added up.
+pub fn join_deliveries(workspace: &Workspace, rows: Vec<Row>) -> Result<Vec<Row>> {
+    let mut index = LotIndex::open(workspace)?;
+    let mut joined: Vec<(Row, BTreeSet<Subject>)> = Vec::new();
+    for mut row in rows {
+        let lot = parse_subject(&row.subject)?;
+        row.number = carton_number(&index.pending, &lot)?;
+        let first = joined
+            .iter_mut()
+            .find(|(first, same)| first.number == row.number && same.contains(&lot));
+        if let Some((first, _)) = first {
+            if let (Some(sum), Some(more)) = (&mut first.quantity, &row.quantity) {
+                let millionths = sum.millionths_in(sum.unit).saturating_add(more.millionths_in(sum.unit));
+                *sum = Quantity::from_millionths(millionths, sum.unit);
+            }
+            continue;
+        }
+        let supplier = index.identity(&lot)?.map(|identity| identity.supplier);
+        let supplier = supplier.filter(|firm| *firm != PartyRef::Party(workspace.party()));
+        row.other = supplier.map(|firm| names::display_name(workspace, &firm)).transpose()?;
+        joined.push((row, index.matches([&lot])?.same));
+    }
+    Ok(joined.into_iter().map(|(row, _)| row).collect())
+}
