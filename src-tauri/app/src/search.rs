@@ -9,6 +9,7 @@ use goods::events::page::find_container;
 use goods::labels::codes::{ParsedQuery, normalize_query, parse_query};
 use goods::labels::former::recalls_of_unit;
 use goods::sightings::types::LabelAnswer;
+use goods::supply_chain::lot_identity;
 use goods::trace::types::UnknownGoods;
 use goods::{serials, sightings};
 use ledger::{Hash, Subject};
@@ -155,6 +156,18 @@ fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<R
     Ok(())
 }
 
+/// Shows lots under their carton numbers, and adds those that only such a number finds. It waits as [`add_shipments`]
+/// does.
+fn add_lots(workspace: &Workspace, query: &ParsedQuery, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
+    names::show_carton_numbers(&PendingView::new(workspace), rows)?;
+    let may_be_number =
+        !matches!(query.read_as, "digital-link" | "label" | "record") && query.text.contains(char::is_alphanumeric);
+    if may_be_number && (rows.is_empty() || !read_model::is_far_behind(workspace, &["lot"])?) {
+        rows.extend(lot_identity::search(workspace, &query.text, limit)?);
+    }
+    Ok(())
+}
+
 fn has_page(row: &Row) -> bool {
     !matches!(
         row.r#type.as_str(),
@@ -226,6 +239,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
             .map(|row| row.for_reader(&workspace.party()))
             .collect::<Vec<Row>>())
     })?;
+    add_lots(workspace, &query, limit, &mut found)?;
     twins::remove(workspace, &mut found, |row| row)?;
     rows.extend(ranked(workspace, text, found)?);
     add_filings(workspace, text, limit, &mut rows)?;

@@ -32,8 +32,28 @@ pub(super) fn resolve(client: &Client, text: &str, types: &[&str]) -> Result<Str
         row["type"] != "lot" && row["type"] != "item" && names.any(|name| *name == text)
     };
     let rows = list_field(&found, "rows").filter(|row| types.iter().any(|of| row["type"] == *of));
-    let matching = rows.filter(|row| row["subject"] == found["exact"] || row["number"] == text || is_named(row));
-    let mut subjects: Vec<String> = matching.map(|row| text_field(row, "subject")).collect();
+    let (matching, others): (Vec<&Value>, Vec<&Value>) =
+        rows.partition(|row| row["subject"] == found["exact"] || row["number"] == text || is_named(row));
+    // Several lots can have one carton number. The one that is stored under the text is meant.
+    let is_stored = |row: &Value| {
+        let subject = text_field(row, "subject");
+        row["type"] == "lot"
+            && subject
+                .rsplit(':')
+                .next()
+                .is_some_and(|number| ledger::ids::decode(number) == text)
+    };
+    let meant: Vec<&Value> = if matching.is_empty() {
+        others.into_iter().filter(|row| is_stored(row)).collect()
+    } else if matching.iter().any(|row| is_stored(row)) {
+        matching
+            .into_iter()
+            .filter(|row| row["type"] != "lot" || is_stored(row))
+            .collect()
+    } else {
+        matching
+    };
+    let mut subjects: Vec<String> = meant.into_iter().map(|row| text_field(row, "subject")).collect();
     match subjects.len() {
         0 => Err(ErrorCode::UnknownSubject.at("subject").with("value", text)),
         1 => Ok(subjects.remove(0)),

@@ -49,6 +49,9 @@ calls!(
         /// Add each row's date, amounts and references.
         #[ts(optional)]
         trade: Option<bool>,
+        /// For lots: join the deliveries of one lot on this page into one row, with the supplier as `other` and no `trade`.
+        #[ts(optional)]
+        whole_lots: Option<bool>,
     ) -> Result<Rows> {
         let query = ListQuery {
             table,
@@ -62,6 +65,9 @@ calls!(
             period,
             filter,
         };
+        if whole_lots == Some(true) && table == Table::Lots {
+            return super::whole_lots(workspace, &query, offset, limit);
+        }
         super::page(workspace, &query, offset, limit, trade == Some(true))
     }
 

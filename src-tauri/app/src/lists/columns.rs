@@ -9,7 +9,6 @@ use finance::lending::query::loan;
 use formats::cell_value::{self, ImportValue, money_value, quantity_value};
 use formats::fields::CARTON_FIELDS;
 use formats::list_file::{Cell, Sheet};
-use goods::supply_chain::lot_numbers::plain_number;
 use import::files::field_values::{self, FieldEntries, FieldValues};
 use import::files::terms;
 use ledger::Subject;
@@ -434,7 +433,7 @@ impl Reader<'_> {
             .transpose()?;
         let product = names::number_of(&parse_subject(&lot.product)?);
         Ok(vec![
-            ("number", text(plain_number(subject, &product))),
+            ("number", text(lot.number)),
             ("product", text(product)),
             ("quantity", Some(quantity_value(&lot.made))),
             left,

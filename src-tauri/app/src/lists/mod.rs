@@ -12,11 +12,12 @@ mod shipment_lines;
 mod tests;
 pub(crate) mod types;
 
-use base::convert::{check_limit, parse_language};
+use base::convert::{check_limit, parse_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
+use goods::supply_chain::lot_identity;
 use goods::supply_chain::stock;
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
@@ -29,7 +30,7 @@ use workspace::query::list_types::{ListFormat, ListQuery, Rows, Table, TradeFact
 use workspace::query::namesakes::mark_rows;
 use workspace::query::parties::include_linked_partners;
 use workspace::query::pending::PendingView;
-use workspace::query::{days, twins};
+use workspace::query::{days, names, twins};
 use workspace::read_model;
 
 /// Rows of one page.
@@ -68,6 +69,25 @@ fn check_filter(list: &ListQuery) -> Result<()> {
         true => Err(ErrorCode::ListFilterTooLong.with("most", MAX_FILTER_ENTRIES)),
         false => Ok(()),
     }
+}
+
+fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
+    lot_identity::search_cartons(&mut query);
+    let mut page = stock::rows(pending.workspace, query, our_stock)?;
+    names::show_carton_numbers(pending, &mut page.rows)?;
+    Ok(page)
+}
+
+/// A page of lots for a picker, with one row for the deliveries of each.
+pub(crate) fn whole_lots(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32) -> Result<Rows> {
+    let mut found = page(workspace, list, offset, limit, false)?;
+    let deliveries = found.rows.len();
+    found.rows = lot_identity::join_deliveries(workspace, found.rows)?;
+    found.total = found
+        .total
+        .saturating_sub(saturating_u32((deliveries - found.rows.len()) as u64));
+    found.marks = mark_rows(workspace, &found.rows)?;
+    Ok(found)
 }
 
 /// A range of the rows that a query selects.
@@ -117,7 +137,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     match list.table {
         Table::Orders => consumer_orders::rows(workspace, query),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
-        Table::Lots => stock::rows(workspace, query, list.our_stock == Some(true)),
+        Table::Lots => lots(pending, query, list.our_stock == Some(true)),
         Table::Products if list.our_stock == Some(true) => stock::rows(workspace, query, true),
         _ => read_model::rows(workspace, &query),
     }

@@ -314,7 +314,12 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     for shipment in shipments_of_lot(pending, lot)? {
         for view in load_filings(derivation.workspace, subscribers(pending, &shipment, "filing")?)? {
             if find(pending, &view)?.is_some_and(|found| found.origins.iter().any(|(known, _)| known == lot)) {
-                let mut entry = home_entry("filing-origin", None, None, &[("lot", names::number_of(lot))]);
+                let mut entry = home_entry(
+                    "filing-origin",
+                    None,
+                    None,
+                    &[("lot", names::shown_number(pending, lot)?)],
+                );
                 entry.subject = Some(view.subject);
                 derivation.add_task(HomeColumn::Now, entry);
             }

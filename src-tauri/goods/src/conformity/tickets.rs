@@ -84,7 +84,7 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
         };
         let (covered, term_ends) = term(&ticket, &delivered);
         lines.push(ServiceTicketLine {
-            number: goods.number(),
+            number: goods.number.clone(),
             name: goods.name,
             ticket,
             covered,

@@ -3,6 +3,7 @@
 
 use super::list::SerialList;
 use crate::labels;
+use crate::supply_chain::lot_identity::carton_number;
 use base::error::{ErrorCode, Result};
 use formats::gs1::label::escape;
 use formats::serial_ranges::range_from;
@@ -18,6 +19,7 @@ use systems::shared::context::type_of;
 use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::records::details::{Details, DetailsReader};
 use workspace::records::documents;
 use workspace::records::private::read_private_field;
@@ -334,12 +336,12 @@ fn first_taken(
         if let Some(serial) = taken
             && !matches!(workspace.try_state(&lot)?.as_deref(), Some(State::Lot(lot)) if lot.void)
         {
-            return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
+            return Ok(Some((serial, carton_number(&PendingView::new(workspace), &lot)?)));
         }
     }
     for (lot, series) in rejected_series(workspace, product)? {
         if let Some(serial) = first_in_series(workspace, &lot, series, new)? {
-            return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
+            return Ok(Some((serial, carton_number(&PendingView::new(workspace), &lot)?)));
         }
     }
     Ok(None)

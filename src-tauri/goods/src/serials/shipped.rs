@@ -5,10 +5,11 @@ use super::series::excerpt;
 use super::shipped_query::ShippedSerials;
 use crate::labels::address::LabelData;
 use crate::labels::types::ShippedSerialsLine;
+use crate::supply_chain::lot_identity::{carton_number, has_number};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::{expand, range_from, run_text, runs_of};
-use ledger::{Subject, ids};
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::logistics::records::Package;
@@ -61,15 +62,15 @@ pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<Shipped
     let line = |(lot, packed): (Subject, Option<u32>)| {
         let of_lot = entered.lots.iter().filter(|(known, _)| *known == lot);
         let runs: Vec<&(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
-        ShippedSerialsLine {
-            number: ids::decode(query::local_part(&lot)),
+        Ok(ShippedSerialsLine {
+            number: carton_number(&PendingView::new(workspace), &lot)?,
             lot: lot.to_string(),
             packed,
             count: runs.iter().map(|(_, count)| count).sum(),
             runs: runs.iter().map(|run| run_text(run, "..")).collect(),
-        }
+        })
     };
-    Ok(lots.into_iter().map(line).collect())
+    lots.into_iter().map(line).collect()
 }
 
 /// The serial numbers from the first to the last, if a text is two of one range with a dash, a tilde or dots between.
@@ -88,6 +89,7 @@ fn span(text: &str) -> Option<Vec<String>> {
 pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<Vec<ShippedSerialsLine>> {
     let shipment = parse_subject(subject)?;
     let lots = packed_lots(workspace, &shipment)?;
+    let pending = PendingView::new(workspace);
     let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
     for lot in lots.keys() {
         for one in query::series(workspace, lot)? {
@@ -100,19 +102,25 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<V
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let label = LabelData::parse(line).filter(|label| label.serial.is_some() && !known.contains_key(line));
         let (named, list) = match label {
-            Some(label) => (Some(label.find(workspace)?), Vec::from_iter(label.serial)),
+            Some(label) => (
+                Some(Vec::from_iter(label.find(workspace)?)),
+                Vec::from_iter(label.serial),
+            ),
             None if known.contains_key(line) => (None, vec![line.to_owned()]),
             None => match line.split_once(": ").filter(|_| lots.len() > 1) {
                 Some((lot, rest)) => {
-                    let lot = Subject::owned("lot", &workspace.party(), lot).ok();
-                    (Some(lot), span(rest).unwrap_or_else(|| vec![rest.to_owned()]))
+                    let mut named = Vec::new();
+                    for packed in lots.keys() {
+                        named.extend(has_number(&pending, packed, lot)?.then(|| packed.clone()));
+                    }
+                    (Some(named), span(rest).unwrap_or_else(|| vec![rest.to_owned()]))
                 }
                 None => (None, span(line).unwrap_or_else(|| vec![line.to_owned()])),
             },
         };
         for serial in list {
             let all = known.get(&serial).into_iter().flatten().copied();
-            let is_named = |lot: &&Subject| named.as_ref().is_none_or(|named| named.as_ref() == Some(*lot));
+            let is_named = |lot: &&Subject| named.as_ref().is_none_or(|named| named.contains(*lot));
             let code = match Vec::from_iter(all.filter(is_named))[..] {
                 [lot] => {
                     found.entry(lot).or_default().insert(serial);
@@ -133,9 +141,7 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<V
             .filter(|packed| list.len() > *packed as usize)
         {
             let error = ErrorCode::SerialsMoreThanPacked.at("text").with("serials", list.len());
-            return Err(error
-                .with("units", packed)
-                .with("lot", ids::decode(query::local_part(lot))));
+            return Err(error.with("units", packed).with("lot", carton_number(&pending, lot)?));
         }
         entered.lots.push((lot.clone(), runs_of(Vec::from_iter(list))));
     }

@@ -1,6 +1,7 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
-use super::lot_numbers::{plain_number, qualified_number};
+use super::lot_identity::carton_number;
+use super::lot_numbers::qualified_number;
 use crate::serials;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
@@ -16,6 +17,7 @@ use systems::view::Row;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
+use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::captured;
 
@@ -160,7 +162,7 @@ impl ExportedLot {
         };
         let members = [
             ("class", Some(class.clone())),
-            ("lot", Some(lot_number(lot, product.as_ref(), gtin.as_deref()))),
+            ("lot", Some(lot_number(workspace, lot, gtin.as_deref())?)),
             ("article", product.as_ref().map(|one| Row::from_subject(one).number)),
             ("gtin", gtin.clone()),
             ("name", name),
@@ -186,12 +188,11 @@ impl ExportedLot {
     }
 }
 
-/// A lot's number, without the article number or GTIN that is added to one that is taken.
-fn lot_number(lot: &Subject, product: Option<&Subject>, gtin: Option<&str>) -> String {
-    let article = product.map(|product| Row::from_subject(product).number);
-    let number = plain_number(lot, &article.unwrap_or_default());
+/// A lot's carton number, without the GTIN that is added to one that is taken.
+fn lot_number(workspace: &Workspace, lot: &Subject, gtin: Option<&str>) -> Result<String> {
+    let number = carton_number(&PendingView::new(workspace), lot)?;
     let plain = gtin.and_then(|gtin| number.strip_suffix(&qualified_number("", gtin)));
-    plain.unwrap_or(&number).to_owned()
+    Ok(plain.unwrap_or(&number).to_owned())
 }
 
 /// The commissioning of a series' units, at the time of its record. None if it is withdrawn, or is another firm's list.
@@ -418,7 +419,7 @@ fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
     Ok(match (gtin, goods.parts()) {
         // A lot number that is too long for AI (10), or has other characters than it allows, has no Digital Link.
         (Some(gtin), SubjectParts::Owned { type_name: "lot", .. }) => {
-            let number = escape(&lot_number(goods, product.as_ref(), Some(gtin.as_str())));
+            let number = escape(&lot_number(workspace, goods, Some(gtin.as_str()))?);
             normalise(&format!("https://id.gs1.org/01/{gtin}/10/{number}")).unwrap_or_else(|| subject_uri(goods))
         }
         (

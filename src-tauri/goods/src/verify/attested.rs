@@ -1,6 +1,7 @@
 //! Summarises verified evidence for an audience (form 3), for the Verify screen and the terminal.
 
 use super::types::{AttestedSummary, Journey};
+use crate::supply_chain::lot_identity::attested_number;
 use base::convert::{in_language, saturating_u32};
 use base::i18n::{Language, translate};
 use ledger::disclosure::{Audience, Disclosure};
@@ -10,7 +11,6 @@ use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::places::{country_name, localised_name};
 use systems::shared::state_parts::StoredPlace;
 use systems::supply_chain::view::RecallView;
-use systems::view::Row;
 use workspace::query::disclosed::{material_text, recall_view};
 
 /// Goods described one by one; the rest are only counted.
@@ -40,6 +40,11 @@ pub fn summary(file: &Disclosure) -> AttestedSummary {
     }
     let goods_count = saturating_u32(goods.len() as u64);
     goods.truncate(MAX_GOODS);
+    for lot in goods.iter_mut().filter(|one| is_lot(one)) {
+        if let Some(shown) = &lot.facts {
+            lot.number = attested_number(shown);
+        }
+    }
     let others = facts.notices.iter().filter(|notice| notice.kind != NoticeKind::Recall);
     AttestedSummary {
         readable,
@@ -88,7 +93,7 @@ pub(super) fn journey(facts: &AttestedFacts, about: &Subject) -> Option<Journey>
     let packed = facts.goods.iter().filter(|goods| is_packed(&goods.subject));
     Some(Journey {
         goods: packed
-            .map(|goods| (goods.name.clone(), Row::from_subject(&goods.subject).number))
+            .map(|goods| (goods.name.clone(), attested_number(goods)))
             .collect(),
         ends: place(&shipment.origin).zip(place(&shipment.destination)),
         consignor: shipment.consignor.as_ref().map(|who| facts.firm_name(who)),

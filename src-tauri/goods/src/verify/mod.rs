@@ -8,6 +8,7 @@ pub(crate) mod types;
 
 use crate::labels::codes;
 use crate::labels::former::recalls_of_unit;
+use crate::supply_chain::lot_identity::{LotIndex, number_in_records};
 use base::convert::{decode_base64, parse_anchor, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use formats::gs1;
@@ -121,6 +122,10 @@ fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>
 fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> {
     let code = gs1::without_symbology(code.trim());
     let rows = workspace.node.with_confirmed(|tables| tables.numbered(code))?;
+    if rows.is_empty() {
+        let mut lots = LotIndex::open(workspace)?.numbered(code)?;
+        return Ok(lots.pop().filter(|_| lots.is_empty()));
+    }
     let mut same = rows
         .iter()
         .filter(|row| row.r#type != "code" && (row.number == code || row.code.as_deref() == Some(code)));
@@ -191,6 +196,8 @@ fn shipment_journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) ->
         Some((legs.first()?.from.clone(), legs.last()?.to.clone()))
     });
     let ends = ends.last();
+    let payloads = parse_payloads(evidence).map(|(_, payload)| payload);
+    let published = Vec::from_iter(payloads.filter(|payload| matches!(payload, Payload::Published(_))));
     let goods = state
         .links
         .iter()
@@ -198,7 +205,7 @@ fn shipment_journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) ->
         .map(|link| {
             (
                 name_of(evidence, link).unwrap_or_default(),
-                systems::view::Row::from_subject(link).number,
+                number_in_records(&published, link),
             )
         })
         .collect();

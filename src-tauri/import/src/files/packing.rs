@@ -12,7 +12,6 @@ use base::error::Result;
 use base::i18n;
 use formats::cell_value::ImportValue;
 use formats::{places, table, vocabulary};
-use goods::supply_chain::lot_numbers::has_number;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
@@ -24,6 +23,7 @@ use trade::packing::query::packing_list;
 use trade::packing::query::shipped::shipped;
 use trade::packing::types::{Container, PackedLine, PackingDraft, PackingInput, PackingList, PackingRow, Pallets};
 use workspace::query::names;
+use workspace::query::pending::PendingView;
 
 /// The packing of a shipment. One that is packed otherwise already is a conflict.
 pub(super) fn read(
@@ -320,20 +320,14 @@ fn differences(
     }
     let stated: BTreeSet<String> = group.rows.iter().filter_map(|row| row.given_text("lot")).collect();
     let contents = stored.ranges.iter().flat_map(|range| &range.contents);
+    let pending = PendingView::new(context.workspace);
     let mut lots = BTreeSet::new();
     for lot in contents
         .flat_map(|content| &content.goods)
         .filter(|_| !stated.is_empty())
     {
-        let product = goods::serials::query::product_of(context.workspace, lot)?;
-        let is_named = |number: &&String| product.iter().any(|product| has_number(lot, product, number));
-        lots.insert(
-            stated
-                .iter()
-                .find(is_named)
-                .cloned()
-                .unwrap_or_else(|| names::number_of(lot)),
-        );
+        lots.insert(names::shown_number(&pending, lot)?);
+        lots.extend(stated.get(&names::number_of(lot)).cloned());
     }
     if !stated.is_subset(&lots) {
         found.push(("lot", text(lots), text(stated)));

@@ -18,6 +18,8 @@ use trade::packing::is_made_for;
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::names::shown_number;
+use workspace::query::pending::PendingView;
 use workspace::records::details;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::SigningEffect;
@@ -58,7 +60,9 @@ pub(super) fn effects(workspace: &Workspace, correction: &Correction) -> Result<
         ("consequence.unpacked-made", made),
         ("consequence.unpacked-recalled", recalled),
     ] {
-        effects.extend((!amounts.is_empty()).then(|| effect_message(code, [("goods", listed(&amounts))])));
+        if !amounts.is_empty() {
+            effects.push(effect_message(code, [("goods", listed(workspace, &amounts)?)]));
+        }
     }
     Ok(effects)
 }
@@ -152,23 +156,28 @@ fn stock_changes(correction: &Correction) -> impl Iterator<Item = Amount> {
     sums.into_iter().filter(|(_, (sum, _))| *sum != 0)
 }
 
-fn listed(amounts: &[Amount]) -> LocalText {
+fn listed(workspace: &Workspace, amounts: &[Amount]) -> Result<LocalText> {
+    let pending = PendingView::new(workspace);
+    let numbers = amounts
+        .iter()
+        .take(MAX_NAMED)
+        .map(|(goods, _)| shown_number(&pending, goods));
+    let numbers = numbers.collect::<Result<Vec<_>>>()?;
     let text = |language: Language| {
-        let named = amounts.iter().take(MAX_NAMED).map(|(goods, (amount, unit))| {
+        let named = numbers.iter().zip(amounts).map(|(number, (_, (amount, unit)))| {
             let separator = if language == Language::De { "," } else { "." };
             let amount = Decimal::from_minor(amount.abs(), 6).to_string().replace('.', separator);
             format!(
-                "{} ({amount} {})",
-                number_of(goods),
+                "{number} ({amount} {})",
                 translate(language, &format!("units.{unit:?}"), &[])
             )
         });
         let more = (amounts.len() > MAX_NAMED).then(|| format!("+{}", amounts.len() - MAX_NAMED));
         Some(Vec::from_iter(named.chain(more)).join(", "))
     };
-    LocalText {
+    Ok(LocalText {
         en: text(Language::En),
         zh: text(Language::Zh),
         de: text(Language::De),
-    }
+    })
 }

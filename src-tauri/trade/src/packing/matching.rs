@@ -3,10 +3,10 @@
 use super::query::catalogue::Catalogue;
 use super::query::ranges::first_numbers;
 use super::rows::Cartons;
-use goods::supply_chain::lot_numbers::has_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Package, count_packages};
+use workspace::query::names::number_of;
 
 pub(super) struct Matched {
     /// The packages, or parts of ranges, that the sheet repeats, by the number of their first carton.
@@ -32,7 +32,8 @@ fn is_same(package: &Package, range: &Cartons, catalogue: &Catalogue) -> bool {
         .map(|(product, each)| (product, each.millionths_in(each.unit)));
     let holds = |product: &Subject, number: &str| {
         let mut lots = package.contents.iter().map(|content| &content.subject);
-        lots.any(|lot| catalogue.product_of(lot) == product && has_number(lot, product, number))
+        let has_number = |lot: &Subject| catalogue.carton_number(lot) == Some(number) || number_of(lot) == number;
+        lots.any(|lot| catalogue.product_of(lot) == product && has_number(lot))
     };
     held == BTreeMap::from_iter(stated) && range.lots.iter().all(|(product, named)| holds(product, &named.number))
 }

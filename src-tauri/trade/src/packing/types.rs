@@ -323,6 +323,10 @@ pub struct RangeContent {
     /// The lots and items.
     #[ts(type = "Array<string>")]
     pub goods: Vec<Subject>,
+    /// The carton numbers of the lots whose subjects do not tell them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<(String, String)>>", optional)]
+    pub lot_numbers: Vec<(Subject, String)>,
     /// Its net mass in all cartons, if `net_grams` is rounded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "number")]

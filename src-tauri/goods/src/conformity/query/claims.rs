@@ -240,7 +240,11 @@ fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[M
     let goods = Goods::read(workspace, subject)?;
     let named = |about: &Subject| ClaimedGoods {
         subject: Some(about.to_string()),
-        number: systems::view::Row::from_subject(about).number,
+        number: if *about == goods.subject {
+            goods.number.clone()
+        } else {
+            workspace::query::names::number_of(about)
+        },
         name: goods.name.clone(),
         hs: goods.hs.clone(),
         is_input,

@@ -4,6 +4,7 @@ use super::day_of;
 use crate::conformity::types::{CertificateTerms, GoodsCertificate};
 use crate::publications::{self, Publication};
 use crate::serials;
+use crate::supply_chain::lot_identity::{carton_number, own_lot};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
@@ -16,6 +17,7 @@ use systems::supply_chain::records::{CertificateReference, CorrectionReason};
 use systems::view::Row;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{names, timeline};
 
 impl Publication for CertificateTerms {
@@ -25,6 +27,7 @@ impl Publication for CertificateTerms {
 /// A product or lot.
 pub(crate) struct Goods {
     pub(crate) subject: Subject,
+    pub(crate) number: String,
     /// The subject itself if it is a product, or if its product is withheld.
     pub(crate) product: Subject,
     pub(crate) name: LocalText,
@@ -44,6 +47,7 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
         .ok()
         .into_iter()
         .chain(own.into_iter().flatten())
+        .chain(own_lot(workspace, text)?)
     {
         if workspace.node.disclosed_goods(&subject)?.is_some() || workspace.pending_state(&subject)?.is_some() {
             return Ok(subject);
@@ -67,6 +71,7 @@ impl Goods {
             "item" => link(workspace, subject, "lot")?.unwrap_or_else(|| subject.clone()),
             _ => return Err(ErrorCode::ConformityNotGoods.with("value", subject)),
         };
+        let number = carton_number(&PendingView::new(workspace), &subject)?;
         if let Some(goods) = workspace.node.disclosed_goods(&subject)? {
             let facts = goods.facts.as_ref();
             return Ok(Self {
@@ -75,6 +80,7 @@ impl Goods {
                 hs: facts.and_then(|facts| facts.hs.clone()),
                 is_current: goods.current,
                 disclosed: goods.facts,
+                number,
                 subject,
             });
         }
@@ -85,14 +91,11 @@ impl Goods {
             name: facts.map(|facts| facts.name.clone()).unwrap_or_default(),
             hs: facts.and_then(|facts| facts.hs).map(str::to_owned),
             disclosed: None,
+            number,
             is_current: true,
             subject,
             product,
         })
-    }
-
-    pub(crate) fn number(&self) -> String {
-        Row::from_subject(&self.subject).number
     }
 
     /// The subject, and its product if that is another.

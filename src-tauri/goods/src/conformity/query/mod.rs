@@ -127,7 +127,7 @@ pub(super) fn assess_under(
         assessed.push(GoodsConformity {
             markets: markets.iter().map(in_market).collect(),
             subject: goods.subject.to_string(),
-            number: goods.number(),
+            number: goods.number.clone(),
             product: goods.product.to_string(),
             name: goods.name,
             hs: goods.hs,

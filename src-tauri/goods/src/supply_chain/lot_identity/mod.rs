@@ -19,6 +19,6 @@ pub use lookup::{beside_namesake, join_deliveries, search, search_cartons};
 pub use numbers::{
     LotNumber, NewDelivery, all_numbers, attested_number, carton_number, has_number, new_delivery, renumber,
 };
-pub(crate) use numbers::{publish, stored_plain, withdraw};
+pub(crate) use numbers::{number_in_records, publish, stored_plain, withdraw};
 pub(crate) use replaced::{former_products, is_void, void_predecessors};
 pub use supplier_lots::may_hold;

@@ -54,11 +54,16 @@ fn checked(typed: &str) -> Result<&str> {
     Err(error.with("value", number).with("most", MAX_NUMBER_CHARS))
 }
 
+fn parse(value: &serde_json::Value) -> Option<LotNumber> {
+    LotNumber::deserialize(value)
+        .ok()
+        .filter(|stated| is_valid(&stated.number))
+}
+
 fn attested(lot: &AttestedGoods) -> Option<LotNumber> {
     let mut own = lot.publications.iter().filter(|one| one.material.is_none());
     let publication = own.find(|one| one.topic == LotNumber::TOPIC)?;
-    let stated = LotNumber::deserialize(&publication.value).ok();
-    stated.filter(|stated| is_valid(&stated.number))
+    parse(&publication.value)
 }
 
 /// The carton number of a lot in a statement; of other goods, their own number.
@@ -68,6 +73,17 @@ pub fn attested_number(goods: &AttestedGoods) -> String {
     }
     let article = goods.product.as_ref().map(number_of).unwrap_or_default();
     attested(goods).map_or_else(|| plain_number(&goods.subject, &article), |stated| stated.number)
+}
+
+/// The carton number of goods by the records of their full evidence, oldest first.
+pub(crate) fn number_in_records(records: &[Payload], goods: &Subject) -> String {
+    let newest = records.iter().rev().find_map(|payload| match payload {
+        Payload::Published(one) if one.about == *goods && one.topic == LotNumber::TOPIC => Some(&one.value),
+        _ => None,
+    });
+    newest
+        .and_then(parse)
+        .map_or_else(|| number_of(goods), |stated| stated.number)
 }
 
 /// One publication of a lot's number.
@@ -92,10 +108,9 @@ pub(super) fn versions(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<V
         if let Payload::Published(published) = &decoded.payload
             && published.topic == LotNumber::TOPIC
         {
-            let stated = LotNumber::deserialize(&published.value).ok();
             found.push(Version {
                 signed: decoded.stored.record.claimed(),
-                value: stated.filter(|stated| is_valid(&stated.number)),
+                value: parse(&published.value),
             });
         }
     }

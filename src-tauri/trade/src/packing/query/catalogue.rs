@@ -3,6 +3,7 @@
 use base::error::Result;
 use formats::gazetteer::known_country;
 use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lot_records::LotRecords;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +11,7 @@ use systems::State;
 use systems::logistics::records::Package;
 use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::{LocalText, Quantity, Unit};
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 
 /// What packing needs to know of a product.
@@ -27,6 +29,8 @@ pub struct Article {
 pub struct Catalogue {
     articles: BTreeMap<Subject, Article>,
     goods: BTreeMap<Subject, (Subject, Option<String>)>,
+    /// The carton numbers of packed lots that are stored under another.
+    carton_numbers: BTreeMap<Subject, String>,
 }
 
 /// A lot's country of origin. The state of a processed one has it only if its place has a code.
@@ -64,6 +68,10 @@ impl Catalogue {
         for content in packages.iter().flat_map(|package| &package.contents) {
             if self.goods.contains_key(&content.subject) {
                 continue;
+            }
+            let number = carton_number(pending, &content.subject)?;
+            if number != number_of(&content.subject) {
+                self.carton_numbers.insert(content.subject.clone(), number);
             }
             // A correction of the origin may be unconfirmed.
             let state = match pending.signed_state(&content.subject)? {
@@ -120,6 +128,11 @@ impl Catalogue {
     /// The product of a lot or item; the goods themselves if it is unknown.
     pub fn product_of<'a>(&'a self, goods: &'a Subject) -> &'a Subject {
         self.goods.get(goods).map_or(goods, |(product, _)| product)
+    }
+
+    /// The number on a packed lot's cartons, unless it is the stored one.
+    pub(crate) fn carton_number(&self, lot: &Subject) -> Option<&str> {
+        self.carton_numbers.get(lot).map(String::as_str)
     }
 
     pub(crate) fn origin_of(&self, goods: &Subject) -> Option<&String> {

@@ -4,6 +4,7 @@ use super::catalogue::{Catalogue, plus};
 use super::details::{CartonDetails, PackingDetails};
 use crate::packing::types::{Dimensions, PackedLine, PackedRange, PackingList, RangeContent};
 use formats::carton_marks::CartonMark;
+use goods::supply_chain::lot_numbers::plain_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Package, count_packages};
@@ -124,12 +125,19 @@ impl Lines<'_> {
                     quantity: zero.clone(),
                     net_grams: None,
                     goods: Vec::new(),
+                    lot_numbers: Vec::new(),
                     net_total_grams: None,
                 });
                 contents.len() - 1
             });
             contents[at].per_carton = plus(&contents[at].per_carton, &content.quantity);
             contents[at].goods.push(content.subject.clone());
+            let number = self.catalogue.carton_number(&content.subject);
+            let number = number
+                .filter(|number| *number != plain_number(&content.subject, &number_of(&self.lines[line].product)));
+            contents[at]
+                .lot_numbers
+                .extend(number.map(|number| (content.subject.clone(), number.to_owned())));
         }
         for content in &mut contents {
             let product = &self.lines[content.line].product;
@@ -179,6 +187,9 @@ fn try_extend(range: &mut PackedRange, next: &PackedRange) -> bool {
             for goods in &more.goods {
                 if !content.goods.contains(goods) {
                     content.goods.push(goods.clone());
+                    content
+                        .lot_numbers
+                        .extend(more.lot_numbers.iter().find(|(lot, _)| lot == goods).cloned());
                 }
             }
         }

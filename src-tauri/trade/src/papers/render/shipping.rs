@@ -6,8 +6,10 @@ use super::table::{NUMBER, TEXT, Table, WIDE, text};
 use super::wording::Languages;
 use crate::packing::types::{Dimensions, PackedRange, RangeContent};
 use goods::supply_chain::lot_numbers::plain_number;
+use ledger::Subject;
 use print::format::LocaleFormat;
 use print::page::{Cell, Style};
+use std::collections::BTreeSet;
 use systems::shared::order_terms::Incoterm;
 use workspace::query::plan_fields::Measures;
 
@@ -63,16 +65,20 @@ impl PackedRow<'_> {
         let mut details: Vec<String> = carton.into_iter().flatten().filter(|_| self.is_first).collect();
         for (prefix, code) in [("lot:", "lot"), ("item:", "serial")] {
             let goods = self.content.goods.iter().filter(|one| one.as_str().starts_with(prefix));
-            let numbers: Vec<String> = goods
-                .map(|goods| self.short_number(plain_number(goods, &self.line.number)))
-                .collect();
+            let mut seen = BTreeSet::new();
+            let mut numbers: Vec<String> = goods.map(|goods| self.printed_number(goods)).collect();
+            numbers.retain(|number| seen.insert(number.clone()));
             details.extend((!numbers.is_empty()).then(|| format!("{} {}", first.message(code), numbers.join(", "))));
         }
         text(words.local(&self.line.name)).with_line(Style::Muted, details.join(" · "))
     }
 
-    /// An item's number starts with its product's.
-    fn short_number(&self, number: String) -> String {
+    /// A lot's carton number, or an item's number without its product's.
+    fn printed_number(&self, goods: &Subject) -> String {
+        if let Some((_, carton)) = self.content.lot_numbers.iter().find(|(lot, _)| lot == goods) {
+            return carton.clone();
+        }
+        let number = plain_number(goods, &self.line.number);
         let serial = number.strip_prefix(self.line.number.as_str());
         let serial = serial.and_then(|rest| rest.strip_prefix('.')).map(str::to_owned);
         serial.unwrap_or(number)
