@@ -43,6 +43,8 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &partner_files::renumbering::Renumbering,
     &partner_files::members::derive::Twins,
     &partner_files::payables::Payables,
+    // After all systems that add lots to a correction.
+    &recall::cases::extension::LaterDeliveries,
     &crate::home::answers::Answers,
     &crate::moving::root_key::KeptWhileMoving,
 ];

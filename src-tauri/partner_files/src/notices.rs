@@ -4,7 +4,8 @@ use super::intake::Intake;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::recall_types::RecallStatus;
-use goods::supply_chain::suppliers::{self, StatedRecall, SupplierNotice};
+use goods::supply_chain::supplier_recalls::deliveries_of;
+use goods::supply_chain::suppliers::{StatedRecall, SupplierNotice};
 use workspace::query::names::number_of;
 
 /// Whether two statements are of one recall. Plain evidence does not have the id that an advice gives it.
@@ -62,13 +63,18 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         None => Outcome::New,
     };
     super::serials::single_out(intake, &recall)?;
+    let as_of = known.map_or(file.as_of, |known| known.as_of.max(file.as_of));
+    let notice = SupplierNotice {
+        supplier: intake.partner.clone(),
+        as_of,
+        recall,
+    };
     let mut unknown = Vec::new();
-    for lot in &recall.lots {
-        unknown.extend(
-            suppliers::our_lots(workspace, &intake.partner, lot)?
-                .is_empty()
-                .then(|| number_of(lot)),
-        );
+    for lot in &notice.recall.lots {
+        let ours = deliveries_of(workspace, &notice, lot)?;
+        if ours.same.is_empty() && ours.possible.is_empty() {
+            unknown.push(number_of(lot));
+        }
     }
     if !unknown.is_empty() && matches!(outcome, Outcome::New | Outcome::Changed) {
         intake
@@ -76,12 +82,6 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
             .warnings
             .push(ErrorCode::PartnerFileLotsUnknown.with("value", unknown.join(", ")));
     }
-    let as_of = known.map_or(file.as_of, |known| known.as_of.max(file.as_of));
-    let notice = SupplierNotice {
-        supplier: intake.partner.clone(),
-        as_of,
-        recall,
-    };
     if unknown.len() < notice.recall.lots.len() {
         let entry = PartnerFileEntry {
             kind: "recall".to_owned(),

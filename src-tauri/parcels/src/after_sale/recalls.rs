@@ -154,7 +154,7 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
                 (
                     count,
                     in_language(&line.goods.name, language).to_owned(),
-                    Some(line.goods.number.clone()),
+                    Some(line.goods.numbers()),
                 )
             });
             let (shop, goods) = (shop.name.clone(), goods.collect());

@@ -5,10 +5,11 @@ use super::page;
 use super::types::RecallHoldings;
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::supply_chain::lot_identity::{LotNumber, all_numbers};
+use goods::supply_chain::lot_identity::{LotNumber, Matches, all_numbers, carton_number};
 use goods::supply_chain::recall_cases::Case;
 use goods::supply_chain::recall_types::RecallTerms;
-use goods::supply_chain::suppliers::{self, RecalledCarton, RecalledItems, StatedRecall, SupplierNotice};
+use goods::supply_chain::supplier_recalls;
+use goods::supply_chain::suppliers::{RecalledCarton, RecalledItems, StatedRecall, SupplierNotice};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
@@ -23,7 +24,12 @@ const MIN_HIDDEN_BYTES: usize = 4;
 pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
     let mut notices = Vec::new();
     for notice in SupplierNotice::all(workspace)? {
-        let (id, mut goods, mut unlocated) = (notice.id(), BTreeSet::new(), BTreeSet::new());
+        let id = notice.id();
+        let Matches {
+            same: mut goods,
+            possible,
+        } = supplier_recalls::lots_of(workspace, &notice)?;
+        let mut unlocated = BTreeSet::new();
         let SupplierNotice {
             supplier,
             as_of,
@@ -32,12 +38,10 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         for items in &recall.items {
             goods.extend(items.our_goods(workspace, &supplier, &mut unlocated)?);
         }
-        for lot in recall.lots.iter().filter(|lot| recall.covers_whole(lot)) {
-            goods.extend(suppliers::our_lots(workspace, &supplier, lot)?);
-        }
-        let Some(first) = goods.first().map(names::number_of) else {
+        let Some(first) = goods.first().or(possible.first()) else {
             continue;
         };
+        let first = carton_number(&PendingView::new(workspace), first)?;
         notices.push(Notice {
             id,
             from: PartyRef::Partner(supplier),
@@ -48,6 +52,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             as_of: Some(as_of),
             terms: recall.terms,
             goods,
+            possible,
             unlocated,
         });
     }
@@ -76,16 +81,20 @@ pub(super) fn hide_supplier(
         .map(str::to_owned)
         .chain([theirs.contact.clone()])
         .collect();
+    let pending = PendingView::new(workspace);
+    let mut shown = BTreeSet::new();
     for lot in &notice.recall.lots {
-        let ours = suppliers::our_lots(workspace, &notice.supplier, lot)?;
-        let mut alike = ours
-            .iter()
-            .filter(|one| names::number_of(one).starts_with(&names::number_of(lot)));
-        if !alike.any(|one| sold.is_empty() || sold.contains(one.as_str())) {
-            hidden.push(names::number_of(lot));
+        let carton = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+        let number = carton.map_or_else(|| names::number_of(lot), |carton| carton.number.clone());
+        for ours in supplier_recalls::deliveries_of(workspace, &notice, lot)?.same {
+            if (sold.is_empty() || sold.contains(ours.as_str())) && carton_number(&pending, &ours)?.starts_with(&number)
+            {
+                shown.insert(number.clone());
+            }
         }
+        hidden.push(number);
     }
-    hidden.retain(|word| word.len() >= MIN_HIDDEN_BYTES);
+    hidden.retain(|word| word.len() >= MIN_HIDDEN_BYTES && !shown.contains(word));
     hidden.sort_by_key(|word| std::cmp::Reverse(word.len()));
     if terms.contact == theirs.contact {
         terms.contact.clear();

@@ -49,6 +49,17 @@ calls!(
         super::review(workspace, &scope, &terms, notice.as_deref())
     }
 
+    /// Prepare for `sign` the inclusion of more goods in a recall, which opens a closed one again.
+    fn recall_extend(
+        workspace: &Workspace,
+        /// Its id or number.
+        id: String,
+        /// The goods, such as the lots that its gaps name.
+        subjects: Vec<String>,
+    ) -> Result<RecallReview> {
+        super::extension::review(workspace, &id, subjects)
+    }
+
     /// Our recalls and the notices to acknowledge, newest first.
     fn recall_cases(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
         page::list(workspace)

@@ -68,7 +68,7 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
             )),
             text(&line.goods.article),
             text(in_language(&line.goods.name, language)),
-            text(&line.goods.number),
+            text(&line.goods.numbers()),
             once(number(&line.quantity)),
             text(&translate(language, &format!("units.{:?}", line.quantity.unit), &[])),
             once(number(&line.returned)),

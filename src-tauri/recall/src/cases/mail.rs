@@ -92,6 +92,8 @@ pub(super) struct Notice {
     pub(super) as_of: Option<Time>,
     pub(super) terms: RecallTerms,
     pub(super) goods: BTreeSet<Subject>,
+    /// Our lots that may hold them too.
+    pub(super) possible: BTreeSet<Subject>,
     /// Recalled serial numbers that are no items here, so that `goods` has their whole lots.
     pub(super) unlocated: BTreeSet<String>,
 }
@@ -143,6 +145,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
                 as_of: None,
                 terms: body.terms,
                 goods,
+                possible: BTreeSet::new(),
                 unlocated,
             }),
         }

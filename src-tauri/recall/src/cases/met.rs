@@ -75,6 +75,7 @@ pub(super) fn add_filed(workspace: &Workspace, notices: &mut Vec<Notice>, filed:
     }
     mailed.since = mailed.since.min(filed.since);
     mailed.goods.extend(filed.goods);
+    mailed.possible.extend(filed.possible);
     mailed.unlocated.extend(filed.unlocated);
     Ok(())
 }

@@ -4,6 +4,7 @@ pub mod by_file;
 pub mod calls;
 mod customers;
 pub mod erasure;
+pub mod extension;
 pub mod file_answers;
 pub mod files;
 mod holdings;
@@ -31,8 +32,6 @@ use types::RecallReview;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
-use workspace::records::private::find_record;
-use workspace::records::subjects::parse_payload;
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
 
@@ -86,7 +85,18 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
         .iter()
         .all(|given| given.is_none())
     {
-        return scope.clone();
+        // Every delivery is named, so that none leaves the recall by getting another number.
+        let mut fixed = scope.clone();
+        let mut named: BTreeSet<&String> = scope.subjects.iter().collect();
+        for lot in impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole) {
+            if !named.contains(&lot.goods.product) && named.insert(&lot.goods.lot) {
+                fixed.subjects.push(lot.goods.lot.clone());
+            }
+        }
+        if fixed != *scope {
+            fixed.subjects.sort();
+        }
+        return fixed;
     }
     let lots = impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole);
     let mut subjects: Vec<String> = lots.map(|lot| lot.goods.lot.clone()).collect();
@@ -112,6 +122,17 @@ fn refuse_repeat(workspace: &Workspace, scope: &RecallScope, terms: &RecallTerms
     }
 }
 
+fn recalled(about: &[Subject], terms: &RecallTerms) -> Payload {
+    Payload::Recalled(Recalled {
+        about: about.to_vec(),
+        hazard: terms.hazard,
+        reason: terms.reason.clone(),
+        instruction: terms.instruction.clone(),
+        remedies: (!terms.remedies.is_empty()).then(|| terms.remedies.clone()),
+        contact: (!terms.contact.is_empty()).then(|| terms.contact.clone()),
+    })
+}
+
 /// Prepares a recall of the goods of a scope. With `notice`, it acknowledges a supplier's notice and passes it on.
 pub(crate) fn review(
     workspace: &Workspace,
@@ -120,17 +141,20 @@ pub(crate) fn review(
     notice: Option<&str>,
 ) -> Result<RecallReview> {
     require_rule_set(workspace)?;
-    if let Some(id) = notice {
+    let impact = if let Some(id) = notice {
         if let Some(case) = recall_cases::find(workspace, id)? {
             return Err(ErrorCode::RecallPassedOn.with("value", case.details.number));
         }
-        if mail::notices(workspace)?.iter().all(|known| known.id != id) {
-            return Err(ErrorCode::RecallUnknown.at("notice").with("value", id));
-        }
-    }
-    let impact = impact(workspace, scope)?;
+        let known = mail::notices(workspace)?.into_iter().find(|known| known.id == id);
+        let known = known.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
+        page::impact_with_notice(workspace, scope, Some(&known), &[])?
+    } else {
+        impact(workspace, scope)?
+    };
     let (goods, scope) = (goods_to_name(&impact)?, fixed_scope(scope, &impact));
-    if impact.lots.is_empty() && goods.is_empty() {
+    // A notice of which we may have nothing can be acknowledged all the same.
+    let is_doubtful = notice.is_some() && !impact.gaps.is_empty();
+    if impact.lots.is_empty() && goods.is_empty() && !is_doubtful {
         return Err(ErrorCode::RecallNothing.at("subjects"));
     }
     let count = goods.len().max(scope.subjects.len());
@@ -147,23 +171,13 @@ pub(crate) fn review(
         Some(id) => by_file::hide_supplier(workspace, id, &holdings, &mut terms)?,
         None => refuse_repeat(workspace, &scope, &terms)?,
     }
-    let recalled = |about: &[Subject]| {
-        Payload::Recalled(Recalled {
-            about: about.to_vec(),
-            hazard: terms.hazard,
-            reason: terms.reason.clone(),
-            instruction: terms.instruction.clone(),
-            remedies: (!terms.remedies.is_empty()).then(|| terms.remedies.clone()),
-            contact: (!terms.contact.is_empty()).then(|| terms.contact.clone()),
-        })
-    };
     // A dealer has no goods of its own to name, and its texts must meet the same rules.
     let (us, example) = (
         workspace.party(),
         parse_subject(&format!("lot:{}:1", workspace.party()))?,
     );
-    recalled(&[example]).access_set(&us)?;
-    let records = goods.chunks(GOODS_PER_RECORD).map(recalled);
+    recalled(&[example], &terms).access_set(&us)?;
+    let records = goods.chunks(GOODS_PER_RECORD).map(|about| recalled(about, &terms));
     let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
     let details = CaseDetails {
         id: hex::encode(node::random::<16>()?),
@@ -236,7 +250,8 @@ fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
 
 /// The records that release the goods of a recall from it, and from no other.
 fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Change>> {
-    let impact = impact(workspace, &page::read(workspace, &case.details.id)?.scope)?;
+    let all = recall_cases::all(workspace)?;
+    let impact = page::impact_with_notice(workspace, &page::read(workspace, &case.details.id)?.scope, None, &[])?;
     let lots = impact.lots.iter().filter(|lot| lot.own).map(|lot| &lot.goods.lot);
     let mut records: BTreeMap<Hash, Vec<Subject>> = BTreeMap::new();
     for goods in impact.about.iter().chain(lots).collect::<BTreeSet<_>>() {
@@ -247,10 +262,7 @@ fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Chan
     }
     let mut changes = Vec::new();
     for (recall, about) in records {
-        let record = find_record(workspace, &recall)?.filter(|record| record.claimed() == case.since);
-        if let Some(Payload::Recalled(recalled)) = record.as_ref().and_then(parse_payload)
-            && recalled.reason == case.details.terms.reason
-        {
+        if extension::belongs_to(workspace, &recall, case, &all)? {
             let reason = reason.to_owned();
             changes.push((
                 Payload::RecallEnded(RecallEnded { recall, about, reason }),

@@ -2,7 +2,8 @@
 
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
-use super::{customers, file_answers, holdings};
+use super::{customers, extension, file_answers, holdings};
+use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use crate::impact::{impact, impact_keeping_apart};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
@@ -34,19 +35,47 @@ fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a Notice> {
 }
 
 /// The supplier may have found more since we passed its notice on.
-fn scope_of(case: &Case, notices: &[Notice]) -> RecallScope {
+pub(super) fn scope_of(case: &Case, notices: &[Notice]) -> RecallScope {
     let scope = &case.details.scope;
     notice_of(case, notices).map_or_else(|| scope.clone(), |notice| notice_scope(notice, &scope.subjects))
+}
+
+/// The impact of a scope, with the lots that a notice may mean. If it has only such lots, the scope is empty.
+pub(super) fn impact_with_notice(
+    workspace: &Workspace,
+    scope: &RecallScope,
+    notice: Option<&Notice>,
+    apart: &[&String],
+) -> Result<RecallImpact> {
+    let mut impact = if *scope == RecallScope::default() {
+        RecallImpact::default()
+    } else {
+        impact_keeping_apart(workspace, scope, apart)?
+    };
+    for lot in notice.iter().flat_map(|notice| &notice.possible) {
+        let gap = ImpactGap {
+            code: GapCode::PossiblySameLot,
+            subject: lot.to_string(),
+            number: names::row(workspace, lot)?.number,
+        };
+        let is_included = impact.lots.iter().any(|one| one.whole && one.goods.lot == gap.subject);
+        if !is_included && !impact.gaps.contains(&gap) {
+            impact.gaps.push(gap);
+        }
+    }
+    Ok(impact)
 }
 
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
     customers::remember(workspace, &case.details.id, || {
         // What was entered about a duplicate before it was merged must stay in sight.
         let apart = Vec::from_iter(case.progress.keys());
-        holdings::of_impact(
-            workspace,
-            impact_keeping_apart(workspace, &scope_of(case, notices), &apart)?,
-        )
+        let mut impact = impact_with_notice(workspace, &scope_of(case, notices), notice_of(case, notices), &apart)?;
+        if case.status() != RecallStatus::Withdrawn {
+            let unmarked = extension::unmarked(workspace, &impact)?;
+            impact.gaps.extend(unmarked);
+        }
+        holdings::of_impact(workspace, impact)
     })
 }
 
@@ -160,7 +189,7 @@ pub fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
     let scope = notice_scope(notice, &[]);
     Ok(RecallPage {
         summary: notice_summary(workspace, notice)?,
-        holdings: holdings::of_impact(workspace, impact(workspace, &scope)?)?,
+        holdings: holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), &[])?)?,
         scope,
         closing: None,
     })

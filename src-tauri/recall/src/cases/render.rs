@@ -109,7 +109,7 @@ fn lines_table(f: &LocaleFormat, lines: &[ImpactLine]) -> Section {
         let returned = (line.returned.value > 0).then(|| text(quantity_text(f, &line.returned)));
         vec![
             product_cell(f, &line.goods.name, &line.goods.article),
-            text(line.goods.number.as_str()).with_line(Style::Muted, serials_text(f, line)),
+            text(line.goods.numbers()).with_line(Style::Muted, serials_text(f, line)),
             shipment.unwrap_or_default(),
             text(day_text(f, day_of(line))).with_line(Style::Compact, named(f, "impact.stage", line.stage)),
             returned.unwrap_or_default(),
@@ -318,9 +318,9 @@ impl RecallPapers<'_> {
             return wording.message("all-lots");
         }
         let partial = self.page.holdings.partial_lots();
-        let mut lots: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
+        let mut lots: BTreeMap<String, Vec<&String>> = BTreeMap::new();
         for line in lines {
-            let serials = lots.entry(&line.goods.number).or_default();
+            let serials = lots.entry(line.goods.numbers()).or_default();
             // Serial numbers matter only where the rest of their lot is sound.
             if partial.contains(&line.goods.lot) {
                 serials.extend(&line.serials);
@@ -328,7 +328,7 @@ impl RecallPapers<'_> {
         }
         // A consumer has no spreadsheet, so the notice has every range.
         let marks = lots.into_iter().map(|(number, serials)| match serials.is_empty() {
-            true => number.clone(),
+            true => number,
             false => format!("{number} ({})", ranges(serials).join(", ")),
         });
         marks.collect::<Vec<_>>().join(", ")

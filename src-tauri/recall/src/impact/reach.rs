@@ -105,5 +105,9 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             reach.shipments.extend(snapshot.derived_from(item)?);
         }
     }
+    let possible = faulty.possible.difference(&seen);
+    reach
+        .gaps
+        .extend(possible.map(|lot| (GapCode::PossiblySameLot, lot.clone())));
     Ok(reach)
 }

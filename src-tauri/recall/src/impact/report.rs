@@ -191,6 +191,7 @@ impl<'a> Report<'a> {
             _ => names::row(self.snapshot.workspace, subject)?.name,
         };
         Ok(ImpactGoods {
+            former: goods::supply_chain::lot_identity::all_numbers(&self.pending, subject)?.former,
             lot: subject.to_string(),
             number: number_of(subject),
             product: product.map(Subject::to_string).unwrap_or_default(),

@@ -5,6 +5,8 @@ use super::snapshot::{Snapshot, link};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::making;
 use goods::supply_chain::recall_types::RecallScope;
@@ -28,6 +30,8 @@ pub(super) struct Faulty {
     pub(super) lots: BTreeSet<Subject>,
     /// Single items, by their lot.
     pub(super) items: BTreeMap<Subject, BTreeSet<Subject>>,
+    /// Other lots that may hold the same goods.
+    pub(super) possible: BTreeSet<Subject>,
 }
 
 /// The sender and the day of each delivery of a lot to us.
@@ -211,6 +215,53 @@ fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
     Ok(faulty)
 }
 
+/// Whether a member's lot was sent to us. What it sent to us as a partner counts only unless we have entered it ourselves.
+fn is_sent_to_us(snapshot: &Snapshot<'_>, lot: &Subject, is_entered: bool) -> Result<bool> {
+    let mut shipments = snapshot.derived_from(lot)?;
+    shipments.extend(snapshot.workspace.node.shipments_of_items(lot)?);
+    for subject in shipments.iter().filter(|one| type_of(one) == "shipment") {
+        let consignee = if is_entered {
+            snapshot
+                .state(subject)?
+                .and_then(|state| Some(state.shipment()?.consignee.clone()))
+        } else {
+            snapshot.shipment(subject)?.map(|shipment| shipment.consignee)
+        };
+        if consignee.is_some_and(|who| snapshot.is_us(&who)) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Adds the other deliveries of these lots, and notes those of which that is uncertain.
+fn add_deliveries(snapshot: &Snapshot<'_>, faulty: &mut Faulty, lots: &[Subject]) -> Result<()> {
+    if lots.is_empty() {
+        return Ok(());
+    }
+    let mut index = LotIndex::open(snapshot.workspace)?;
+    let mut seen = BTreeSet::new();
+    for named in lots {
+        if seen.contains(named) {
+            continue;
+        }
+        let matches = index.matches([named])?;
+        let is_entered = matches.same.iter().any(|lot| snapshot.is_ours(lot));
+        for (found, target) in [
+            (&matches.same, &mut faulty.lots),
+            (&matches.possible, &mut faulty.possible),
+        ] {
+            for lot in found {
+                if !target.contains(lot) && (snapshot.is_ours(lot) || is_sent_to_us(snapshot, lot, is_entered)?) {
+                    target.insert(lot.clone());
+                }
+            }
+        }
+        seen.extend(matches.same);
+    }
+    Ok(())
+}
+
 /// The goods that meet all conditions of a scope.
 pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Faulty> {
     let conditions = Conditions::parse(snapshot, scope)?;
@@ -219,16 +270,33 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         return Err(ErrorCode::ImpactNoScope.at("subjects"));
     }
     let mut faulty = named_goods(snapshot, &scope.subjects)?;
-    // The index does not link a disclosed lot to its product.
-    let has_foreign_product = faulty.products.iter().any(|product| !snapshot.is_ours(product));
+    let named_lots = scope.subjects.iter().filter(|text| text.starts_with("lot:"));
+    let named_lots = named_lots.map(|text| parse_subject(text)).collect::<Result<Vec<_>>>()?;
+    add_deliveries(snapshot, &mut faulty, &named_lots)?;
+    // The index links a member's lot neither to our product for it nor, if it is disclosed, to its own.
+    let is_alliance = snapshot.workspace.is_alliance();
+    let has_foreign_product = faulty
+        .products
+        .iter()
+        .any(|product| is_alliance || !snapshot.is_ours(product));
     let needs_receipts = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
     let receipts = needs_receipts.then(|| receipts(snapshot));
     let receipts = receipts.transpose()?.unwrap_or_default();
+    let pending = PendingView::new(snapshot.workspace);
     for subject in receipts.keys() {
         let product = snapshot
             .lot(subject)?
             .and_then(|lot| link(&lot.links, "product").cloned());
-        if is_open || product.is_some_and(|product| faulty.products.contains(&product)) {
+        let ours = product
+            .as_ref()
+            .map(|product| our_product(&pending, product))
+            .transpose()?;
+        if is_open
+            || product
+                .iter()
+                .chain(&ours)
+                .any(|product| faulty.products.contains(product))
+        {
             faulty.lots.insert(subject.clone());
         }
     }
@@ -249,6 +317,10 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     }
     if !conditions.is_empty() {
         faulty.products.clear();
+        // No carton tells on which day it came, so a lot is recalled with all its deliveries.
+        let chosen = Vec::from_iter(faulty.lots.iter().cloned());
+        faulty.possible.clear();
+        add_deliveries(snapshot, &mut faulty, &chosen)?;
     }
     Ok(faulty)
 }

@@ -32,12 +32,24 @@ pub struct ImpactGoods {
     pub lot: String,
     /// Its number.
     pub number: String,
+    /// The numbers that cartons may show which left before it was renumbered.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub former: Vec<String>,
     /// The product's subject; empty if it is not disclosed to us.
     pub product: String,
     /// Its article number.
     pub article: String,
     /// Its name.
     pub name: LocalText,
+}
+
+impl ImpactGoods {
+    /// All numbers for which a holder must look.
+    #[must_use]
+    pub fn numbers(&self) -> String {
+        [std::slice::from_ref(&self.number), &self.former].concat().join(", ")
+    }
 }
 
 /// An affected lot. `quantity` is the sum of the seven amounts after it.

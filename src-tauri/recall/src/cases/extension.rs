@@ -1,0 +1,148 @@
+//! Extends a recall that has begun: to a lot that a person includes, and to a later delivery of a recalled lot.
+
+use super::types::RecallReview;
+use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled};
+use crate::impact::impact;
+use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::publications::Publication as _;
+use goods::supply_chain::lot_identity::{LotIndex, LotNumber, carton_number};
+use goods::supply_chain::recall_cases::{self, Case};
+use goods::supply_chain::recall_types::RecallStatus;
+use ledger::{Hash, Subject};
+use std::collections::BTreeSet;
+use systems::{Payload, State};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::find_record;
+use workspace::records::subjects::parse_payload;
+use workspace::signing::correction::Correction;
+use workspace::signing::review::review_changes;
+
+/// Whether a `recalled` record was signed for a case: at its start, or later on its terms unless it started another.
+pub(super) fn belongs_to(workspace: &Workspace, id: &Hash, case: &Case, all: &[Case]) -> Result<bool> {
+    let Some(record) = find_record(workspace, id)? else {
+        return Ok(false);
+    };
+    let Some(Payload::Recalled(recall)) = parse_payload(&record) else {
+        return Ok(false);
+    };
+    let signed = record.claimed();
+    let terms = &case.details.terms;
+    let is_extension =
+        signed > case.since && recall.instruction == terms.instruction && all.iter().all(|other| other.since != signed);
+    Ok(recall.reason == terms.reason && (signed == case.since || is_extension))
+}
+
+fn is_marked(workspace: &Workspace, goods: &Subject, case: &Case, all: &[Case]) -> Result<bool> {
+    for record in open_recalls(workspace, goods)? {
+        if belongs_to(workspace, &record, case, all)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Our faulty lots whose labels show no recall, such as one that another computer received while the recall began.
+pub(super) fn unmarked(workspace: &Workspace, impact: &RecallImpact) -> Result<Vec<ImpactGap>> {
+    let mut faulty = Vec::new();
+    for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole && lot.tier == 0) {
+        faulty.push((parse_subject(&lot.goods.lot)?, &lot.goods.number));
+    }
+    Ok(workspace.node.with_outbox(|tables| {
+        let mut gaps = Vec::new();
+        for (lot, number) in &faulty {
+            if tables.row(lot)?.is_some_and(|row| !row.recalled) {
+                gaps.push(ImpactGap {
+                    code: GapCode::NotMarked,
+                    subject: lot.to_string(),
+                    number: (*number).clone(),
+                });
+            }
+        }
+        Ok(gaps)
+    })?)
+}
+
+/// Prepares the inclusion of more goods, and marks all affected goods that do not carry the recall yet.
+pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> Result<RecallReview> {
+    let all = recall_cases::all(workspace)?;
+    let mut case = recall_cases::require(workspace, id)?;
+    if case.status() == RecallStatus::Withdrawn {
+        return Err(ErrorCode::RecallWithdrawn.with("value", case.details.number));
+    }
+    let named: BTreeSet<String> = case.details.scope.subjects.drain(..).chain(subjects).collect();
+    case.details.scope.subjects = named.into_iter().collect();
+    let impact = impact(workspace, &page::scope_of(&case, &mail::notices(workspace)?))?;
+    let mut goods = Vec::new();
+    for one in goods_to_name(&impact)? {
+        if !is_marked(workspace, &one, &case, &all)? {
+            goods.push(one);
+        }
+    }
+    let records = goods
+        .chunks(GOODS_PER_RECORD)
+        .map(|about| recalled(about, &case.details.terms));
+    let mut changes = Vec::from_iter(records.map(|payload| (payload, PrivateValues::new())));
+    // Their holders have yet to be told.
+    case.details.closing = None;
+    changes.push(recall_cases::change(workspace, &case.details)?);
+    Ok(RecallReview {
+        id: case.details.id,
+        review: review_changes(workspace, changes)?,
+        holdings: holdings::without_serials(holdings::of_impact(workspace, impact)?),
+    })
+}
+
+/// The lots that get a number or a supplier in these steps.
+fn identified_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Subject> {
+    let lots = correction.added.iter().filter_map(|step| match &step.payload {
+        Payload::LotMade(made) if made.maker.is_some() => Subject::owned("lot", &workspace.party(), &made.number).ok(),
+        Payload::Published(published) if published.topic == LotNumber::TOPIC => Some(published.about.clone()),
+        Payload::GoodsCorrected(corrected) if corrected.maker.is_some() => Some(corrected.about.clone()),
+        _ => None,
+    });
+    lots.collect()
+}
+
+/// Recalls a further delivery of a recalled lot in the steps that enter it.
+pub struct LaterDeliveries;
+
+impl BusinessSystem for LaterDeliveries {
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let lots = identified_lots(workspace, correction);
+        if lots.is_empty() {
+            return Ok(());
+        }
+        let all = recall_cases::all(workspace)?;
+        let standing = Vec::from_iter(all.iter().filter(|case| case.status() != RecallStatus::Withdrawn));
+        if standing.is_empty() {
+            return Ok(());
+        }
+        let notices = mail::notices(workspace)?;
+        let mut index = LotIndex::open(workspace)?;
+        for lot in &lots {
+            if !matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if !state.void) {
+                continue;
+            }
+            let same = index.matches([lot])?.same;
+            for case in &standing {
+                let named = page::scope_of(case, &notices).subjects;
+                if !same.iter().any(|one| named.contains(&one.to_string())) || is_marked(workspace, lot, case, &all)? {
+                    continue;
+                }
+                let recall = recalled(std::slice::from_ref(lot), &case.details.terms);
+                correction.add(workspace, vec![(recall, PrivateValues::new())])?;
+                let effect = effect_message("consequence.lot-recalled-already", [])
+                    .with_value("lot", carton_number(&PendingView::new(workspace), lot)?)
+                    .with_value("number", &case.details.number);
+                correction.explain(effect);
+            }
+        }
+        Ok(())
+    }
+}
