@@ -294,7 +294,10 @@ fn a_shipped_lot_gets_another_origin_input_and_number() {
     assert_eq!(factory.open(&renamed)["view"]["origin"], "VN");
     assert_equals_rebuilt(factory.firm.app());
     recall(&factory, &renamed);
-    let hiding = correct(&renamed, json!({ "number": "CLEAN" }));
+    let hiding = correct(
+        &renamed,
+        json!({ "number": "CLEAN", "product": factory.firm.subject("product", "Q") }),
+    );
     assert_eq!(call_error_code(factory.firm.app(), hiding), "stock.recalled");
 }
 
@@ -313,7 +316,11 @@ fn a_replaced_lot_keeps_its_supplier_and_recall() {
     sign(&factory, void(&movements(&factory, lot)[1]["record"]));
     assert_eq!(evidence(&factory, lot, "public")["statement"], before);
     recall(&factory, lot);
-    let renumber = correct(lot, json!({ "number": "NEW" }));
+    sign_all(&factory.firm, &[product_payload("Q")]);
+    let renumber = correct(
+        lot,
+        json!({ "number": "NEW", "product": factory.firm.subject("product", "Q") }),
+    );
     let warns = |call: Value| factory.firm.call(call).to_string().contains("stock-recall-left");
     assert_eq!(
         [void(&founded(&factory, lot)), renumber.clone()].map(warns),

@@ -327,13 +327,13 @@ fn new_numbers_on_either_side_keep_the_link() {
     assert_eq!(sale.update(), "shipment same, lot same");
     assert_eq!(sale.stock(), json!([0, 70]));
     for (outcome, status) in [("failed", "failed"), ("passed", "ok")] {
-        let inspection = json!({ "about": sale.seller.subject("lot", "KQ-717"), "outcome": outcome });
+        let inspection = json!({ "about": sale.seller.subject("lot", "KQ-771"), "outcome": outcome });
         event(&sale.seller, "supply-chain.inspected.1", inspection);
         let page = meeting::listed(&sale.seller, "lots", |_| true);
         assert_eq!(page["rows"][0]["status"], status);
     }
     assert_eq!(
-        sale.recall("KQ-717").1["holdings"]["customers"][0]["amounts"][0]["affected"],
+        sale.recall("KQ-771").1["holdings"]["customers"][0]["amounts"][0]["affected"],
         pieces(30)
     );
 }
@@ -401,12 +401,15 @@ fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
     assert_eq!(page["holdings"]["own"]["amounts"][0]["affected"], pieces(1));
     assert_eq!(open(buyer, &inbound)["bought_in"][0]["serials"], json!(["N1–N3"]));
     let found = |text: &str| buyer.call(json!({ "call": "search", "text": text, "limit": 9 }));
-    assert_eq!(found("n3")["rows"][0]["number"], "KQ-771/2");
+    assert_eq!(found("n3")["rows"][0]["subject"], buyer.subject("lot", "KQ-771/2"));
     assert_ne!(found("N4")["read_as"], "serial");
 
     ship(buyer, "OUT", &partner(buyer, "A", "Albers", "DE"), &[("KQ-771/2", 1)]);
     let (_, page) = sale.recall_goods("item", "LAMP.N3");
-    assert_eq!(page["scope"]["subjects"], json!([buyer.subject("lot", "KQ-771/2")]));
+    assert_eq!(
+        page["scope"]["subjects"],
+        json!(["KQ-771", "KQ-771/2"].map(|stored| buyer.subject("lot", stored)))
+    );
     assert_eq!(page["summary"]["supplier"]["unlocated"], json!(["N3"]));
 }
 

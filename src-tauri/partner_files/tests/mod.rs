@@ -6,6 +6,7 @@ mod meeting;
 mod purchases;
 mod recalls;
 mod trade;
+mod typed_lots;
 
 use crate::testing::TestFolder;
 use crate::testing::network::{Machine, profile};

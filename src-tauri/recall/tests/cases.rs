@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::io::{Cursor, Read as _};
 
 /// A payload of an event that happens now.
-fn event(firm: &Machine, kind: &str, mut body: Value) -> Value {
+pub(super) fn event(firm: &Machine, kind: &str, mut body: Value) -> Value {
     let now = firm.app().workspace().unwrap().clock.now();
     (body["place"], body["at"]) = (place("Ningbo", "CNNBO"), json!({ "time": now, "zone": "+08:00" }));
     json!({ "kind": kind, "body": body })
@@ -21,16 +21,16 @@ fn sign(firm: &Machine, payload: &Value) {
 }
 
 /// The code of a payload's first problem; null if it has none.
-fn problem(firm: &Machine, payload: &Value) -> Value {
+pub(super) fn problem(firm: &Machine, payload: &Value) -> Value {
     firm.call(json!({ "call": "review", "payloads": [payload] }))["problems"][0]["code"].clone()
 }
 
-fn define(firm: &Machine, number: &str, name: &str) {
+pub(super) fn define(firm: &Machine, number: &str, name: &str) {
     let product = json!({ "number": number, "name": { "en": name }, "unit": "H87" });
     firm.sign("supply-chain.product-defined.1", product, json!({}));
 }
 
-fn make(firm: &Machine, number: &str, product: &str, count: i64, maker: Option<&Value>) -> String {
+pub(super) fn make(firm: &Machine, number: &str, product: &str, count: i64, maker: Option<&Value>) -> String {
     let mut lot = json!({ "number": number, "product": firm.subject("product", product), "quantity": pieces(count),
         "origin": "CN" });
     if let Some(maker) = maker {
@@ -49,7 +49,7 @@ fn processing(firm: &Machine, input: Value, number: &str) -> Value {
     )
 }
 
-fn plan(firm: &Machine, number: &str, consignee: &Value) -> String {
+pub(super) fn plan(firm: &Machine, number: &str, consignee: &Value) -> String {
     let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Duisburg", "DEDUI"), "mode": "rail" });
     let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": [leg],
         "container": "TBJU3475140" });
@@ -57,7 +57,7 @@ fn plan(firm: &Machine, number: &str, consignee: &Value) -> String {
     firm.subject("shipment", number)
 }
 
-fn packing(firm: &Machine, shipment: &str, content: Value) -> Value {
+pub(super) fn packing(firm: &Machine, shipment: &str, content: Value) -> Value {
     let package = json!({ "mark": "1", "kind": "CT", "contents": [content] });
     event(
         firm,
@@ -74,7 +74,7 @@ fn departure(firm: &Machine, shipment: &str) -> Value {
     )
 }
 
-fn deliver(firm: &Machine, number: &str, consignee: &Value, content: Value) -> String {
+pub(super) fn deliver(firm: &Machine, number: &str, consignee: &Value, content: Value) -> String {
     let shipment = plan(firm, number, consignee);
     carry(firm, &shipment, content);
     shipment
@@ -95,11 +95,11 @@ fn carry(firm: &Machine, shipment: &str, content: Value) {
     }
 }
 
-fn content(lot: &str, count: i64) -> Value {
+pub(super) fn content(lot: &str, count: i64) -> Value {
     json!({ "subject": lot, "quantity": pieces(count) })
 }
 
-fn partner(firm: &Machine, number: &str, name: &str, country: &str) -> Value {
+pub(super) fn partner(firm: &Machine, number: &str, name: &str, country: &str) -> Value {
     let named = json!({ "number": number, "profile": profile(name, country, "buyer") });
     let signed =
         firm.call(json!({ "call": "review", "payloads": [{ "kind": "parties.partner-named.1", "body": named }] }));
@@ -108,25 +108,25 @@ fn partner(firm: &Machine, number: &str, name: &str, country: &str) -> Value {
 }
 
 #[track_caller]
-fn sign_review(firm: &Machine, review: &Value) {
+pub(super) fn sign_review(firm: &Machine, review: &Value) {
     assert_eq!(review["problems"], json!([]));
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
 }
 
 /// Recalls a scope for the risk of an electric shock, and returns the id.
-fn start(firm: &Machine, scope: Value) -> Value {
+pub(super) fn start(firm: &Machine, scope: Value) -> Value {
     let terms = firm.call(json!({ "call": "recall-templates" }))[0]["terms"].take();
     let mut prepared = firm.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }));
     sign_review(firm, &prepared["review"]);
     prepared["id"].take()
 }
 
-fn page(id: &Value) -> Value {
+pub(super) fn page(id: &Value) -> Value {
     json!({ "call": "recall-case", "id": id })
 }
 
 /// Each customer's name, with the affected and the recovered quantity of its first product.
-fn customers(page: &Value) -> Value {
+pub(super) fn customers(page: &Value) -> Value {
     let all = page["holdings"]["customers"].as_array().unwrap().iter();
     let line = |one: &Value| {
         let amount = &one["amounts"][0];
@@ -139,7 +139,7 @@ fn customers(page: &Value) -> Value {
     all.map(line).collect()
 }
 
-fn file(firm: &Machine, call: Value) -> Vec<u8> {
+pub(super) fn file(firm: &Machine, call: Value) -> Vec<u8> {
     decode_base64(firm.call(call)["content"].as_str().unwrap(), "").unwrap()
 }
 
@@ -155,7 +155,7 @@ fn unzip(archive: Vec<u8>) -> Vec<(String, Vec<u8>)> {
 }
 
 #[track_caller]
-fn assert_shows(pdf: &[u8], shown: &[&str], absent: &[&str]) {
+pub(super) fn assert_shows(pdf: &[u8], shown: &[&str], absent: &[&str]) {
     let text = read_pages(pdf).concat().concat().join(" ");
     for expected in shown {
         assert!(text.contains(expected), "{expected} in {text}");

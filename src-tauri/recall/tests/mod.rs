@@ -2,3 +2,4 @@
 
 mod cases;
 mod impact;
+mod same_lot;

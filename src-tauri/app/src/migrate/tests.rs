@@ -206,7 +206,7 @@ fn lots_are_migrated_as_they_were_corrected_and_counted() {
     });
     sign_record(&app, "supply-chain.processed.1", &processed);
     sign(json!({ "call": "review-lot-correction", "lot": lot("TYPO"), "details": { "number": "L-2" } }));
-    for (number, counted) in [("L-1", 55), ("L-2", 23)] {
+    for (number, counted) in [("L-1", 55), ("TYPO", 23)] {
         sign(json!({ "call": "review-lot-correction", "lot": lot(number), "details": { "origin": "VN" } }));
         let lines = json!([{ "lot": lot(number), "quantity": pieces(counted) }]);
         sign(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
@@ -219,12 +219,16 @@ fn lots_are_migrated_as_they_were_corrected_and_counted() {
         let lot = own_subject(&app, "lot", number).parse().unwrap();
         json!(app.workspace().unwrap().pending_state(&lot).unwrap().as_deref())
     };
-    for (number, left) in [("L-1", 55), ("L-2", 20), ("L-2-S1", 3)] {
+    for (number, left) in [("L-1", 55), ("TYPO", 20), ("L-2-S1", 3)] {
         assert_eq!(
             json!([state(number)["left"], state(number)["origin"]]),
             json!([left * 1_000_000, "VN"])
         );
     }
-    assert_eq!(state("L-2-S1")["found_with"], own_subject(&app, "lot", "L-2"));
-    assert_eq!(state("TYPO"), Value::Null);
+    assert_eq!(state("L-2-S1")["found_with"], own_subject(&app, "lot", "TYPO"));
+    let page = call_ok(
+        &app,
+        json!({ "call": "open", "subject": own_subject(&app, "lot", "TYPO") }),
+    );
+    assert_eq!(page["row"]["number"], "L-2");
 }

@@ -3,6 +3,7 @@
 use super::event::{Goods, LotName, named_subject};
 use crate::serials;
 use crate::serials::list::SerialList;
+use crate::supply_chain::lot_identity::LotIndex;
 use crate::supply_chain::lot_numbers::qualified_number;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -30,6 +31,8 @@ pub struct Resolver<'a> {
     by_article: BTreeMap<String, (Subject, Row)>,
     lots: BTreeMap<String, Option<Subject>>,
     series: BTreeMap<Subject, Vec<LotSeries>>,
+    /// Opened for the first number under which no lot is stored.
+    index: Option<LotIndex<'a>>,
 }
 
 impl<'a> Resolver<'a> {
@@ -57,6 +60,7 @@ impl<'a> Resolver<'a> {
             by_article,
             lots: BTreeMap::new(),
             series: BTreeMap::new(),
+            index: None,
         })
     }
 
@@ -103,9 +107,30 @@ impl<'a> Resolver<'a> {
         if let Some(known) = self.lots.get(&name.id) {
             return Ok(known.clone());
         }
-        let found = Lookups::run(|lookups| self.find_lot(lookups, name))?;
+        let found = match Lookups::run(|lookups| self.find_lot(lookups, name))? {
+            None => self.find_by_carton(name)?,
+            stored => stored,
+        };
         self.lots.insert(name.id.clone(), found.clone());
         Ok(found)
+    }
+
+    fn find_by_carton(&mut self, name: &LotName) -> Result<Option<Subject>> {
+        let index = match &mut self.index {
+            Some(index) => index,
+            closed => closed.insert(LotIndex::open(self.pending.workspace)?),
+        };
+        for lot in index.own_lots(&name.number)? {
+            let links = self
+                .pending
+                .try_state(&lot)?
+                .map(|state| state.links())
+                .unwrap_or_default();
+            if self.products(name).iter().any(|(product, _)| links.contains(product)) {
+                return Ok(Some(lot));
+            }
+        }
+        Ok(None)
     }
 
     fn find_lot(&self, lookups: &Lookups, name: &LotName) -> Option<Subject> {

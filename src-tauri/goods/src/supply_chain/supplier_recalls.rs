@@ -52,9 +52,11 @@ pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subje
             Some(product) if products.contains(&product) => products = BTreeSet::from([product]),
             None if products.len() == 1 => {}
             // The number alone does not tell which product is meant.
-            _ => {
-                by_number.possible.append(&mut by_number.same);
-                return Ok(by_number);
+            product => {
+                index.extend(&mut matches, vec![Identity { product, ..identity }])?;
+                matches.same.clear();
+                matches.possible.extend(by_number.same);
+                return Ok(matches);
             }
         }
     }
