@@ -18,6 +18,7 @@ import type {
 } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Digits, Facts, Link, Mono, Subline } from "../components/Blocks";
+import { cartonMembers } from "./cartonNumbers";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
@@ -394,7 +395,7 @@ export function RecordBody(props: {
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
     ...(kind === "credit.loan-updated" ? ["step"] : []),
   ];
-  const fullBody = bodyOf(props.payload);
+  const fullBody = { ...bodyOf(props.payload), ...cartonMembers(props.payload, props.names) };
   const rest = Object.entries(fullBody).filter(
     ([name, value]) => !without.includes(name) && (!above || value !== above),
   );

@@ -18,6 +18,7 @@ import type {
 import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
+import { withCartonNumbers } from "./cartonNumbers";
 import { AttachmentPreview } from "./Documents";
 import { displayNumber, useLocale } from "./format";
 import { membersShownPrivately, PrivateFieldList, useAdoptedFields } from "./PrivateFields";
@@ -204,11 +205,12 @@ const counted = (titles: string[]): string[] =>
 function ReviewedRecords({ review, names: known, previous, summary }: ReviewProps) {
   const { t, f } = useLocale();
   const [unfolded, setUnfolded] = useState(false);
-  const hasMain = review.records.some((record) => !SUPPORTING_KIND.test(record.payload.kind));
+  const all = withCartonNumbers(review.records);
+  const hasMain = all.some((record) => !SUPPORTING_KIND.test(record.payload.kind));
   const isSupporting = (record: ReviewRecord) => SUPPORTING_KIND.test(record.payload.kind) && !record.documents.length;
-  const supporting = summary ? review.records : hasMain ? review.records.filter(isSupporting) : [];
-  const main = review.records.filter((record) => !supporting.includes(record));
-  const written = review.records.flatMap((record) => record.subjects).map((row) => [row.subject, row] as const);
+  const supporting = summary ? all : hasMain ? all.filter(isSupporting) : [];
+  const main = all.filter((record) => !supporting.includes(record));
+  const written = all.flatMap((record) => record.subjects).map((row) => [row.subject, row] as const);
   const names = { ...Object.fromEntries(written), ...known };
   const cards = (records: ReviewRecord[]) =>
     records.map((record) => <RecordToSign key={record.text} record={record} names={names} previous={previous} />);

@@ -24,6 +24,7 @@ import { replaceRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { AffectedLots, Holders } from "./Holdings";
 import { ContactWarning, RECALL_KIND, RecallReviewScreen, SpreadsheetButton } from "./Review";
+import type { IncludeLots } from "./UncertainLots";
 
 const optional = (path: string, type: Field["type"]): Field => ({
   path,
@@ -36,6 +37,7 @@ const GOODS: Field = {
   ...optional("subjects", "subjects"),
   label: "recall.goods",
   from: ["lots", "items", "products"],
+  wholeLots: true,
 };
 const CONDITIONS: Field[] = [
   optional("supplier", "who"),
@@ -44,6 +46,7 @@ const CONDITIONS: Field[] = [
   optional("to", "day"),
   { ...optional("dates", "select"), options: ["made", "received"], optionPrefix: "recall.dates" },
 ];
+const NO_CONDITIONS = Object.fromEntries(CONDITIONS.map(({ path }) => [path, undefined]));
 const CONTACT = optional("contact", "text");
 const WORDING: Field[] = [
   { path: "hazard", type: "select", options: ["serious", "other", "quality"] },
@@ -86,18 +89,26 @@ function initialValues({ savedDraft, prefill, about }: FormPageProps, templates:
   return { subjects: given.about ?? (about ? [about] : []), contact, remedies, ...ofRisk, ...given };
 }
 
-function Impact({ scope }: { scope: RecallScope | null }) {
+function Impact({ scope, onChoose }: { scope: RecallScope | null; onChoose: IncludeLots }) {
   const { t } = useLocale();
   const [settled] = useDebouncedValue(scope, 250);
   const request = { call: "recall-preview", scope: settled ?? { subjects: [] } } as const;
   const preview = useCall(request, { enabled: settled !== null, keepPrevious: true });
   const holdings = scope && preview.data;
+  const include = (lots: string[]) => {
+    if (!scope || !holdings) return;
+    // The lot need not meet the conditions, so the lots that do take their place.
+    const hasConditions = scope.supplier || scope.site || scope.from || scope.to;
+    const found = holdings.lots.filter((lot) => lot.tier === 0 && lot.whole).map((lot) => lot.goods.lot);
+    const items = scope.subjects.filter((one) => one.startsWith("item:"));
+    onChoose([...new Set([...(hasConditions ? [...found, ...items] : scope.subjects), ...lots])]);
+  };
   const actions = scope && holdings && holdings.lots.length > 0 && <SpreadsheetButton scope={scope} />;
   return (
     <div aria-busy={preview.isFetching}>
       <Section title={t("recall.holders")} actions={actions} id="recall-impact">
         {scope ? <QueryStatus query={preview} lines={3} /> : <Hint>{t("recall.choose")}</Hint>}
-        {holdings && <Holders holdings={holdings} />}
+        {holdings && <Holders holdings={holdings} onInclude={include} />}
       </Section>
       {holdings && <AffectedLots lots={holdings.lots} />}
     </div>
@@ -216,7 +227,7 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
       <ErrorBanner error={shown.find((one) => !PATHS.includes(one.field?.split(".")[0] ?? "")) ?? draft.failed} />
       <div className="sr-recall-form">
         <Inputs {...{ about, templates, values, review }} problems={shown} set={form.change} />
-        <Impact scope={scope} />
+        <Impact scope={scope} onChoose={(subjects) => form.change({ ...values, ...NO_CONDITIONS, subjects })} />
       </div>
       <FormFooter
         pinned

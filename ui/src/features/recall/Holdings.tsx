@@ -14,6 +14,7 @@ import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
+import { type IncludeLots, isUncertainLot, UncertainLots } from "./UncertainLots";
 import "./recall.css";
 
 /** Rows of a list on the screen; the spreadsheet has all. */
@@ -133,9 +134,15 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
   );
 }
 
-export function Holders({ holdings, actions }: { holdings: RecallHoldings } & Pick<HolderProps, "actions">) {
+export function Holders({
+  holdings,
+  actions,
+  onInclude,
+}: { holdings: RecallHoldings; onInclude?: IncludeLots } & Pick<HolderProps, "actions">) {
   const { t } = useLocale();
   const { own, customers, gaps, lots } = holdings;
+  const uncertain = <UncertainLots gaps={gaps} onInclude={onInclude} />;
+  if (lots.length === 0 && gaps.some(isUncertainLot)) return uncertain;
   if (lots.length === 0) return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
   const figures = ["recall.affected", "recall.recovered"];
   const labels = [
@@ -146,9 +153,12 @@ export function Holders({ holdings, actions }: { holdings: RecallHoldings } & Pi
   const holders = own.lines.length ? [...customers, own] : customers;
   return (
     <>
-      {gaps.map(({ code, subject, number }) => (
-        <Warning key={code + subject}>{t(`impact.gap.${code}`, { number })}</Warning>
-      ))}
+      {uncertain}
+      {gaps
+        .filter((gap) => !isUncertainLot(gap))
+        .map(({ code, subject, number }) => (
+          <Warning key={code + subject}>{t(`impact.gap.${code}`, { number })}</Warning>
+        ))}
       {customers.length === 0 && <Hint>{t("recall.no-customer")}</Hint>}
       {holders.length > 0 && (
         <table className="sr-recall-table" data-testid="recall-holders">

@@ -33,6 +33,7 @@ import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
+import { type IncludeLots, isUncertainLot } from "./UncertainLots";
 
 function MenuButton(props: {
   label: string;
@@ -84,9 +85,10 @@ interface FrameProps {
   buttons: ReactNode;
   status: ReactNode;
   actions?(holder: RecallHolding): ReactNode;
+  onInclude?: IncludeLots;
 }
 
-function Frame({ page: { summary, holdings, closing }, buttons, status, actions }: FrameProps) {
+function Frame({ page: { summary, holdings, closing }, buttons, status, actions, onInclude }: FrameProps) {
   const { t, f } = useLocale();
   const { supplier } = summary;
   const name = f.local(supplier?.name);
@@ -121,7 +123,7 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
         {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
       </div>
       <Section title={t("recall.holders")}>
-        <Holders holdings={holdings} actions={actions && withFile} />
+        <Holders holdings={holdings} actions={actions && withFile} onInclude={onInclude} />
       </Section>
       <Section title={t("recall.why")}>
         <TermsFacts terms={summary.terms} />
@@ -139,14 +141,20 @@ function Notice({ page }: { page: RecallPage }) {
   if (review.data) return <RecallReviewScreen prepared={review.data} draft={null} onBack={review.reset} />;
   // Our customers are to turn to us, and need not learn who supplies us.
   const terms = { ...summary.terms, contact: templates.data?.[0]?.terms.contact ?? "" };
-  const passOn = () => review.mutate({ call: "recall-review", scope, terms, notice: summary.id });
+  const passOn: IncludeLots = (lots) =>
+    review.mutate({
+      call: "recall-review",
+      scope: { ...scope, subjects: [...scope.subjects, ...lots] },
+      terms,
+      notice: summary.id,
+    });
   const reword = () => openPrefilled(RECALL_KIND, { ...terms, about: scope.subjects, notice: summary.id });
   const isPending = summary.status === "received";
   const buttons = (
     <>
       {isPending && (
         <WhenUnlocked>
-          <Button size="sm" onClick={passOn} loading={review.isPending} data-testid="recall-pass-on">
+          <Button size="sm" onClick={() => passOn([])} loading={review.isPending} data-testid="recall-pass-on">
             {t("recall.pass-on")}
           </Button>
           <SecondaryButton size="sm" onClick={reword}>
@@ -154,7 +162,7 @@ function Notice({ page }: { page: RecallPage }) {
           </SecondaryButton>
         </WhenUnlocked>
       )}
-      <SpreadsheetButton scope={scope} />
+      {scope.subjects.length > 0 && <SpreadsheetButton scope={scope} />}
     </>
   );
   const status = isPending && (
@@ -165,7 +173,7 @@ function Notice({ page }: { page: RecallPage }) {
       </Banner>
     </>
   );
-  return <Frame {...{ page, buttons, status }} />;
+  return <Frame {...{ page, buttons, status }} onInclude={isPending ? passOn : undefined} />;
 }
 
 /** Published pages are files on the firm's own host, and say "no recall" until they are replaced. */
@@ -264,6 +272,15 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const [chosen, setHolder] = useState<RecallHolding | null>(null);
   const holder = [own, ...customers].find((current) => current.id === chosen?.id) ?? chosen;
   const [withdrawn, setWithdrawn] = useState<boolean | null>(null);
+  const extension = useCallMutation<"recall-extend">();
+  const [included, setIncluded] = useState<string[]>([]);
+  // Signing closes the gaps, and so leaves the review.
+  if (extension.data && page.holdings.gaps.some((gap) => isUncertainLot(gap) && included.includes(gap.subject)))
+    return <RecallReviewScreen prepared={extension.data} draft={null} onBack={extension.reset} />;
+  const include: IncludeLots = (subjects) => {
+    setIncluded(subjects);
+    extension.mutate({ call: "recall-extend", id, subjects });
+  };
   const isWithdrawn = stage === "withdrawn";
   const buttons = <RecallButtons page={page} papers={papers} onEnd={setWithdrawn} />;
   const actions = (one: RecallHolding) =>
@@ -291,7 +308,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
       {stage === "open" && (
         <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
       )}
-      <ErrorBanner error={made.error} />
+      <ErrorBanner error={made.error ?? extension.error} />
       {holder && <ProgressDialog {...{ id, holder }} isOwn={holder.id === own.id} onClose={() => setHolder(null)} />}
       {withdrawn !== null && (
         <EndDialog
@@ -302,7 +319,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
       )}
     </>
   );
-  return <Frame {...{ page, buttons, status, actions }} />;
+  return <Frame {...{ page, buttons, status, actions }} onInclude={isWithdrawn ? undefined : include} />;
 }
 
 function EndReview(props: { page: RecallPage; review: Review; withdrawn: boolean; onBack(): void }) {

@@ -159,3 +159,25 @@ it("shows a recall once on a lot that it names and that inherits it", async () =
   expect(banners).toHaveLength(2);
   expect(banners[0]).toHaveTextContent(/It burns.*L-1/);
 });
+
+it("asks about a lot that may be the same, and includes it with one click", async () => {
+  const other = lotRow(1).subject;
+  const gaps = [{ code: "possibly-same-lot", subject: other, number: "K-77/2" } as const];
+  const transport = renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, gaps }) });
+  await userEvent.click(await screen.findByRole("button", { name: "Include lot K-77/2" }));
+  await userEvent.click(screen.getByRole("radio", { name: "Fire or overheating" }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT, other] } }]);
+});
+
+it("reviews the inclusion of a lot in a recall that has begun", async () => {
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
+  const gaps = [{ code: "not-marked", subject: LOT, number: "K-77" }];
+  const page = { summary, scope: { subjects: [LOT] }, holdings: { ...holdings, gaps }, closing: null } as RecallPage;
+  const more = { "recall-case": () => page, "recall-extend": replies["recall-review"] };
+  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  await userEvent.click(await screen.findByTestId("recall-include"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-extend")).toMatchObject([{ id: "1", subjects: [LOT] }]);
+});

@@ -305,7 +305,7 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
       return <Picker {...c} {...among} searchFor={wanted} onPick={(row) => selectSubject(props, row)} />;
     }
     case "subjects":
-      return <SubjectsField {...c} {...among} />;
+      return <SubjectsField {...c} {...among} wholeLots={field.wholeLots} />;
     case "record":
       return <RecordField c={c} field={field} kind={props.kind} detail={props.detail} me={props.me} />;
     case "select":

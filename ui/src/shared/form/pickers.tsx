@@ -120,9 +120,9 @@ const PICKED_CHIPS: Partial<Record<Table, string>> = { products: "active", parti
 const NEWEST_FIRST = { call: "list", sort: "at", descending: true, offset: 0, limit: 30 } as const;
 
 /** The rows with exactly this number, however old, and the newest that contain the text. */
-function useTableSearch(table: Table | undefined, text: string, by?: string) {
+function useTableSearch(table: Table | undefined, text: string, by?: string, wholeLots?: boolean) {
   const chip = (table && PICKED_CHIPS[table]) ?? "all";
-  const request = { ...NEWEST_FIRST, table: table ?? "lots", text, chip, by };
+  const request = { ...NEWEST_FIRST, table: table ?? "lots", text, chip, by, whole_lots: wholeLots };
   const newest = useCall(request, { keepPrevious: true, enabled: table !== undefined });
   const hasMore = text !== "" && (newest.data?.total ?? 0) > NEWEST_FIRST.limit;
   const exact = useCall({ ...request, filter: { numbers: [text] } }, { enabled: table !== undefined && hasMore });
@@ -130,12 +130,12 @@ function useTableSearch(table: Table | undefined, text: string, by?: string) {
   return hasMore ? [exact, newest] : [newest];
 }
 
-function useSubjectSearch(from: readonly Table[], typed: string, by?: string) {
+function useSubjectSearch(from: readonly Table[], typed: string, by?: string, wholeLots?: boolean) {
   const [text] = useDebouncedValue(typed, 150);
   const results = [
-    useTableSearch(from[0], text, by),
-    useTableSearch(from[1], text, by),
-    useTableSearch(from[2], text, by),
+    useTableSearch(from[0], text, by, wholeLots),
+    useTableSearch(from[1], text, by, wholeLots),
+    useTableSearch(from[2], text, by, wholeLots),
   ].flat();
   return {
     rows: results.flatMap((result) => result.data?.rows ?? []),
@@ -171,6 +171,7 @@ export function useRowLabel(): (row: Row) => string {
     joinParts(
       displayNumber(row),
       f.local(row.name),
+      row.type === "lot" && f.local(row.other),
       row.subject.startsWith(ourLots) && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
     );
 }
@@ -202,6 +203,7 @@ interface SubjectControl extends FieldControl {
   /** The name of the goods to look for, shown as the placeholder. */
   searchFor?: LocalText;
   add?: AddOption;
+  wholeLots?: boolean;
 }
 
 export function SubjectField(c: SubjectControl & { placeholder?: string }) {
@@ -213,10 +215,10 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const known = [...c.known, ...picked];
   // A value from a draft has no row yet to take its label from.
   const unknown = value && known.every((row) => row.subject !== value) ? numberIn(value) : "";
-  const { rows, isSearching, hasMore, error } = useSubjectSearch(c.from, text || unknown);
+  const { rows, isSearching, hasMore, error } = useSubjectSearch(c.from, text || unknown, undefined, c.wholeLots);
   // Rows that other fields of the form know would otherwise come before the ones that were searched for.
   const matches = (row: Row) => row.subject === value || label(row).toLowerCase().includes(text.trim().toLowerCase());
-  const all = new Map([...known.filter(matches), ...rows].map((row) => [row.subject, row]));
+  const all = new Map([...(c.wholeLots ? [] : known.filter(matches)), ...rows].map((row) => [row.subject, row]));
   const data = [...all.values()]
     .filter((r) => c.from.includes(tableOf(r)))
     .map((row) => ({ value: row.subject, label: label(row) }));
@@ -245,10 +247,17 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
 }
 
 /** Selects several subjects, listing each on its own line. */
-export function SubjectsField(c: FieldControl & { from: readonly Table[]; known: Row[] }) {
+export function SubjectsField(c: FieldControl & { from: readonly Table[]; known: Row[]; wholeLots?: boolean }) {
   const { t } = useLocale();
   const label = useRowLabel();
   const list = (c.value as string[]) ?? [];
+  // A lot's subject need not hold the number on its cartons.
+  const subjects = list.filter((one) => one.startsWith("lot:") && c.known.every((row) => row.subject !== one));
+  const lots = useCall(
+    { ...NEWEST_FIRST, table: "lots", text: "", chip: "all", limit: 500, filter: { subjects } },
+    { enabled: subjects.length > 0, keepPrevious: true },
+  );
+  const known = [...c.known, ...(lots.data?.rows ?? [])];
   return (
     <div className="sr-stack">
       <SubjectField
@@ -259,10 +268,10 @@ export function SubjectsField(c: FieldControl & { from: readonly Table[]; known:
         set={(next) => next && c.set([...new Set([...list, String(next)])].sort())}
       />
       {list.map((subject) => {
-        const row = c.known.find((r) => r.subject === subject);
+        const row = known.find((r) => r.subject === subject);
         return (
           <div key={subject} className="sr-line sr-picked">
-            <span>{row ? label(row) : numberIn(subject)}</span>
+            <span>{row ? label(c.wholeLots ? { ...row, quantity: null } : row) : numberIn(subject)}</span>
             <ActionIcon
               variant="subtle"
               size="sm"

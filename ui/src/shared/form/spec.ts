@@ -88,6 +88,8 @@ export interface Field {
   optionPrefix?: string;
   /** `subject`, `subjects`: the tables to search. `text`: those whose numbers are suggested, if they are ours. */
   from?: readonly Table[];
+  /** `subjects`: offers a lot once, however many deliveries it has. */
+  wholeLots?: boolean;
   /** `subjects`, `texts`, `list`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
   /** `time`: the time is a deadline, so a date alone means the end of that day. */

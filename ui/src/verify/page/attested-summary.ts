@@ -4,6 +4,7 @@ import { isArray, type Json } from "../canonical";
 import type { Disclosure } from "../disclosure";
 import { numberOf, ownerOf, type SubjectLabel, typeOf } from "./evidence-index";
 import type { JourneyEvent } from "./journey";
+import { cartonNumber } from "./lot-number";
 import type { EvidenceSummary, LotSummary, RecallSummary, ShipmentSummary } from "./summary";
 import type { LocalText, Material, Place, Quantity } from "./values";
 import { asCountry, asList, asLocalText, asMoment, asQuantity, asText, valueAt } from "./values";
@@ -64,7 +65,8 @@ class Facts {
     // An item's number is its product's and its serial number.
     const isPrefixed = typeOf(subject) === "item" && number?.startsWith(`${product}.`);
     const own = isPrefixed ? number?.slice(`${product}.`.length) : number;
-    return { type: typeOf(subject), number: own ?? null, name: asLocalText(valueAt(goods, "name")) };
+    const carton = typeOf(subject) === "lot" ? cartonNumber(asList(valueAt(goods, "publications"))) : null;
+    return { type: typeOf(subject), number: carton ?? own ?? null, name: asLocalText(valueAt(goods, "name")) };
   }
 
   lotOf(subject: string): string | null {

@@ -4,6 +4,7 @@ import type { Json } from "../canonical";
 import type { Evidence, IndexedState } from "../evidence-parser";
 import type { LedgerRecord } from "../record";
 import { partySubject } from "../schema";
+import { cartonNumber } from "./lot-number";
 import { asLocalText, asText, type LocalText, valueAt } from "./values";
 
 /** A subject's display label. Lots and items take their product's name. */
@@ -127,7 +128,12 @@ export class EvidenceIndex {
     const type = typeOf(subject);
     const named = type === "lot" || type === "item" ? this.links(subject, "product")[0] : subject;
     const serial = type === "item" ? asText(valueAt(this.creatingRecord(subject)?.body, "serial")) : null;
-    return { type, number: serial ?? numberOf(subject), name: this.name(named) };
+    const published = type === "lot" ? this.records(subject).filter((one) => kindOf(one).endsWith(".published")) : [];
+    return {
+      type,
+      number: serial ?? cartonNumber(published.map((one) => one.body)) ?? numberOf(subject),
+      name: this.name(named),
+    };
   }
 
   /**

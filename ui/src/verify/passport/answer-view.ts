@@ -5,7 +5,7 @@ import { element } from "../page/dom";
 import { asLocalText, asMoment, valueAt } from "../page/values";
 import type { Answer } from "./answer";
 import type { ServerReport } from "./data";
-import { listAt, lotNumber, ownNumber, textAt } from "./goods";
+import { formerLotNumbers, listAt, lotNumber, ownNumber, textAt } from "./goods";
 import { card, icon, materialName, paragraph, placeName, type View } from "./parts";
 import { joined, type Translator } from "./translator";
 import type { Trust } from "./trust";
@@ -132,6 +132,7 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
       ? ["materials", names.length > FIRST_MATERIALS ? `${first} …` : first]
       : ["description", description],
     ["day", at && translator.day(at.time, at.offset)],
+    ["expires", translator.day(textAt(goods.published("expiry")[0], "day"))],
   ];
 }
 
@@ -139,6 +140,7 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
   const { translator, goods } = view;
   const numbers = [
     goods.lot === null ? ["article", ownNumber(goods.product)] : ["lot", lotNumber(goods.lot)],
+    ["former", formerLotNumbers(goods.lot, view.data).join(", ")],
     ["serial", serial?.slice(0, 40)],
     ["gtin", textAt(goods.product, "code")?.replace(/^gs1:01\/0?/, "")],
   ].flatMap(([name, value]) =>

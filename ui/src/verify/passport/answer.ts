@@ -1,7 +1,7 @@
 // Answers a label as genuine, copied, recalled, destroyed or unknown.
 
 import type { FetchFile, PageData } from "./data";
-import { decoded, listAt, lotNumber, VerifiedGoods } from "./goods";
+import { decoded, formerLotNumbers, listAt, lotNumber, VerifiedGoods } from "./goods";
 import { findUnit } from "./serials";
 
 type LabelVerdict = "genuine" | "copied" | "recalled" | "destroyed" | "unknown";
@@ -38,7 +38,8 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   const shown = VerifiedGoods.verify(data.evidence);
   if (shown === null) return unknown("altered");
   // A host may answer with another lot's page, for example if it ignores case.
-  if (label.lot !== null && label.lot !== lotNumber(shown.lot)) return unknown("no-record");
+  const numbers = [lotNumber(shown.lot), ...formerLotNumbers(shown.lot, data)];
+  if (label.lot !== null && !numbers.includes(label.lot)) return unknown("no-record");
   const goods = serial === null ? shown : await findUnit(shown, serial, data, fetchFile).catch(() => undefined);
   if (goods === undefined) return unknown("unreachable", shown);
   if (goods === null) return unknown("no-serial", shown);

@@ -27,6 +27,7 @@ export type PageData = {
   readonly picture?: string;
   readonly places?: Readonly<Record<string, PagePlace>>;
   readonly headings?: Readonly<Record<string, LocalText>>;
+  readonly former_numbers?: readonly string[];
   readonly serial?: string | null;
   readonly proofs?: readonly LeafProof[];
   readonly has_list_files?: boolean;

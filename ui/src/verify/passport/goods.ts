@@ -5,7 +5,9 @@ import { isArray, type Json } from "../canonical";
 import { type Report, verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { ownerOf, typeOf } from "../page/evidence-index";
+import { cartonNumber, formerNumbers } from "../page/lot-number";
 import { asList, asLocalText, asText, type LocalText, valueAt } from "../page/values";
+import type { PageData } from "./data";
 
 export const textAt = (value: Json | undefined, ...path: readonly string[]) => asText(valueAt(value, ...path));
 export const listAt = (value: Json | undefined, ...path: readonly string[]) => asList(valueAt(value, ...path));
@@ -113,9 +115,18 @@ export class VerifiedGoods {
   }
 }
 
-/** A lot's number as labels show it: without the article number that tells it from the lots of other products. */
+/** A lot's number as labels show it: the published one, or else the stored one without its article number. */
 export function lotNumber(lot: Json): string | null {
+  const published = cartonNumber(listAt(lot, "publications"));
+  if (published !== null) return published;
   const article = decoded(textAt(lot, "product")?.split(":").at(-1) ?? "");
   const [number, suffix] = [ownNumber(lot), ` (${article})`];
   return number?.endsWith(suffix) ? number.slice(0, -suffix.length) : number;
+}
+
+/** The numbers that older labels of a lot show. */
+export function formerLotNumbers(lot: Json, data: PageData): string[] {
+  const stated = Array.isArray(data.former_numbers) ? data.former_numbers.map(String) : [];
+  const all = new Set([...formerNumbers(listAt(lot, "publications")), ...stated]);
+  return [...all].filter((number) => number !== lotNumber(lot));
 }

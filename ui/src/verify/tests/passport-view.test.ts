@@ -1,8 +1,9 @@
 // Tests the passport page's form for the hidden code and its recall notice.
 
-// @vitest-environment jsdom
 import { expect, test } from "vitest";
-import { codeView, recallView, verdictView } from "../passport/answer-view";
+// @vitest-environment jsdom
+import type { Json } from "../canonical";
+import { codeView, recallView, summaryView, verdictView } from "../passport/answer-view";
 import { VerifiedGoods } from "../passport/goods";
 import { Translator } from "../passport/translator";
 import { readSample } from "./samples";
@@ -49,4 +50,19 @@ test("a label whose code was used before is not called genuine", () => {
       ?.textContent;
   });
   expect(titles).toEqual(["Genuine", "Code already used"]);
+});
+
+test("a renumbered lot shows both numbers and its expiry date", () => {
+  const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
+  if (goods === null) throw new Error("the evidence is refused");
+  const object = (members: Record<string, Json>) => new Map(Object.entries(members));
+  (goods.lot as Map<string, Json>).set("publications", [
+    object({ topic: "lot-number", value: object({ number: "L1X", former: ["L1"] }) }),
+    object({ topic: "lot-number", material: object({}), value: object({ number: "YARN" }) }),
+    object({ topic: "expiry", value: object({ day: "2028-03-01" }) }),
+  ]);
+  const answer = { verdict: "genuine", why: "lot", goods, serial: null, also: [] } as const;
+  const card = summaryView({ translator, goods, data: {} }, answer);
+  const texts = ["#lot b", "#former b", "#fact-expires"].map((part) => card.querySelector(part)?.textContent);
+  expect(texts).toEqual(["L1X", "L1", "1 Mar 2028"]);
 });

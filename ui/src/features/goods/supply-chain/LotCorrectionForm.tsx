@@ -27,6 +27,7 @@ const fieldsOf = (lot: LotView): Field[] => [
   { path: "origin", type: "country", optional: lot.origin === null },
   { path: "place", type: "place", site: true },
   AT,
+  { path: "expires", type: "day", optional: true },
   ...(lot.inputs.length > 0 ? [] : [MAKER]),
   { path: "note", type: "text", optional: true, wide: true, label: "stock.public-reason" },
 ];
@@ -51,7 +52,8 @@ function CorrectionForm(props: { page: FormPageProps; detail: Detail; lot: LotVi
   const { page, detail, lot } = props;
   const { t } = useLocale();
   const fields = fieldsOf(lot);
-  const current = () => toFormValues(fields, { ...lot, quantity: lot.made } as unknown as Body);
+  const current = () =>
+    toFormValues(fields, { ...lot, quantity: lot.made, expires: detail.expires } as unknown as Body);
   const state = useCallForm(page.form.kind, { about: lot.subject }, page.draft, () =>
     resumeDraft(props.saved, current()),
   );
@@ -59,7 +61,7 @@ function CorrectionForm(props: { page: FormPageProps; detail: Detail; lot: LotVi
   const { body, problems } = assembleBody(fields, values);
   const opened = assembleBody(fields, values.opened as FormValues).body;
   const changed = fields.filter(({ path }) => path !== "note" && comparable(body, path) !== comparable(opened, path));
-  const stated: Body = { maker: { party: lot.owner }, ...body };
+  const stated: Body = { maker: { party: lot.owner }, ...body, expires: String(body.expires ?? "").slice(0, 10) };
   const details = Object.fromEntries(changed.map(({ path }) => [path, stated[path]])) as LotDetails;
   const reason = body.note as string | undefined;
   const processing = lot.inputs[0]?.record;
@@ -71,8 +73,13 @@ function CorrectionForm(props: { page: FormPageProps; detail: Detail; lot: LotVi
       request={problems.length ? null : { call: "review-lot-correction", lot: lot.subject, details, reason }}
       error={state.refused[0]}
       nextSubject={({ records }) =>
-        records.flatMap(({ subjects }) => subjects).find((row) => row.type === "lot" && row.number === details.number)
-          ?.subject
+        // Only a replacement makes a lot, and it does so before all that it enters again.
+        records
+          .find(
+            ({ payload }) => payload.kind === "supply-chain.lot-made.1" || payload.kind === "supply-chain.processed.1",
+          )
+          ?.subjects.find((row) => row.type === "lot" && row.number.startsWith(details.number ?? lot.number))
+          ?.subject ?? lot.subject
       }
     >
       <Fields

@@ -17,7 +17,9 @@ interface SummaryProps {
 function Lots({ reviewed }: Pick<SummaryProps, "reviewed">) {
   const { t, f } = useLocale();
   const { made, list, review } = reviewed;
-  const used = new Set(list.ranges.flatMap((range) => range.contents.flatMap((one) => one.goods.map(shortId))));
+  const contents = list.ranges.flatMap((range) => range.contents);
+  const numbers = new Map(contents.flatMap((one) => one.lot_numbers ?? []));
+  const used = new Set(contents.flatMap((one) => one.goods.map((goods) => numbers.get(goods) ?? shortId(goods))));
   for (const lot of made) used.delete(lot.number);
   const packs = review.records.some((record) => record.payload.kind === "logistics.packed.1");
   return (
