@@ -28,6 +28,7 @@ const SCREENS: Record<string, Screens> = {
     forms: ["marketplace.certif"],
   },
   epcis: { routes: ["epc"], subjects: ["event"] },
+  "lot-numbers": { forms: ["supply-chain.corrected"] },
   recall: { routes: ["recall", "goods/recalls"], forms: ["supply-chain.recall"] },
   buyer: {
     routes: ["market", "verify"],
