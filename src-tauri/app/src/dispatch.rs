@@ -75,6 +75,7 @@ route!(
     trade::marketplace::calls,
     trade::packing::calls,
     trade::papers::calls,
+    trade::returns::calls,
     trade::sales::calls,
     parcels::orders::calls,
     shipping::bulk::calls,

@@ -16,4 +16,5 @@ pub mod marketplace;
 pub mod packing;
 pub mod papers;
 pub mod pricing;
+pub mod returns;
 pub mod sales;

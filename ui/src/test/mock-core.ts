@@ -312,6 +312,8 @@ function cannedKeysReply(request: Call): unknown {
       return { notes: [], readers: [] };
     case "temperature":
       return { limits: null, series: [], incomplete: false, readers: [], file: null };
+    case "supplier-returnable":
+      return { goods: [], returns: [] };
     case "stock-movements":
       return { total: 0, rows: [] };
     case "serials":

@@ -69,7 +69,7 @@ impl Count {
 }
 
 /// The state of a lot with the outbox applied, or as it is disclosed.
-pub(super) fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
+pub fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
     match serials::query::state(workspace, lot)?.as_deref() {
         Some(State::Lot(state)) => Ok(state.clone()),
         _ => Err(ErrorCode::UnknownSubject.at("lot").with("value", lot)),

@@ -9,13 +9,13 @@ use goods::supply_chain::stock::on_hand;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::plan::plan_of;
-use systems::logistics::records::{Arrived, Content, CustodyStated, Delivered, Leg, Package, Packed, ShipmentPlanned};
+use systems::logistics::records::{Content, CustodyStated, ShipmentPlanned};
 use systems::logistics::state::Stage;
 use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::shared::stock::received;
-use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use systems::{Payload, State};
 use trade::consumers::types::ConsumerOrder;
+use trade::returns::shipment::{self, Return, delivery};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
@@ -25,8 +25,6 @@ use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 
 const PIECE: i64 = 1_000_000;
-/// Code points of an order's number that its return shipments repeat.
-const STEM_CHARS: usize = 54;
 
 /// Millionths of a lot.
 #[derive(Default)]
@@ -76,86 +74,28 @@ fn by_lot(
     Ok(lots)
 }
 
-/// Two devices choose the same number, so only one of them books the return.
-fn next_shipment(workspace: &Workspace, order: &Subject) -> Result<Subject> {
-    let (stem, mut suffix) = (number_of(order).chars().take(STEM_CHARS).collect::<String>(), 0_u32);
-    loop {
-        suffix += 1;
-        let shipment = Subject::owned("shipment", &workspace.party(), &format!("{stem}-R{suffix}"));
-        let shipment = shipment.map_err(UserError::bad_reply)?;
-        if workspace.pending_state(&shipment)?.is_none() {
-            return Ok(shipment);
+/// The return of these lots from a parcel.
+fn return_of(lots: BTreeMap<(Subject, Unit), Back>, parcel: &Subject, plan: ShipmentPlanned, at: EventTime) -> Return {
+    let mut goods = Vec::new();
+    let mut write_offs = Vec::new();
+    for ((lot, unit), back) in lots {
+        if back.written_off > 0 {
+            write_offs.push((lot.clone(), Quantity::from_millionths(back.written_off, unit)));
         }
+        goods.push(Content {
+            subject: lot,
+            quantity: Quantity::from_millionths(back.all, unit),
+            received_in: Some(parcel.clone()),
+        });
     }
-}
-
-fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime) -> [Payload; 2] {
-    let (shipment, place, at) = (shipment.clone(), leg.to.clone(), at.clone());
-    let arrived = Arrived {
-        shipment: shipment.clone(),
-        place: place.clone(),
-        at: at.clone(),
-        mode: leg.mode,
-        reported: Some(true),
-    };
-    [
-        Payload::Arrived(arrived),
-        Payload::Delivered(Delivered {
-            shipment,
-            place,
-            at,
-            packages: 1,
-        }),
-    ]
-}
-
-/// The packing and delivery of the return shipment, and the write-offs.
-fn journey(
-    lots: &BTreeMap<(Subject, Unit), Back>,
-    parcel: &Subject,
-    shipment: &Subject,
-    home: &Leg,
-    at: &EventTime,
-) -> Vec<Payload> {
-    let contents = lots.iter().map(|((lot, unit), back)| Content {
-        subject: lot.clone(),
-        quantity: Quantity::from_millionths(back.all, *unit),
-        received_in: Some(parcel.clone()),
-    });
-    let package = Package {
-        mark: "1".to_owned(),
-        kind: "BX".to_owned(),
-        contents: contents.collect(),
-        gross_grams: None,
-        count: None,
-    };
-    let mut payloads = vec![Payload::Packed(Packed {
-        shipment: shipment.clone(),
-        packages: vec![package],
-        place: home.from.clone(),
-        at: at.clone(),
-        reserved: None,
-    })];
-    payloads.extend(delivery(shipment, home, at));
-    for ((lot, unit), back) in lots.iter().filter(|(_, back)| back.written_off > 0) {
-        payloads.push(Payload::StockAdjusted(StockAdjusted {
-            lot: lot.clone(),
-            received_in: Some(shipment.clone()),
-            reservations: None,
-            reason: AdjustmentReason::Scrap,
-            change: Quantity::from_millionths(-back.written_off, *unit),
-            on_hand: None,
-            counted: None,
-            booked: None,
-            surplus: None,
-            // After the receipt in the list of movements.
-            at: EventTime {
-                time: at.time.plus_millis(1_000),
-                ..at.clone()
-            },
-        }));
+    Return {
+        plan,
+        at,
+        package_kind: "BX",
+        goods,
+        notes: Vec::new(),
+        write_offs,
     }
-    payloads
 }
 
 /// The stocks that can take goods of an unknown lot, by the lot's number: ours, and received ones that are on hand.
@@ -228,22 +168,16 @@ pub(super) fn bring_back(
     else {
         return Err(ErrorCode::UnknownSubject.with("value", parcel));
     };
-    let home = Leg {
-        from: out.to.clone(),
-        to: out.from.clone(),
-        mode: out.mode,
-        departs: None,
-        arrives: None,
-    };
+    let home = shipment::way_back(std::slice::from_ref(out))?;
     let at = EventTime {
         time: state.last.map_or(entry.at, |last| last.max(entry.at)),
         zone: start_of(today(workspace))?.zone,
     };
     // Goods leave only a shipment that has ended. An undelivered one ends with the shop, at our own place.
-    let mut payloads = match (state.stage, entry.reason) {
+    let payloads = match (state.stage, entry.reason) {
         (Stage::Delivered, _) => Vec::new(),
         (_, ParcelReturnReason::Undelivered) => {
-            let [arrived, delivered] = delivery(parcel, &home, &at);
+            let [arrived, delivered] = delivery(parcel, &home, &at, 1);
             let taken = CustodyStated {
                 shipment: parcel.clone(),
                 from: state.holder.clone(),
@@ -254,29 +188,24 @@ pub(super) fn bring_back(
             };
             vec![arrived, Payload::CustodyStated(taken), delivered]
         }
-        _ => delivery(parcel, out, &at).into(),
+        _ => delivery(parcel, out, &at, 1).into(),
     };
-    let shipment = next_shipment(workspace, &order.order)?;
-    payloads.push(Payload::ShipmentPlanned(ShipmentPlanned {
-        number: number_of(&shipment),
+    let (_, subject) = shipment::numbered_after(workspace, &order.order)?;
+    let plan = ShipmentPlanned {
+        number: number_of(&subject),
         consignor: plan.consignee.clone(),
         consignee: PartyRef::Party(workspace.party()),
-        legs: vec![home.clone()],
+        legs: vec![home],
         orders: None,
         due: None,
         eta: None,
         ..plan.clone()
-    }));
-    payloads.extend(journey(
-        &by_lot(&pending, order, parcel, entry)?,
-        parcel,
-        &shipment,
-        &home,
-        &at,
-    ));
+    };
+    let back = return_of(by_lot(&pending, order, parcel, entry)?, parcel, plan, at);
     let mut records = Vec::new();
     for payload in payloads {
         records.extend(steps.add(workspace, vec![(payload, PrivateValues::new())])?);
     }
+    records.extend(shipment::book(workspace, steps, back)?);
     Ok(records)
 }

@@ -1,5 +1,4 @@
-//! Books what a customer without a key has sent back. It comes by an ordinary shipment, so the goods keep their lots,
-//! and stock and recalls see them return.
+//! Finds and checks what a customer without a key sends back.
 
 use super::change::{add_step, has_set_3};
 use super::order::{load_order, missing};
@@ -9,28 +8,22 @@ use crate::billing::query::return_shipments::kept_goods;
 use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
 use crate::packing::query::shipped_of;
+use crate::returns::shipment::{self, Return};
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result, UserError};
+use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::Payload;
-use systems::logistics::records::{Arrived, Content, Delivered, Leg, Package, Packed, ShipmentPlanned, count_packages};
-use systems::marketplace::view::ReturnStatus;
-use systems::shared::goods::{EventTime, PartyRef, Quantity};
+use systems::logistics::records::Content;
+use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::stock::received;
-use systems::view::{OrderView, ShipmentView, Stage};
+use systems::view::Stage;
 use workspace::open_ledger::Workspace;
-use workspace::query::days::{start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
-use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::Review;
-
-/// Contents of one package on the ledger.
-const LOTS_PER_PACKAGE: usize = 30;
 
 /// The lots of an order's products that have left for a customer without a key and have not come back.
 pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<ReturnableLot>> {
@@ -47,7 +40,7 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<R
             continue;
         }
         let kept = kept_goods(&shipped, back.as_ref(), &shipment);
-        catalogue.add_packages(&pending, &sent.packages)?;
+        catalogue.add_shipment(&pending, &shipment, &sent.packages)?;
         let contents = sent.packages.iter().flat_map(|package| &package.contents);
         let lots = contents.filter(|content| content.subject.type_name() == "lot");
         for (lot, unit) in BTreeMap::from_iter(lots.map(|content| (&content.subject, content.quantity.unit))) {
@@ -100,95 +93,22 @@ fn check_goods(goods: &[Content], returnable: &[ReturnableLot]) -> Result<()> {
     Ok(())
 }
 
-/// The plan of the way back. It names the order only for a requested return, which it can then settle.
-fn plan(workspace: &Workspace, order: &OrderView, sent: &ShipmentView, home: Leg) -> Result<ShipmentPlanned> {
-    let is_requested = order
-        .returns
-        .iter()
-        .any(|request| matches!(request.standing, ReturnStatus::Asked | ReturnStatus::Agreed));
-    Ok(ShipmentPlanned {
-        number: next_number(workspace)?,
-        consignor: sent.consignee.clone(),
-        consignee: order.seller.clone(),
-        legs: vec![home],
-        container: None,
-        tracking: None,
-        due: None,
-        orders: is_requested.then_some(vec![parse_subject(&order.subject)?]),
-        more_containers: None,
-        bill_of_lading: None,
-        reference: Some(order.number.clone()),
-        carrier: None,
-        conveyance: None,
-        eta: None,
-        cargo: None,
-    })
-}
-
-/// The return shipment from its plan to its delivery.
-fn journey(workspace: &Workspace, order: &OrderView, sent: &ShipmentView, goods: &[Content]) -> Result<[Payload; 4]> {
-    let (first, last) = sent.legs.first().zip(sent.legs.last()).ok_or(ErrorCode::BadRecord)?;
-    let home = Leg {
-        from: last.to.clone(),
-        to: first.from.clone(),
-        mode: last.mode,
-        departs: None,
-        arrives: None,
-    };
-    let plan = plan(workspace, order, sent, home.clone())?;
-    let shipment = Subject::owned("shipment", &workspace.party(), &plan.number).map_err(UserError::bad_reply)?;
-    let at = EventTime {
-        time: workspace.clock.now(),
-        zone: start_of(today(workspace))?.zone,
-    };
-    let packages = goods
-        .chunks(LOTS_PER_PACKAGE)
-        .zip(1_u32..)
-        .map(|(contents, mark)| Package {
-            mark: mark.to_string(),
-            kind: "CT".to_owned(),
-            contents: contents.to_vec(),
-            gross_grams: None,
-            count: None,
-        });
-    let packed = Packed {
-        shipment: shipment.clone(),
-        packages: packages.collect(),
-        place: home.from,
-        at: at.clone(),
-        reserved: None,
-    };
-    let arrived = Arrived {
-        shipment: shipment.clone(),
-        place: home.to.clone(),
-        at: at.clone(),
-        mode: home.mode,
-        reported: Some(true),
-    };
-    let delivered = Delivered {
-        shipment,
-        place: home.to,
-        at,
-        packages: count_packages(&packed.packages),
-    };
-    Ok([
-        Payload::ShipmentPlanned(plan),
-        Payload::Packed(packed),
-        Payload::Arrived(arrived),
-        Payload::Delivered(delivered),
-    ])
-}
-
 pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content]) -> Result<Review> {
     check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
-    let (view, status) = (load_order(workspace, order)?, names::row(workspace, order)?.status);
-    let payloads = journey(workspace, &view, &sent, goods)?;
+    let view = load_order(workspace, order)?;
+    let status = names::row(workspace, order)?.status;
+    let back = Return {
+        plan: shipment::plan_to_seller(&view, &sent, next_number(workspace)?)?,
+        at: shipment::now(workspace)?,
+        package_kind: "CT",
+        goods: goods.to_vec(),
+        notes: Vec::new(),
+        write_offs: Vec::new(),
+    };
     let mut steps = Correction::begin(None)?;
-    for payload in payloads {
-        steps.add(workspace, vec![(payload, PrivateValues::new())])?;
-    }
+    shipment::book(workspace, &mut steps, back)?;
     // That status rests on what its shipments hold, so the order would otherwise await the returned goods again.
     if status == "delivered" && has_set_3(workspace) {
         add_step(workspace, &mut steps, &view, OrderStep::Close)?;

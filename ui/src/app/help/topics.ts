@@ -75,6 +75,7 @@ const SCREENS: Record<string, Screens> = {
   finance: { routes: ["credit"], subjects: ["credit", "inquiry", "guarantee", "finance"], forms: ["credit."] },
   lending: { routes: ["credit/loans", "credit/book"], subjects: ["loan"], forms: ["credit.loan"] },
   import: { routes: ["import"] },
+  "supplier-returns": { routes: ["orders/send-back", "orders/scrap"] },
   "partner-files": { routes: ["orders/supplier-invoices"] },
   status: { routes: ["status"] },
   feeds: { routes: ["feeds"] },

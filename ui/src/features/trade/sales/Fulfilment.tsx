@@ -15,6 +15,7 @@ import { latenessOf, RowStates, StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { useReturns } from "../billing/OrderBilling";
+import { SupplierReturns } from "../returns/SupplierReturns";
 import { AfterRefund, BookReturn } from "./AfterRefund";
 import { isMoving } from "./Lines";
 
@@ -157,6 +158,16 @@ function ReturnShipmentItem({ detail, view, back }: { detail: Detail; view: Orde
 }
 
 export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView }) {
+  const isPurchase = useSession().party === idOf(view.buyer);
+  return (
+    <>
+      {isPurchase && view.shipments.length > 0 && <SupplierReturns order={view.subject} />}
+      <ReturnList detail={detail} view={view} />
+    </>
+  );
+}
+
+function ReturnList({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
   const hasArrived = detail.row.status === "delivered" || view.shipments.some((sent) => sent.arrived || sent.counted);
   const mayBook = useSession().party === idOf(view.seller) && hasArrived;

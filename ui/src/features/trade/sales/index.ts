@@ -14,6 +14,7 @@ const OrdersDetail = lazyComponent(async () => (await import("./Detail")).Orders
 
 const OrderStepPage = lazyComponent(async () => (await import("./OrderSteps")).OrderStepPage);
 const ReturnedGoodsPage = lazyComponent(async () => (await import("./ReturnedGoods")).ReturnedGoodsPage);
+const SendBackPage = lazyComponent(async () => (await import("../returns/SendBack")).SendBackPage);
 const SupplierInvoicesPage = lazyComponent(
   async () => (await import("../billing/SupplierInvoices")).SupplierInvoicesPage,
 );
@@ -25,6 +26,8 @@ export const orders = {
     "orders/step": ({ query }) =>
       createElement(OrderStepPage, { step: query.get("step") as OrderStep, orders: query.get("orders") ?? "" }),
     "orders/return": ({ query }) => createElement(ReturnedGoodsPage, { order: query.get("order") ?? "" }),
+    "orders/send-back": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: false }),
+    "orders/scrap": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: true }),
     "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
     "orders/price-lists": () => createElement(PriceListsPage),
   },

@@ -1,0 +1,109 @@
+//! Finds what we still hold of a purchase, and the shipments that have taken goods back to its supplier.
+
+use super::shipment::numbered_after;
+use super::types::{PurchasedStock, SupplierReturn, SupplierReturnable};
+use crate::sales::order::load_order;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::articles::stock_product;
+use goods::supply_chain::counts::{Stock, lot_state};
+use goods::supply_chain::{inbound, receipts};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::view::{OrderView, Stage};
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+
+pub(super) fn load_purchase(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
+    let view = load_order(workspace, order)?;
+    if names::resolve(workspace, &view.buyer)? != PartyRef::Party(workspace.party()) {
+        return Err(ErrorCode::StockReturnNotBuyer.at("order").with("value", &view.number));
+    }
+    Ok(view)
+}
+
+/// The stocks that a shipment has brought for a purchase.
+fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> Result<BTreeSet<Stock>> {
+    let mut all = receipts::read(pending, delivery)?.into_iter();
+    if let Some(receipt) = all.find(|receipt| receipt.order == *order) {
+        return Ok(receipt.lines.iter().map(receipts::ReceiptLine::stock).collect());
+    }
+    Ok(BTreeSet::new())
+}
+
+fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
+    let state = pending.signed_state(delivery)?;
+    Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage == Stage::Delivered))
+}
+
+/// None if nothing of it is left.
+fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Result<Option<PurchasedStock>> {
+    let lot = lot_state(pending.workspace, &stock.lot)?;
+    let withheld = receipts::withheld(pending, &stock)?;
+    let held = receipts::ledger_balance(pending, &stock)? - withheld.missing;
+    if lot.void || held <= 0 {
+        return Ok(None);
+    }
+    let rejected = withheld.rejected.min(held);
+    let product = lot.links.iter().find(|link| link.type_name() == "product");
+    let product = product.map(|product| stock_product(pending, delivery, &stock.lot, product));
+    Ok(Some(PurchasedStock {
+        delivery: delivery.clone(),
+        number: number_of(&stock.lot),
+        article: product.transpose()?.as_ref().map(number_of).unwrap_or_default(),
+        rejected: Quantity::from_millionths(rejected, lot.unit),
+        accepted: Quantity::from_millionths(held - rejected, lot.unit),
+        awaits_delivery: stock.received_in.is_some() && !is_with_us(pending, delivery)?,
+        lot: stock.lot,
+        received_in: stock.received_in,
+    }))
+}
+
+pub(super) fn held_goods(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<PurchasedStock>> {
+    let subject = parse_subject(&order.subject)?;
+    let mut found = Vec::new();
+    for tracked in &order.shipments {
+        let delivery = parse_subject(&tracked.subject)?;
+        for stock in stocks_of(pending, &subject, &delivery)? {
+            found.extend(describe(pending, &delivery, stock)?);
+        }
+    }
+    Ok(found)
+}
+
+/// None if the shipment is void, or belongs to another firm's order with the same number.
+fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -> Result<Option<SupplierReturn>> {
+    let records = pending
+        .find_with_outbox(shipment)?
+        .map(|found| found.records)
+        .unwrap_or_default();
+    let plan = records
+        .iter()
+        .find(|decoded| matches!(&decoded.payload, Payload::ShipmentPlanned(plan) if plan.consignee == order.seller));
+    let mut goods = Vec::new();
+    for (lot, (millionths, unit)) in inbound::packed_lots(shipment, &records) {
+        goods.push((number_of(&lot), Quantity::from_millionths(millionths, unit)));
+    }
+    Ok(plan.filter(|_| !goods.is_empty()).map(|plan| SupplierReturn {
+        subject: shipment.to_string(),
+        number: number_of(shipment),
+        record: plan.stored.record.id().to_string(),
+        goods,
+    }))
+}
+
+pub(super) fn read(workspace: &Workspace, order: &Subject) -> Result<SupplierReturnable> {
+    let view = load_purchase(workspace, order)?;
+    let pending = PendingView::new(workspace);
+    let mut returns = Vec::new();
+    for shipment in numbered_after(workspace, order)?.0 {
+        returns.extend(sent_back(&pending, &view, &shipment)?);
+    }
+    Ok(SupplierReturnable {
+        goods: held_goods(&pending, &view)?,
+        returns,
+    })
+}

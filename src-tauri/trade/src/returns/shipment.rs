@@ -1,0 +1,197 @@
+//! Books a return in either direction. It is an ordinary shipment, so the goods keep their lots, and stock and recalls
+//! follow them.
+
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::counts::Stock;
+use goods::supply_chain::suppliers::own_subject;
+use ledger::{Hash, Subject};
+use systems::Payload;
+use systems::logistics::records::{
+    Arrived, Content, Delivered, Departed, Leg, Package, Packed, ShipmentPlanned, count_packages,
+};
+use systems::marketplace::view::ReturnStatus;
+use systems::shared::goods::{EventTime, PartyRef, Quantity};
+use systems::shared::stock::received;
+use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
+use systems::view::{OrderView, ShipmentView};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{start_of, today};
+use workspace::query::names::number_of;
+use workspace::reads::Lookups;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::correction::Correction;
+
+/// Contents of one package on the ledger.
+const LOTS_PER_PACKAGE: usize = 30;
+/// Code points of an order's number that its return shipments repeat.
+const STEM_CHARS: usize = 54;
+/// Puts a write-off after the arrival in the list of movements.
+const WRITE_OFF_DELAY_MILLIS: i64 = 1_000;
+
+/// Goods that go back.
+pub struct Return {
+    /// With the one leg of the way back.
+    pub plan: ShipmentPlanned,
+    pub at: EventTime,
+    /// UN/ECE Recommendation 21.
+    pub package_kind: &'static str,
+    pub goods: Vec<Content>,
+    /// Sealed details that the packing needs.
+    pub notes: Vec<Change>,
+    /// What is scrapped of each lot once it is back with us.
+    pub write_offs: Vec<(Subject, Quantity)>,
+}
+
+/// The shipments that are numbered as returns of an order, and the next one. Two computers choose the same, so only one
+/// of them books a return that both have entered.
+pub fn numbered_after(workspace: &Workspace, order: &Subject) -> Result<(Vec<Subject>, Subject)> {
+    let stem: String = number_of(order).chars().take(STEM_CHARS).collect();
+    let mut used = Vec::new();
+    loop {
+        let shipment = own_subject(workspace, "shipment", &format!("{stem}-R{}", used.len() + 1))?;
+        if workspace.pending_state(&shipment)?.is_none() {
+            return Ok((used, shipment));
+        }
+        used.push(shipment);
+    }
+}
+
+pub(crate) fn now(workspace: &Workspace) -> Result<EventTime> {
+    Ok(EventTime {
+        time: workspace.clock.now(),
+        zone: start_of(today(workspace))?.zone,
+    })
+}
+
+/// From the end of a route to its start.
+pub fn way_back(route: &[Leg]) -> Result<Leg> {
+    let (first, last) = route.first().zip(route.last()).ok_or(ErrorCode::BadRecord)?;
+    Ok(Leg {
+        from: last.to.clone(),
+        to: first.from.clone(),
+        mode: last.mode,
+        departs: None,
+        arrives: None,
+    })
+}
+
+/// The plan that takes goods of a delivery back to the seller. It names the order only for a requested return, which
+/// it can then settle.
+pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number: String) -> Result<ShipmentPlanned> {
+    let is_requested = order
+        .returns
+        .iter()
+        .any(|request| matches!(request.standing, ReturnStatus::Asked | ReturnStatus::Agreed));
+    Ok(ShipmentPlanned {
+        number,
+        consignor: delivery.consignee.clone(),
+        consignee: order.seller.clone(),
+        legs: vec![way_back(&delivery.legs)?],
+        container: None,
+        tracking: None,
+        due: None,
+        orders: is_requested.then_some(vec![parse_subject(&order.subject)?]),
+        more_containers: None,
+        bill_of_lading: None,
+        reference: Some(order.number.clone()),
+        carrier: None,
+        conveyance: None,
+        eta: None,
+        cargo: None,
+    })
+}
+
+/// The arrival and delivery of a shipment at the end of a leg.
+pub fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime, packages: u32) -> [Payload; 2] {
+    let arrived = Arrived {
+        shipment: shipment.clone(),
+        place: leg.to.clone(),
+        at: at.clone(),
+        mode: leg.mode,
+        reported: Some(true),
+    };
+    let delivered = Delivered {
+        shipment: shipment.clone(),
+        place: leg.to.clone(),
+        at: at.clone(),
+        packages,
+    };
+    [Payload::Arrived(arrived), Payload::Delivered(delivered)]
+}
+
+/// The record that scraps a part of a stock.
+pub(super) fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantity, at: EventTime) -> Result<Change> {
+    let reservations = Lookups::run(|lookups| {
+        let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));
+        received(&workspace.party(), stock.received_in.as_ref()?, &stock.lot, &lookup)?.1
+    })?;
+    let entry = StockAdjusted {
+        lot: stock.lot.clone(),
+        received_in: stock.received_in.clone(),
+        reservations,
+        reason: AdjustmentReason::Scrap,
+        change: Quantity::from_millionths(-quantity.millionths_in(quantity.unit), quantity.unit),
+        on_hand: None,
+        counted: None,
+        booked: None,
+        surplus: None,
+        at,
+    };
+    Ok((Payload::StockAdjusted(entry), PrivateValues::new()))
+}
+
+/// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
+pub fn book(workspace: &Workspace, steps: &mut Correction, back: Return) -> Result<Vec<Hash>> {
+    let shipment = own_subject(workspace, "shipment", &back.plan.number)?;
+    let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;
+    let packages = back
+        .goods
+        .chunks(LOTS_PER_PACKAGE)
+        .zip(1_u32..)
+        .map(|(contents, mark)| Package {
+            mark: mark.to_string(),
+            kind: back.package_kind.to_owned(),
+            contents: contents.to_vec(),
+            gross_grams: None,
+            count: None,
+        });
+    let packed = Packed {
+        shipment: shipment.clone(),
+        packages: packages.collect(),
+        place: leg.from.clone(),
+        at: back.at.clone(),
+        reserved: None,
+    };
+    let journey = if back.plan.consignee == PartyRef::Party(workspace.party()) {
+        delivery(&shipment, &leg, &back.at, count_packages(&packed.packages)).into()
+    } else {
+        vec![Payload::Departed(Departed {
+            shipment: shipment.clone(),
+            place: leg.from,
+            at: back.at.clone(),
+            mode: leg.mode,
+            conveyance: None,
+            seals: Vec::new(),
+            reported: None,
+        })]
+    };
+    let mut records = steps.add(
+        workspace,
+        vec![(Payload::ShipmentPlanned(back.plan), PrivateValues::new())],
+    )?;
+    records.extend(steps.add(workspace, back.notes)?);
+    for payload in std::iter::once(Payload::Packed(packed)).chain(journey) {
+        records.extend(steps.add(workspace, vec![(payload, PrivateValues::new())])?);
+    }
+    for (lot, quantity) in &back.write_offs {
+        let at = EventTime {
+            time: back.at.time.plus_millis(WRITE_OFF_DELAY_MILLIS),
+            zone: back.at.zone.clone(),
+        };
+        let scrap = write_off(workspace, &Stock::new(lot, Some(&shipment)), quantity, at)?;
+        records.extend(steps.add(workspace, vec![scrap])?);
+    }
+    Ok(records)
+}

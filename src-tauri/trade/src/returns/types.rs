@@ -1,0 +1,66 @@
+//! What can go back to a supplier, and what has.
+
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::Quantity;
+use ts_rs::TS;
+
+/// The goods of a purchase that are still with us, and its returns.
+#[derive(Debug, Serialize, TS)]
+pub struct SupplierReturnable {
+    /// By delivery and lot.
+    pub goods: Vec<PurchasedStock>,
+    /// Those that are not void, oldest first.
+    pub returns: Vec<SupplierReturn>,
+}
+
+/// What is left of one lot from one delivery.
+#[derive(Debug, Serialize, TS)]
+pub struct PurchasedStock {
+    #[ts(type = "string")]
+    pub lot: Subject,
+    /// The delivery, if the lot was packed in it.
+    #[ts(type = "string | null")]
+    pub received_in: Option<Subject>,
+    /// The shipment that brought it.
+    #[ts(type = "string")]
+    pub delivery: Subject,
+    /// The number on its cartons.
+    pub number: String,
+    /// Our article number; empty if the product is not disclosed.
+    pub article: String,
+    /// Rejected at the goods receipt, and not yet sent back or scrapped.
+    pub rejected: Quantity,
+    /// Accepted and not used.
+    pub accepted: Quantity,
+    /// The rules do not let it leave until its shipment is delivered.
+    pub awaits_delivery: bool,
+}
+
+/// A shipment back to the supplier.
+#[derive(Debug, Serialize, TS)]
+pub struct SupplierReturn {
+    pub subject: String,
+    pub number: String,
+    /// The record whose void takes it back.
+    pub record: String,
+    /// Lot numbers with their quantities.
+    pub goods: Vec<(String, Quantity)>,
+}
+
+/// How much of one stock leaves.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct SupplierReturnLine {
+    #[ts(type = "string")]
+    pub lot: Subject,
+    /// As `supplier-returnable` gives it.
+    #[ts(optional, type = "string | null")]
+    pub received_in: Option<Subject>,
+    /// Of the rejected goods.
+    #[ts(optional)]
+    pub rejected: Option<Quantity>,
+    /// Of the accepted goods.
+    #[ts(optional)]
+    pub accepted: Option<Quantity>,
+}
