@@ -25,6 +25,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &trade::papers::issued::IssuedPapers,
     &parcels::tracking::ParcelTracking,
     &parcels::after_sale::AfterSale,
+    &recall::cases::blocked::SupplierRecalls,
     &recall::cases::erasure::OpenRecalls,
     &Customs,
     &parcels::declare::ParcelCustoms,

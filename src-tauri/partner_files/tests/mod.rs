@@ -5,6 +5,7 @@ mod later_changes;
 mod meeting;
 mod purchases;
 mod recalls;
+mod stock_places;
 mod trade;
 mod typed_lots;
 

@@ -27,7 +27,14 @@ import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { replaceRoute } from "./route";
 import { useSession } from "./session";
-import { awaitedShipments, containerWarnings, SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
+import {
+  awaitedShipments,
+  containerWarnings,
+  recalledLots,
+  SIGN_KEY_QUIET_MS,
+  sanctionsWarnings,
+  useSigning,
+} from "./signing";
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
@@ -281,6 +288,9 @@ export function ReviewScreen(props: ReviewProps) {
       ))}
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
+      ))}
+      {recalledLots(review).map((number) => (
+        <Banner key={number} tone="refused" title={t("consequences.supplier-recalled", { number })} />
       ))}
       {awaitedShipments(review).map((number) => (
         <Banner key={number} tone="late" title={t("consequences.stock-under-way", { number })} id="review-under-way">

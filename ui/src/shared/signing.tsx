@@ -31,6 +31,13 @@ export function awaitedShipments(review: Review) {
   return [...new Set(awaited.map(({ values }) => values.number))];
 }
 
+/** The lots that a review takes although their supplier has recalled them. */
+export function recalledLots(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  const recalled = effects.filter(({ code }) => code === "consequence.supplier-recalled");
+  return [...new Set(recalled.map(({ values }) => values.number))];
+}
+
 /** The warnings of containers that are under way with another shipment. */
 export function containerWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
@@ -40,6 +47,7 @@ export function containerWarnings(review: Review) {
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
+  if (recalledLots(review).length > 0) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");

@@ -7,10 +7,14 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::logistics::records::Package;
+use systems::logistics::records::{Package, Packed};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
+use systems::shared::stock::uses;
+use systems::supply_chain::records::Processed;
 use systems::{Payload, RuleSet, State};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -18,6 +22,7 @@ use workspace::query::recalls;
 use workspace::query::view_types::View;
 use workspace::records::details::{self, Details};
 use workspace::records::subjects::parse_payload;
+use workspace::signing::types::SigningEffect;
 
 /// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
 const HISTORY_MILLIS: i64 = 24 * 60 * 60 * 1000;
@@ -39,7 +44,7 @@ pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
     }
     match payload {
         Payload::Processed(step) => {
-            let blocked = recalled_at(workspace, step.inputs.iter().map(|input| &input.lot), step.at.time)?;
+            let blocked = refused_at(workspace, step.inputs.iter().map(|input| &input.lot), step.at.time)?;
             let first = step
                 .inputs
                 .iter()
@@ -77,8 +82,73 @@ pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
     }
 }
 
-/// Those of these goods that are recalled, unless `at` is well before their recall.
+/// Those of these goods that must not be picked because we or a supplier have recalled them, unless `at` is well before
+/// that. It reads all recalls, so ask once for many goods.
 pub fn recalled_at<'a>(
+    workspace: &Workspace,
+    goods: impl Iterator<Item = &'a Subject>,
+    at: Time,
+) -> Result<BTreeSet<Subject>> {
+    let goods: BTreeSet<&Subject> = goods.collect();
+    let mut blocked = refused_at(workspace, goods.iter().copied(), at)?;
+    blocked.extend(under_notice(workspace, &goods, at)?);
+    Ok(blocked)
+}
+
+/// Those of these goods that a supplier's notice names, or that are made from such.
+fn under_notice(workspace: &Workspace, goods: &BTreeSet<&Subject>, at: Time) -> Result<BTreeSet<Subject>> {
+    let mut named = BTreeSet::new();
+    for system in workspace.systems.iter().filter(|_| !goods.is_empty()) {
+        let mut recalled = system.recalled_by_suppliers(workspace)?;
+        recalled.retain(|(_, since)| at.plus_millis(HISTORY_MILLIS) > *since);
+        named.extend(recalled.into_iter().map(|(goods, _)| goods));
+    }
+    let pending = PendingView::new(workspace);
+    let mut found = BTreeSet::new();
+    for one in goods.iter().copied().filter(|_| !named.is_empty()) {
+        if stems_from(&pending, one, &named)? {
+            found.insert(one.clone());
+        }
+    }
+    Ok(found)
+}
+
+/// Whether goods are among `named`, or made from them in any number of steps.
+fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subject>) -> Result<bool> {
+    let mut open = vec![goods.clone()];
+    let mut seen = BTreeSet::new();
+    while let Some(next) = open.pop() {
+        if named.contains(&next) {
+            return Ok(true);
+        }
+        if matches!(next.type_name(), "lot" | "item" | "reservation") && seen.insert(next.clone()) {
+            open.extend(pending.try_state(&next)?.map(|state| state.links()).unwrap_or_default());
+        }
+    }
+    Ok(false)
+}
+
+/// Whoever enters a record by hand with goods under a supplier's notice decides for these goods, and is told so.
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let workspace = signing.workspace;
+    let (goods, at): (Vec<Subject>, _) = match signing.payload {
+        Payload::Packed(Packed { at, .. }) | Payload::Processed(Processed { at, .. }) => (
+            uses(signing.payload).iter().map(|one| one.goods.clone()).collect(),
+            at.time,
+        ),
+        Payload::Departed(departed) if departed.reported.is_none() => {
+            let state = workspace.pending_state(&departed.shipment)?;
+            (state.map(|state| state.links()).unwrap_or_default(), departed.at.time)
+        }
+        _ => return Ok(Vec::new()),
+    };
+    let named = under_notice(workspace, &goods.iter().collect(), at)?;
+    let warning = |lot| effect_message("consequence.supplier-recalled", []).with_value("number", number_of(lot));
+    Ok(named.iter().map(warning).collect())
+}
+
+/// Those of these goods that are recalled on the ledger or by us, unless `at` is well before their recall.
+fn refused_at<'a>(
     workspace: &Workspace,
     goods: impl Iterator<Item = &'a Subject>,
     at: Time,
@@ -136,7 +206,7 @@ fn blocked_cargo(
     earlier: &[Record],
 ) -> Result<Option<UserError>> {
     let contents = || packages.iter().flat_map(|package| &package.contents);
-    let blocked = recalled_at(workspace, contents().map(|content| &content.subject), at)?;
+    let blocked = refused_at(workspace, contents().map(|content| &content.subject), at)?;
     if blocked.is_empty() || details::read(workspace, shipment)?.is_some_and(|allowed: CarriesRecalled| allowed.0) {
         return Ok(None);
     }

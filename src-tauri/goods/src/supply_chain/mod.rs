@@ -101,7 +101,9 @@ impl BusinessSystem for SupplyChain {
     }
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        inbound::warnings(signing)
+        let mut warnings = blocking::warnings(signing)?;
+        warnings.extend(inbound::warnings(signing)?);
+        Ok(warnings)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {

@@ -128,4 +128,15 @@ calls!(
     ) -> Result<SignResult> {
         super::allow_shipment(workspace, &shipment, allowed)
     }
+
+    /// Sign that the goods of a supplier's notice may be picked, although we have not passed it on.
+    fn recall_release(
+        workspace: &Workspace,
+        /// The id of the notice.
+        notice: String,
+        /// False blocks them again.
+        released: bool,
+    ) -> Result<SignResult> {
+        super::blocked::release(workspace, &notice, released)
+    }
 );

@@ -141,6 +141,7 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
     }
     Ok(RecallHoldings {
         lots: impact.lots,
+        balances: impact.balances,
         gaps: impact.gaps,
         own: holding(workspace, own)?,
         customers,

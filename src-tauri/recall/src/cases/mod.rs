@@ -1,5 +1,7 @@
 //! Starts a recall, passes on a supplier's, notes its progress and ends it (protocol section 36).
 
+mod balance_table;
+pub mod blocked;
 pub mod by_file;
 pub mod calls;
 mod customers;

@@ -24,6 +24,9 @@ fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
         as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
         partner: file_answers::addressee(workspace, notice)?.map(|partner| partner.to_string()),
+        released: super::blocked::unreleased(workspace, notice)?
+            .is_empty()
+            .then_some(true),
         unlocated: notice.unlocated.iter().cloned().collect(),
     })
 }

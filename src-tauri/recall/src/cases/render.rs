@@ -213,7 +213,7 @@ impl RecallPapers<'_> {
             f.labelled_cell("date", f.local_date(self.time)),
             f.labelled_cell("recall.started", day(&page.summary.since)),
             f.labelled_cell("recall.hazard", hazard),
-            f.labelled_cell("recall.lots", page.holdings.lots.len().to_string()),
+            f.labelled_cell("recall.lots", page.holdings.balances.len().to_string()),
         ]);
         self.add_terms(&mut sheet, f);
         if let Some(closing) = &page.closing {
@@ -222,6 +222,8 @@ impl RecallPapers<'_> {
         }
         sheet.add_heading(f.message("recall.result"));
         sheet.add_table(self.result_table(f));
+        sheet.add_heading(f.message("recall.balance.title"));
+        sheet.add_table(super::balance_table::table(f, &page.holdings.balances));
         for holder in self.holders().filter(|holder| !holder.lines.is_empty()) {
             sheet.add_heading(format!("{} · {}", f.localize(&holder.name), f.country(&holder.country)));
             if holder.id != page.holdings.own.id {

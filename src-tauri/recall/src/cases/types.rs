@@ -1,6 +1,6 @@
 //! Types of the calls that start a recall, follow it and close it.
 
-use crate::impact::types::{ImpactGap, ImpactLine, ImpactLot};
+use crate::impact::types::{ImpactGap, ImpactLine, ImpactLot, RecallBalance};
 use goods::supply_chain::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -87,6 +87,10 @@ pub struct RecallHolding {
 pub struct RecallHoldings {
     /// The affected lots, by tier.
     pub lots: Vec<ImpactLot>,
+    /// Where the goods of these lots are, by the number on their cartons.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<RecallBalance>>", optional)]
+    pub balances: Vec<RecallBalance>,
     /// Where the records leave doubt.
     pub gaps: Vec<ImpactGap>,
     /// What is with us.
@@ -133,6 +137,10 @@ pub struct RecallSupplier {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
     pub unlocated: Vec<String>,
+    /// We have released the goods in spite of its notice.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub released: Option<bool>,
 }
 
 /// A recall of ours, or a notice to us.

@@ -8,15 +8,19 @@ use super::types::GapCode;
 use base::error::Result;
 use chrono::NaiveDate;
 use goods::supply_chain::counts::Stock;
+use goods::supply_chain::lot_records::LotRecords;
+use goods::supply_chain::receipts::{self, Withheld};
 use ledger::Subject;
 use node::calendar::day_of_event;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use systems::logistics::records::Packed;
 use systems::logistics::state::ShipmentState;
-use systems::shared::goods::Unit;
+use systems::shared::goods::{PartyRef, Unit};
 use systems::shared::reservation::bound_by;
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, State};
+use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::records::parts;
 
 /// One piece.
@@ -31,10 +35,20 @@ pub(super) struct Account {
     pub(super) used: i64,
     /// Scrapped, or missing at a count.
     pub(super) written_off: i64,
+    /// What our goods receipt misses, and what it has rejected of the goods that are still here.
+    pub(super) withheld: Withheld,
+    /// Our goods receipt names the lot.
+    pub(super) is_received: bool,
     pub(super) items_in: Vec<Subject>,
     pub(super) items_out: Vec<Subject>,
     /// The goods came back to a firm that had sent them.
     pub(super) is_return: bool,
+}
+
+impl Account {
+    pub(super) const fn held(&self) -> i64 {
+        self.received - self.returned - self.passed_on - self.used - self.written_off - self.withheld.missing
+    }
 }
 
 /// The accounts of a lot.
@@ -57,6 +71,8 @@ pub(super) struct Carrier {
 pub(super) struct Balance {
     pub(super) lots: BTreeMap<Subject, LotAccounts>,
     pub(super) shipments: BTreeMap<Subject, Carrier>,
+    /// The shipments of which our goods receipts say by lot what has arrived.
+    pub(super) received: BTreeSet<Subject>,
     pub(super) gaps: BTreeSet<(GapCode, Subject)>,
 }
 
@@ -93,6 +109,29 @@ pub(super) fn packings(snapshot: &Snapshot<'_>, shipment: &Subject) -> Result<Pa
         }
     }
     Ok(found)
+}
+
+/// The firm behind a name, whether partners were merged or it has become a member.
+fn firm_of(snapshot: &Snapshot<'_>, who: &PartyRef) -> Result<PartyRef> {
+    names::resolve(snapshot.workspace, &names::survivor(snapshot.workspace, who)?)
+}
+
+/// The firms from which we have bought a lot of ours: its maker, and the sender of its delivery.
+fn suppliers_of(snapshot: &Snapshot<'_>, pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<PartyRef>> {
+    let mut found = Vec::from_iter(LotRecords::read(pending, lot)?.and_then(|records| records.maker));
+    if let Some(delivery) = if_here(receipts::delivery_of(pending, &Stock::new(lot, None)))?.flatten() {
+        found.extend(snapshot.shipment(&delivery)?.map(|state| state.consignor));
+    }
+    found.iter().map(|who| firm_of(snapshot, who)).collect()
+}
+
+fn is_sale(snapshot: &Snapshot<'_>, shipment: &ShipmentState) -> Result<bool> {
+    for order in shipment.tells.iter().skip(shipment.held.len()) {
+        if matches!(snapshot.state(order)?.as_deref(), Some(State::Order(order)) if snapshot.is_us(&order.seller)) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 impl Balance {
@@ -190,7 +229,43 @@ impl Balance {
         })
     }
 
-    fn book_transfers(&mut self, snapshot: &Snapshot<'_>, transfers: Transfers) {
+    /// The bought-in lots of ours that go back to their supplier, each with the shipment.
+    fn supplier_returns(&self, snapshot: &Snapshot<'_>, transfers: &Transfers) -> Result<BTreeSet<(Subject, Subject)>> {
+        let pending = PendingView::new(snapshot.workspace);
+        let mut shipped = BTreeMap::<&Subject, BTreeMap<&PartyRef, Vec<(&Subject, &ShipmentState)>>>::new();
+        for (lot, _, to) in transfers
+            .keys()
+            .filter(|(lot, from, _)| from.is_none() && snapshot.is_ours(lot))
+        {
+            if let Some(Carrier { state, .. }) = self.shipments.get(to) {
+                shipped
+                    .entry(lot)
+                    .or_default()
+                    .entry(&state.consignee)
+                    .or_default()
+                    .push((to, state));
+            }
+        }
+        let mut found = BTreeSet::new();
+        for (lot, consignees) in shipped {
+            let suppliers = suppliers_of(snapshot, &pending, lot)?;
+            for (consignee, shipments) in consignees {
+                if suppliers.is_empty() || !suppliers.contains(&firm_of(snapshot, consignee)?) {
+                    continue;
+                }
+                for (shipment, state) in shipments {
+                    // A supplier that buys the goods is a customer like any other.
+                    if !is_sale(snapshot, state)? {
+                        found.insert((lot.clone(), shipment.clone()));
+                    }
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    fn book_transfers(&mut self, snapshot: &Snapshot<'_>, transfers: Transfers) -> Result<()> {
+        let to_suppliers = self.supplier_returns(snapshot, &transfers)?;
         for ((lot, from, to), transfer) in &transfers {
             let comes_back = self.comes_back(snapshot, lot, from.as_ref(), to);
             let accounts = &mut self.lots.entry(lot.clone()).or_default().accounts;
@@ -201,7 +276,10 @@ impl Balance {
         }
         for ((lot, from, to), transfer) in transfers {
             let comes_back = self.comes_back(snapshot, &lot, from.as_ref(), &to);
-            let goes_back = from.as_ref().is_some_and(|from| self.goes_back(snapshot, from, &to));
+            let goes_back = match &from {
+                Some(from) => self.goes_back(snapshot, from, &to),
+                None => to_suppliers.contains(&(lot.clone(), to.clone())),
+            };
             let Some(source) = self.account(&lot, from.as_ref()) else {
                 if snapshot.is_ours(&lot) {
                     self.gaps.insert((GapCode::UnknownSender, to));
@@ -219,6 +297,7 @@ impl Balance {
                 target.is_return |= goes_back;
             }
         }
+        Ok(())
     }
 
     /// Books our counts and scrap of goods that were delivered to us.
@@ -234,6 +313,31 @@ impl Balance {
                 if carrier.is_some_and(|carrier| snapshot.is_us(&carrier.state.consignee)) {
                     let entries = Stock::new(lot, shipment.as_ref()).entries(&pending)?;
                     account.written_off = entries.iter().map(|(_, entry)| entry.taken()).sum();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Books what our goods receipts miss or reject. Like the stock, it deducts no more than is left.
+    fn book_receipts(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
+        let pending = PendingView::new(snapshot.workspace);
+        for (lot, booked) in &mut self.lots {
+            let is_whole = reach.lots.get(lot).is_some_and(|lot| lot.is_whole);
+            for (shipment, account) in &mut booked.accounts {
+                let carrier = shipment.as_ref().and_then(|shipment| self.shipments.get(shipment));
+                if carrier.is_some_and(|carrier| !snapshot.is_us(&carrier.state.consignee)) {
+                    continue;
+                }
+                let Some(found) = if_here(receipts::outcome(&pending, &Stock::new(lot, shipment.as_ref())))? else {
+                    self.gaps.insert((GapCode::Incomplete, lot.clone()));
+                    continue;
+                };
+                account.is_received = found.is_some();
+                if let Some(withheld) = found.filter(|_| is_whole) {
+                    account.withheld.missing = withheld.missing.min(account.held()).max(0);
+                    account.withheld.rejected = withheld.rejected.min(account.held()).max(0);
+                    self.received.extend(shipment.clone());
                 }
             }
         }
@@ -303,9 +407,10 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     let mut balance = Balance::default();
     balance.open(snapshot, reach);
     let transfers = balance.read_shipments(snapshot, reach)?;
-    balance.book_transfers(snapshot, transfers);
+    balance.book_transfers(snapshot, transfers)?;
     balance.book_write_offs(snapshot, reach)?;
     balance.book_shortages(snapshot, reach)?;
     balance.book_inputs(snapshot, reach)?;
+    balance.book_receipts(snapshot, reach)?;
     Ok(balance)
 }

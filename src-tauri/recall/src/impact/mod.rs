@@ -10,6 +10,7 @@ mod report;
 mod scope;
 mod shortage;
 mod snapshot;
+mod sums;
 pub mod types;
 
 use base::error::Result;

@@ -4,6 +4,7 @@ use super::balance::{Account, Balance, Carrier};
 use super::reach::{Reach, ReachedLot};
 use super::scope::Faulty;
 use super::snapshot::{Snapshot, link};
+use super::sums::{Part, Sums};
 use super::types::{
     GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactLot, ImpactShipment, ImpactStage,
     ImpactTotal, RecallImpact,
@@ -14,7 +15,7 @@ use base::i18n::{Language, translate};
 use goods::events::event::amount_in;
 use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
-use goods::supply_chain::{inbound, making};
+use goods::supply_chain::{articles, inbound, making};
 use goods::{labels, serials};
 use ledger::{Party, Subject};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -141,6 +142,7 @@ struct Report<'a> {
     /// Each holder's lines, and whether any of them is not a return.
     lines: BTreeMap<PartyRef, (Vec<ImpactLine>, bool)>,
     gaps: BTreeSet<(GapCode, Subject)>,
+    sums: Sums,
     events: &'a EventLinks,
     /// The lines of destinations in EPCIS events that are no firm of the ledger.
     destinations: BTreeMap<Option<String>, Vec<ImpactLine>>,
@@ -149,7 +151,8 @@ struct Report<'a> {
 impl<'a> Report<'a> {
     fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
         let (row, state) = (names::row(self.snapshot.workspace, subject)?, &carrier.state);
-        let is_deducted = self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()));
+        let is_deducted = self.balance.received.contains(subject)
+            || self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()));
         if !is_deducted && row.discrepancy.is_some_and(|found| found.shortage) {
             self.gaps.insert((GapCode::Shortage, subject.clone()));
         }
@@ -185,6 +188,10 @@ impl<'a> Report<'a> {
     }
 
     fn goods(&self, subject: &Subject, product: Option<&Subject>) -> Result<ImpactGoods> {
+        let ours = product
+            .map(|product| articles::our_product(&self.pending, product))
+            .transpose()?;
+        let product = ours.as_ref();
         let state = product.map(|product| self.snapshot.state(product));
         let name = match state.transpose()?.flatten().as_deref() {
             Some(State::Product(product)) => product.name.clone(),
@@ -216,14 +223,44 @@ impl<'a> Report<'a> {
         let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
             return (PartyRef::Party(self.snapshot.us), ImpactStage::Stock);
         };
+        let is_with_us =
+            self.snapshot.is_us(&state.consignee) && (account.is_received || state.stage == Stage::Delivered);
         let stage = match state.stage {
+            _ if is_with_us && account.is_return => ImpactStage::Returned,
+            _ if is_with_us => ImpactStage::Stock,
             Stage::Planned | Stage::Packed | Stage::Cancelled => ImpactStage::Packed,
             Stage::UnderWay | Stage::AtPlace => ImpactStage::InTransit,
             Stage::Delivered if account.is_return => ImpactStage::Returned,
-            Stage::Delivered if self.snapshot.is_us(&state.consignee) => ImpactStage::Stock,
             Stage::Delivered => ImpactStage::Delivered,
         };
         (state.consignee.clone(), stage)
+    }
+
+    /// Divides all that has entered an account and has not gone on to another. `held` is what remains in it.
+    fn parts_of(
+        &self,
+        shipment: Option<&Subject>,
+        account: &Account,
+        stage: ImpactStage,
+        held: i64,
+    ) -> [(Part, i64); 5] {
+        let state = shipment.and_then(|shipment| Some(&self.balance.shipments.get(shipment)?.state));
+        let is_away = state.is_some_and(|state| !self.snapshot.is_us(&state.consignee));
+        let part = match stage {
+            _ if is_away && account.is_return => Part::SentBack,
+            _ if is_away => Part::WithCustomers,
+            ImpactStage::Packed | ImpactStage::InTransit => Part::InTransit,
+            _ if state.is_none_or(|state| state.stage == Stage::Delivered) => Part::OnHand,
+            _ => Part::AwaitingDelivery,
+        };
+        let blocked = account.withheld.rejected.min(held.max(0));
+        [
+            (part, held - blocked),
+            (Part::Blocked, blocked),
+            (Part::Processed, account.used),
+            (Part::WrittenOff, account.written_off),
+            (Part::NotReceived, account.withheld.missing),
+        ]
     }
 
     /// Adds a line for each destination that EPCIS events give a lot, and returns their sum.
@@ -249,10 +286,18 @@ impl<'a> Report<'a> {
         total
     }
 
+    fn add_line(&mut self, holder: PartyRef, line: ImpactLine) {
+        // An empty shelf of our own is not worth a line.
+        if line.quantity.value > 0 || !self.snapshot.is_us(&holder) {
+            let (lines, is_customer) = self.lines.entry(holder).or_default();
+            *is_customer |= !line.is_return;
+            lines.push(line);
+        }
+    }
+
     /// Adds a lot's lines to their holders. None for another firm's lot that never came our way, unless it is faulty.
     fn add_lot(&mut self, subject: &Subject, lot: &ReachedLot) -> Result<Option<ImpactLot>> {
-        let balance = self.balance;
-        let booked = balance.lots.get(subject);
+        let booked = self.balance.lots.get(subject);
         if booked.is_none() && lot.tier > 0 {
             return Ok(None);
         }
@@ -260,18 +305,20 @@ impl<'a> Report<'a> {
         let product = state.and_then(|state| link(&state.links, "product"));
         let goods = self.goods(subject, product)?;
         let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
-        let quantity = |amount: i64| Quantity::from_millionths(amount, unit.unwrap_or(Unit::H87));
+        let unit = unit.unwrap_or(Unit::H87);
+        let quantity = |amount: i64| Quantity::from_millionths(amount, unit);
         let (own, series) = (self.snapshot.is_ours(subject), self.series(subject, lot)?);
         let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
         let (mut at, mut used, mut written_off) = (BTreeMap::<ImpactStage, i64>::new(), 0_i64, 0_i64);
-        let mut sent = self.add_event_deliveries(subject, lot, &goods, unit.unwrap_or(Unit::H87));
+        let mut sent = self.add_event_deliveries(subject, lot, &goods, unit);
         at.insert(ImpactStage::Delivered, sent);
+        let mut parts = vec![(Part::WithCustomers, sent)];
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
-            let held = account.received - account.returned - account.passed_on - account.used - account.written_off;
+            let lost = account.written_off + account.withheld.missing;
             // What only events shipped is still stock on the ledger.
-            let gone = sent.min(held).max(0) * i64::from(stage == ImpactStage::Stock);
-            let held = held - gone;
+            let gone = sent.min(account.held()).max(0) * i64::from(stage == ImpactStage::Stock);
+            let held = account.held() - gone;
             sent -= gone;
             let is_awaited = shipment.is_none() && held > 0 && inbound::awaited_in(&self.pending, subject)?.is_some();
             let stage = if is_awaited { ImpactStage::InTransit } else { stage };
@@ -284,22 +331,19 @@ impl<'a> Report<'a> {
                 returned: quantity(account.returned),
                 passed_on: quantity(account.passed_on + gone),
                 used: quantity(account.used),
-                written_off: (account.written_off > 0).then(|| quantity(account.written_off)),
+                written_off: (lost > 0).then(|| quantity(lost)),
                 quantity: quantity(held),
                 serials: held_serials(account, product),
             };
             let total = at.entry(stage).or_default();
             *total = total.saturating_add(held);
             used = used.saturating_add(account.used);
-            written_off = written_off.saturating_add(account.written_off);
+            written_off = written_off.saturating_add(lost);
+            parts.extend(self.parts_of(shipment.as_ref(), account, stage, held));
             units += line.serials.len() as u64;
-            // An empty shelf of our own is not worth a line.
-            if held > 0 || !self.snapshot.is_us(&holder) {
-                let (lines, is_customer) = self.lines.entry(holder).or_default();
-                lines.push(line);
-                *is_customer |= !account.is_return;
-            }
+            self.add_line(holder, line);
         }
+        self.sums.add(&goods, lot.tier, unit, parts);
         let at_stage = |stage| quantity(at.get(&stage).copied().unwrap_or_default());
         Ok(Some(ImpactLot {
             goods,
@@ -443,6 +487,7 @@ pub(super) fn build(
         balance,
         shipments: BTreeMap::new(),
         lines: BTreeMap::new(),
+        sums: Sums::default(),
         events: &reach.events,
         destinations: BTreeMap::new(),
         gaps: reach.gaps.union(&balance.gaps).cloned().collect(),
@@ -465,6 +510,7 @@ pub(super) fn build(
     Ok(RecallImpact {
         about: to_be_named(snapshot, faulty, reach),
         lots,
+        balances: report.sums.into_balances(),
         holders,
         possible_holders: None,
         gaps: gaps.collect(),

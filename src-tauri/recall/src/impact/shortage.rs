@@ -3,11 +3,13 @@
 use super::balance::packings;
 use super::snapshot::{Snapshot, link};
 use base::error::Result;
+use goods::supply_chain::articles::shipped_product;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::Quantity;
 use systems::{KindId, Payload};
+use workspace::query::pending::PendingView;
 use workspace::records::parts;
 
 /// What the orders have received of each product, after recounts. Empty until all of them have counted the shipment.
@@ -58,6 +60,7 @@ pub(super) fn missing(
     if received.is_empty() {
         return Ok(found);
     }
+    let pending = PendingView::new(snapshot.workspace);
     let mut packed = BTreeMap::<Subject, Vec<(Subject, Quantity)>>::new();
     for record in &packings(snapshot, shipment)?.records {
         for content in record.total_contents() {
@@ -69,7 +72,7 @@ pub(super) fn missing(
                 return Ok(found);
             };
             packed
-                .entry(product.clone())
+                .entry(shipped_product(&pending, shipment, &content, product)?)
                 .or_default()
                 .push((content.subject, content.quantity));
         }

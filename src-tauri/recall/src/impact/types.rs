@@ -13,6 +13,10 @@ pub struct RecallImpact {
     pub about: Vec<String>,
     /// The faulty lots and all that were made from them, each once, by tier and number.
     pub lots: Vec<ImpactLot>,
+    /// Where the goods of these lots are, by the number on their cartons.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<RecallBalance>>", optional)]
+    pub balances: Vec<RecallBalance>,
     /// Who got them: we first, then the others by name.
     pub holders: Vec<ImpactHolder>,
     /// Who got goods of these products whose lot is unknown. They are in none of the sums.
@@ -67,11 +71,11 @@ pub struct ImpactLot {
     pub whole: bool,
     /// How much is affected: all that was made, or of another firm's lot all that was sent to us.
     pub quantity: Quantity,
-    /// With us, never sent out.
+    /// With us, never sent out; rejected goods included.
     pub stock: Quantity,
     /// Processed into other lots, which are listed too.
     pub used: Quantity,
-    /// Scrapped, or missing at a count.
+    /// Scrapped, or missing at a count or receipt.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub written_off: Option<Quantity>,
@@ -87,6 +91,35 @@ pub struct ImpactLot {
     pub series: Vec<SerialSeries>,
     /// How many serial numbers are affected: those of its items, and all of the series of a lot of ours.
     pub units: u64,
+}
+
+/// Where the goods of one lot number are. `total` is the sum of the eight amounts after it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallBalance {
+    /// The first of its lots.
+    pub goods: ImpactGoods,
+    /// All of them: a bought-in lot has one for each delivery.
+    pub lots: Vec<String>,
+    /// What we have made or received, or is on its way to us.
+    pub total: Quantity,
+    /// With us and accepted, customers' returns included.
+    pub on_hand: Quantity,
+    /// With us, rejected at the goods receipt.
+    pub blocked: Quantity,
+    /// Received from a member whose shipment is not yet delivered.
+    pub awaiting_delivery: Quantity,
+    /// On the way to us.
+    pub in_transit: Quantity,
+    /// With customers, on the way to them or packed for them.
+    pub with_customers: Quantity,
+    /// Processed into other lots.
+    pub processed: Quantity,
+    /// Sent back to the supplier.
+    pub sent_back: Quantity,
+    /// Scrapped, or missing at a count or at a customer's receipt.
+    pub written_off: Quantity,
+    /// What the supplier has sent and our receipts miss; not part of `total`.
+    pub not_received: Quantity,
 }
 
 /// A firm that has affected goods, had them, or is about to get them.
@@ -169,7 +202,7 @@ pub struct ImpactLine {
     pub passed_on: Quantity,
     /// Processed.
     pub used: Quantity,
-    /// Scrapped, or missing at a count.
+    /// Scrapped, or missing at a count or receipt.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub written_off: Option<Quantity>,

@@ -110,7 +110,7 @@ function Impact({ scope, onChoose }: { scope: RecallScope | null; onChoose: Incl
         {scope ? <QueryStatus query={preview} lines={3} /> : <Hint>{t("recall.choose")}</Hint>}
         {holdings && <Holders holdings={holdings} onInclude={include} />}
       </Section>
-      {holdings && <AffectedLots lots={holdings.lots} />}
+      {holdings && <AffectedLots holdings={holdings} />}
     </div>
   );
 }

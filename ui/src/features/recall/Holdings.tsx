@@ -3,9 +3,9 @@
 import { IconCircleCheck, IconClock } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type {
-  ImpactLot,
   Quantity,
   RecallAmount,
+  RecallBalance,
   RecallHolding,
   RecallHoldings,
   RecallTotals,
@@ -173,42 +173,66 @@ export function Holders({
   );
 }
 
-const LOT_FIGURES = {
-  "recall.affected": "quantity",
-  "impact.stage.stock": "stock",
-  "recall.used": "used",
-  "stock.written-off": "written_off",
-  "impact.stage.packed": "packed",
-  "impact.stage.in-transit": "in_transit",
-  "impact.stage.delivered": "delivered",
-  "impact.stage.returned": "returned",
+/** The parts of a lot's total, by their labels. */
+const PARTS = {
+  "paper.recall.balance.on-hand": "on_hand",
+  "paper.recall.balance.blocked": "blocked",
+  "paper.recall.balance.awaiting-delivery": "awaiting_delivery",
+  "paper.recall.balance.in-transit": "in_transit",
+  "paper.recall.balance.with-customers": "with_customers",
+  "paper.recall.balance.processed": "processed",
+  "paper.recall.balance.sent-back": "sent_back",
+  "paper.recall.balance.written-off": "written_off",
 } as const;
 
-export function AffectedLots({ lots }: { lots: ImpactLot[] }) {
+function LotName({ balance: { goods, lots, not_received } }: { balance: RecallBalance }) {
   const { t, f } = useLocale();
-  if (lots.length === 0) return null;
-  const figures = Object.entries(LOT_FIGURES).filter(([, name]) => lots.some((lot) => Boolean(lot[name]?.value)));
-  const labels = figures.map(([label]) => label);
   return (
-    <Section title={t("recall.lots", { count: lots.length })} id="recall-lots">
-      <table className="sr-recall-table">
+    <th scope="row">
+      <Link href={subjectUrl(goods.lot)}>{goods.number}</Link> {f.local(goods.name)}
+      {lots.length > 1 && (
+        <Subline>
+          {lots.map((lot, n) => (
+            <span key={lot}>
+              {n > 0 && " · "}
+              <Link href={subjectUrl(lot)}>{t("recall.nth-delivery", { number: n + 1 })}</Link>
+            </span>
+          ))}
+        </Subline>
+      )}
+      {not_received.value > 0 && (
+        <Subline>{f.pair(t("paper.recall.balance.not-received"), f.quantity(not_received))}</Subline>
+      )}
+    </th>
+  );
+}
+
+export function AffectedLots({ holdings: { balances = [] } }: { holdings: RecallHoldings }) {
+  const { t, f } = useLocale();
+  if (balances.length === 0) return null;
+  const parts = Object.entries(PARTS).filter(([, name]) => balances.some((row) => row[name].value !== 0));
+  const labels = ["paper.recall.balance.total", ...parts.map(([label]) => label)];
+  return (
+    <Section title={t("recall.lots", { count: balances.length })} id="recall-lots">
+      <table className="sr-recall-table" data-testid="recall-balance">
         <Head labels={["fields.lot", ...labels]} figures={labels} />
         <tbody>
-          {lots.slice(0, MAX_ROWS).map((lot) => (
-            <tr key={lot.goods.lot}>
-              <th scope="row">
-                <Link href={subjectUrl(lot.goods.lot)}>{lot.goods.number}</Link> {f.local(lot.goods.name)}
-              </th>
-              {figures.map(([label, name]) => (
+          {balances.slice(0, MAX_ROWS).map((balance) => (
+            <tr key={balance.goods.lot}>
+              <LotName balance={balance} />
+              <td className="sr-recall-figure">
+                <strong>{f.quantity(balance.total)}</strong>
+              </td>
+              {parts.map(([label, name], n) => (
                 <td key={label} className="sr-recall-figure">
-                  {Boolean(lot[name]?.value) && f.quantity(lot[name])}
+                  {` ${n === 0 ? "=" : "+"} ${f.quantity(balance[name])}`}
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      <MoreRows count={lots.length} />
+      <MoreRows count={balances.length} />
     </Section>
   );
 }

@@ -32,6 +32,7 @@ import { Consumers } from "./Consumers";
 import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
+import { NoticeBlock } from "./NoticeBlock";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
 import { type IncludeLots, isUncertainLot } from "./UncertainLots";
 
@@ -125,10 +126,10 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions,
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} actions={actions && withFile} onInclude={onInclude} />
       </Section>
+      <AffectedLots holdings={holdings} />
       <Section title={t("recall.why")}>
         <TermsFacts terms={summary.terms} />
       </Section>
-      <AffectedLots lots={holdings.lots} />
     </PageFrame>
   );
 }
@@ -171,6 +172,7 @@ function Notice({ page }: { page: RecallPage }) {
       <Banner tone="refused" title={f.local(terms.reason)}>
         {t("recall.pass-on-why")}
       </Banner>
+      <NoticeBlock page={page} />
     </>
   );
   return <Frame {...{ page, buttons, status }} onInclude={isPending ? passOn : undefined} />;

@@ -97,7 +97,7 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} />
       </Section>
-      <AffectedLots lots={holdings.lots} />
+      <AffectedLots holdings={holdings} />
     </article>
   );
   return (

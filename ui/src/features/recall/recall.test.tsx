@@ -25,7 +25,16 @@ const holding = (id: string, name: string): RecallHolding => ({
 });
 const figures = ["quantity", "stock", "used", "packed", "in_transit", "delivered", "returned"];
 const lot = { goods: { lot: LOT, number: "K-77" }, ...Object.fromEntries(figures.map((name) => [name, pieces(1)])) };
+const empty = ["awaiting_delivery", "in_transit", "processed", "sent_back", "written_off"];
+const sums = { total: 400, on_hand: 70, blocked: 10, with_customers: 320, not_received: 20 };
+const balance = {
+  goods: lot.goods,
+  lots: [LOT],
+  ...Object.fromEntries(empty.map((name) => [name, pieces(0)])),
+  ...Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, pieces(sum)])),
+};
 const holdings = {
+  balances: [balance],
   lots: [lot],
   gaps: [],
   own: holding(ME, "We"),
@@ -40,6 +49,9 @@ const replies = {
 it("shows who has how much, and reviews the standard wording once a risk is chosen", async () => {
   const transport = renderApp(READY_SESSION, FORM_URL, replies);
   expect(await screen.findByTestId("recall-holder")).toHaveTextContent(/Hansa.*German.*320 pcs/);
+  expect(screen.getByTestId("recall-balance")).toHaveTextContent(
+    /Never arrived.*20 pcs400 pcs = 70 pcs \+ 10 pcs \+ 320 pcs/,
+  );
   expect(screen.getByText(/without a return shipment still count/)).toBeVisible();
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByTestId("review"));

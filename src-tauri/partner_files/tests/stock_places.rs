@@ -1,0 +1,342 @@
+//! A short and partly rejected delivery gives the same stock, returns and recall in every channel.
+
+use super::*;
+use crate::testing::network::TestNetwork;
+use goods::supply_chain::receipts::{self, Receipt};
+use systems::RuleSet;
+use workspace::signing::review::sign_changes;
+
+/// A purchase of 100 lamps of lot YB.
+struct Bought {
+    buyer: Machine,
+    order: Value,
+    delivery: Value,
+    lot: String,
+    received_in: Value,
+}
+
+fn now(firm: &Machine) -> Value {
+    json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" })
+}
+
+fn sea_leg() -> Value {
+    json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" })
+}
+
+impl Bought {
+    fn typed() -> Self {
+        let buyer = firm("Rhein Import", "DE");
+        let supplier = partner(&buyer, "S", "Ningbo Lamps", "CN");
+        make(&buyer, "YB", &product(&buyer, "LAMP", "Lamp"), 80);
+        let order = super::trade::order(&buyer, "purchase", &supplier, "LAMP");
+        let plan = json!({ "number": "IN-1", "consignor": { "partner": supplier },
+            "consignee": { "party": buyer.party }, "legs": [sea_leg()], "orders": [order] });
+        buyer.sign("logistics.shipment-planned.1", plan, json!({}));
+        Self {
+            order,
+            delivery: json!(buyer.subject("shipment", "IN-1")),
+            lot: buyer.subject("lot", "YB"),
+            received_in: Value::Null,
+            buyer,
+        }
+    }
+
+    /// With the seller's packing.
+    fn by_file(seller: &Machine) -> (Self, String) {
+        let buyer = firm("Rhein Import", "DE");
+        let to_buyer = partner(seller, "B", "Rhein Import", "DE");
+        make(seller, "YB", &product(seller, "LAMP", "Lamp"), 200);
+        let sale = super::trade::order(seller, "sale", &to_buyer, "LAMP");
+        let order = take(&buyer, &send(seller, &sale, &to_buyer))["entries"][0]["id"].take();
+        let shipment = plan(seller, "S-1", &to_buyer, Some(&sale));
+        let packing = pack(seller, &shipment, &[("YB", 100)]);
+        let bought = Self {
+            order,
+            delivery: take(&buyer, &send(seller, &json!(shipment), &to_buyer))["entries"][0]["id"].take(),
+            lot: buyer.subject("lot", "YB"),
+            received_in: Value::Null,
+            buyer,
+        };
+        (bought, packing)
+    }
+
+    fn from_member(seller: &Machine, buyer: Machine) -> Self {
+        let lamp = product(seller, "LAMP", "Lamp");
+        make(seller, "YB", &lamp, 200);
+        let order = json!(seller.subject("order", "Q-1"));
+        let mut terms = json!({ "number": "Q-1", "lines": [{ "product": lamp, "quantity": pieces(100) }],
+            "delivery": { "incoterm": "FOB", "place": place("Ningbo", "CNNBO"), "by": "2099-01-01T00:00:00.000Z" } });
+        let mut quotation = terms.clone();
+        quotation["buyer"] = json!({ "party": buyer.party });
+        quotation["until"] = json!(seller.app().workspace().unwrap().clock.now().plus_millis(86_400_000));
+        let prices = json!({ "prices": { "currency": "USD", "freight": 0, "lines": [4_000] } });
+        terms["quotation"] = json!(seller.sign("marketplace.quotation-issued.1", quotation, prices));
+        terms["seller"] = json!(seller.party);
+        terms["order"] = order.clone();
+        let is_priced = |page: &Value| page["timeline"][0]["private"]["prices"].is_object();
+        let page = buyer.wait_until(&json!({ "call": "open", "subject": order }), "the prices", is_priced);
+        let offer = buyer.sign("marketplace.ordered.1", terms, json!({}));
+        let accepted = json!({ "order": order, "offer": offer, "prices": page["timeline"][0]["committed"]["prices"] });
+        seller.sign("marketplace.accepted.1", accepted, json!({}));
+        let plan = json!({ "number": "S-1", "consignor": { "party": seller.party },
+            "consignee": { "party": buyer.party }, "legs": [sea_leg()], "orders": [order] });
+        seller.sign("logistics.shipment-planned.1", plan, json!({}));
+        let delivery = seller.subject("shipment", "S-1");
+        pack(seller, &delivery, &[("YB", 100)]);
+        event(
+            seller,
+            "logistics.departed.1",
+            json!({ "shipment": delivery, "mode": "vessel", "seals": [] }),
+        );
+        let stock = json!({ "call": "stock-on-hand", "subject": lamp });
+        buyer.wait_until(&stock, "the goods", |stock| stock["under_way"][0] == pieces(100));
+        let page = json!({ "call": "open", "subject": delivery });
+        buyer.wait_until(&page, "the departure", |page| page["view"]["stage"] == "under-way");
+        Self {
+            buyer,
+            order,
+            delivery: json!(delivery),
+            lot: seller.subject("lot", "YB"),
+            received_in: json!(delivery),
+        }
+    }
+
+    /// 80 arrive, of which 10 are rejected.
+    fn receive(&self) {
+        let line =
+            json!({ "lot": self.lot, "received_in": self.received_in, "received": pieces(80), "rejected": pieces(10) });
+        let receipt = json!({ "order": self.order, "at": now(&self.buyer), "lines": [line] });
+        let receipt: Receipt = serde_json::from_value(receipt).unwrap();
+        let workspace = self.buyer.app().workspace().unwrap();
+        let delivery = self.delivery.as_str().unwrap().parse().unwrap();
+        sign_changes(&workspace, receipts::change(&workspace, &delivery, &receipt).unwrap()).unwrap();
+        self.buyer.wait_until_sent();
+    }
+
+    fn stock(&self) -> Value {
+        self.buyer.call(json!({ "call": "stock-on-hand", "subject": self.lot }))
+    }
+
+    /// On hand, blocked, awaiting delivery and in transit, on which the stock, its movements and a recall agree.
+    #[track_caller]
+    fn places(&self) -> [i64; 4] {
+        let stock = self.stock();
+        let sums = ["totals", "blocked", "awaiting_delivery", "under_way"]
+            .map(|name| stock[name][0]["value"].as_i64().unwrap_or(0));
+        assert_eq!(
+            self.recall(["on_hand", "blocked", "awaiting_delivery", "in_transit"]),
+            sums
+        );
+        let moves = self
+            .buyer
+            .call(json!({ "call": "stock-movements", "subject": self.lot }));
+        let here = moves["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|row| row["place"].is_null());
+        assert_eq!(
+            here.map(|row| row["change"]["value"].as_i64().unwrap()).sum::<i64>(),
+            sums[0],
+            "{moves}"
+        );
+        sums
+    }
+
+    fn preview(&self) -> Value {
+        self.buyer
+            .call(json!({ "call": "recall-preview", "scope": { "subjects": [self.lot] } }))
+    }
+
+    fn recall<const N: usize>(&self, names: [&str; N]) -> [i64; N] {
+        let preview = self.preview();
+        names.map(|name| preview["balances"][0][name]["value"].as_i64().unwrap())
+    }
+
+    #[track_caller]
+    fn enter(&self, call: Value) {
+        sign(&self.buyer, &self.buyer.call(call));
+        self.buyer.wait_until_sent();
+    }
+
+    fn leaving(&self, call: &str, rejected: i64, accepted: i64) -> Value {
+        let line = json!({ "lot": self.lot, "received_in": self.received_in, "rejected": pieces(rejected), "accepted": pieces(accepted) });
+        json!({ "call": call, "order": self.order, "goods": [line] })
+    }
+
+    fn refusal(&self, call: Value) -> Value {
+        self.buyer.app().call(call).unwrap_err()["code"].take()
+    }
+
+    fn plan_sale(&self) {
+        plan(&self.buyer, "OUT", &partner(&self.buyer, "K", "Kaufhaus", "DE"), None);
+    }
+
+    fn packing(&self, count: i64) -> Value {
+        let content = json!({ "subject": self.lot, "received_in": self.received_in, "quantity": pieces(count) });
+        let body = json!({ "shipment": self.buyer.subject("shipment", "OUT"), "place": place("Ningbo", "CNNBO"),
+            "at": now(&self.buyer), "packages": [{ "mark": "1", "kind": "CT", "contents": [content] }] });
+        json!({ "call": "review", "payloads": [{ "kind": "logistics.packed.1", "body": body }] })
+    }
+
+    fn sell_return_and_scrap(&self) {
+        assert_eq!(self.places(), [70, 10, 0, 0]);
+        self.plan_sale();
+        assert_eq!(
+            self.buyer.call(self.packing(71))["problems"][0]["code"],
+            "stock.withheld"
+        );
+        self.enter(self.packing(30));
+        self.enter(json!({ "call": "review-supplier-return", "order": self.order }));
+        assert_eq!(self.places(), [40, 0, 0, 0]);
+        assert_eq!(
+            self.refusal(self.leaving("review-supplier-return", 1, 0)),
+            "stock.return-too-much"
+        );
+
+        let returnable = json!({ "call": "supplier-returnable", "order": self.order });
+        let back = self.buyer.call(returnable.clone())["returns"][0].take();
+        assert_eq!(back["goods"], json!([["YB", pieces(10)]]));
+        self.enter(json!({ "call": "review-void", "record": back["record"] }));
+        assert_eq!(self.places(), [40, 10, 0, 0]);
+        assert_eq!(self.buyer.call(returnable)["returns"], json!([]));
+
+        let mut early = self.leaving("review-supplier-return", 1, 0);
+        early["day"] = json!("2020-01-01");
+        assert_eq!(self.refusal(early), "stock.return-day");
+        self.enter(self.leaving("review-supplier-return", 6, 5));
+        self.enter(self.leaving("review-rejected-scrap", 3, 0));
+        assert_eq!(self.places(), [35, 1, 0, 0]);
+        assert_eq!(
+            self.recall(["total", "with_customers", "sent_back", "written_off"]),
+            [80, 30, 11, 3]
+        );
+        assert_eq!(self.preview()["customers"].as_array().unwrap().len(), 1);
+
+        let moves = self
+            .buyer
+            .call(json!({ "call": "stock-movements", "subject": self.lot }));
+        assert_eq!(moves["rows"][0]["kind"], "scrapped");
+        self.enter(json!({ "call": "review-void", "record": moves["rows"][0]["record"] }));
+        assert_eq!(self.places(), [35, 4, 0, 0]);
+    }
+}
+
+#[test]
+fn typed_purchase() {
+    let bought = Bought::typed();
+    bought.receive();
+    bought.sell_return_and_scrap();
+}
+
+#[test]
+fn purchase_by_file() {
+    let (bought, _) = Bought::by_file(&firm("Ningbo Lamps", "CN"));
+    assert_eq!(bought.places(), [0, 0, 0, 100]);
+    bought.receive();
+    assert_eq!(bought.recall(["not_received"]), [20]);
+    bought.sell_return_and_scrap();
+}
+
+#[test]
+fn purchase_from_a_member_awaits_its_delivery_under_set_3() {
+    let network = TestNetwork::under(1, RuleSet::Three);
+    let seller = network.join("Ningbo Lamps", "CN", "exporter");
+    let bought = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
+    assert_eq!(bought.places(), [0, 0, 0, 100]);
+    bought.receive();
+    assert_eq!(bought.places(), [0, 10, 70, 0]);
+    assert_eq!(
+        bought.refusal(bought.leaving("review-supplier-return", 10, 0)),
+        "stock.return-awaiting"
+    );
+    let port = place("Hamburg", "DEHAM");
+    let arrived = json!({ "shipment": bought.delivery, "place": port, "at": now(&seller), "mode": "vessel" });
+    seller.sign("logistics.arrived.1", arrived, json!({}));
+    let delivered = json!({ "shipment": bought.delivery, "place": port, "at": now(&seller), "packages": 1 });
+    seller.sign("logistics.delivered.1", delivered, json!({}));
+    let stock = json!({ "call": "stock-on-hand", "subject": bought.lot });
+    bought
+        .buyer
+        .wait_until(&stock, "the delivery", |stock| stock["totals"][0] == pieces(70));
+    bought.sell_return_and_scrap();
+}
+
+#[test]
+fn goods_sold_afloat_and_a_corrected_file_are_deducted_once() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let (bought, packing) = Bought::by_file(&seller);
+    bought.plan_sale();
+    bought.enter(bought.packing(30));
+    assert_eq!(bought.places(), [0, 0, 0, 70]);
+    bought.receive();
+    assert_eq!(bought.places(), [40, 10, 0, 0]);
+    super::trade::void(&seller, &packing);
+    let shipment = seller.subject("shipment", "S-1");
+    pack(&seller, &shipment, &[("YB", 80)]);
+    take(
+        &bought.buyer,
+        &send(&seller, &json!(shipment), &json!(seller.subject("partner", "B"))),
+    );
+    assert_eq!(bought.recall(["not_received"]), [0]);
+    assert_eq!(bought.places(), [40, 10, 0, 0]);
+}
+
+#[test]
+fn a_shortage_that_was_counted_before_the_receipt_is_deducted_once() {
+    let (bought, _) = Bought::by_file(&firm("Ningbo Lamps", "CN"));
+    let line = json!({ "lot": bought.lot, "quantity": pieces(80) });
+    bought.enter(json!({ "call": "review-stock-entry", "reason": "count", "lines": [line] }));
+    bought.receive();
+    assert_eq!(bought.places(), [70, 10, 0, 0]);
+}
+
+#[test]
+fn a_suppliers_notice_blocks_picking_until_the_goods_are_released() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let (bought, _) = Bought::by_file(&seller);
+    let buyer = &bought.buyer;
+    bought.receive();
+    bought.plan_sale();
+    let mut sale = super::trade::order_input(buyer, "sale", "LAMP", 70);
+    sale["number"] = json!("SO");
+    sale["party"] = json!({ "partner": buyer.subject("partner", "K") });
+    bought.enter(json!({ "call": "order-review", "input": sale }));
+    let is_picked = || {
+        let mut input =
+            buyer.call(json!({ "call": "packing-draft", "subject": buyer.subject("order", "SO") }))["input"].take();
+        input["legs"] = json!([sea_leg()]);
+        input["rows"][0]["per_carton"] = json!("10");
+        let reply = buyer.call(json!({ "call": "packing-review", "input": input }));
+        reply["review"]["records"].to_string().contains(&bought.lot)
+    };
+    assert!(is_picked());
+
+    let terms = json!({ "hazard": "serious", "reason": { "en": "It burns" }, "instruction": { "en": "Stop" } });
+    let scope = json!({ "subjects": [seller.subject("lot", "YB")] });
+    let id = recalls::recall(
+        &seller,
+        json!({ "call": "recall-review", "scope": scope, "terms": terms }),
+    );
+    let notice = take(buyer, &send(&seller, &id, &json!(seller.subject("partner", "B"))))["entries"][0]["id"].take();
+    assert!(!is_picked());
+    assert_eq!(bought.stock()["recalled"], json!([pieces(70)]));
+    assert!(
+        buyer
+            .call(bought.packing(1))
+            .to_string()
+            .contains("consequence.supplier-recalled")
+    );
+    for released in [true, false] {
+        buyer.call(json!({ "call": "recall-release", "notice": notice, "released": released }));
+        assert_eq!(is_picked(), released);
+    }
+
+    let scope = recalls::case(buyer, &notice)["scope"].take();
+    recalls::recall(
+        buyer,
+        json!({ "call": "recall-review", "scope": scope, "terms": terms, "notice": notice }),
+    );
+    bought.enter(bought.leaving("review-supplier-return", 10, 70));
+    assert_eq!(bought.recall(["total", "sent_back"]), [80, 80]);
+}

@@ -1,0 +1,79 @@
+//! Blocks the goods of suppliers' notices until someone here releases them.
+
+use super::mail::{self, Notice};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::recall_cases::{self, Case};
+use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::suppliers::foreign_key;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
+use workspace::records::details::{self, Details};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Details about a notice: the goods that may be used in spite of it. What it reaches later is blocked.
+#[derive(Default, Serialize, Deserialize)]
+struct Released(BTreeSet<Subject>);
+
+impl Details for Released {
+    const NAME: &'static str = "notice_released";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The goods of a notice that nobody has released.
+pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<BTreeSet<Subject>> {
+    let released = if_here(details::read::<Released>(
+        workspace,
+        &foreign_key(workspace, &notice.id)?,
+    ))?;
+    Ok(&notice.goods - &released.flatten().unwrap_or_default().0)
+}
+
+/// Releases the goods of a notice that we have not passed on, or blocks them again.
+pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Result<SignResult> {
+    if let Some(case) = recall_cases::find(workspace, id)? {
+        return Err(ErrorCode::RecallPassedOn.with("value", case.details.number));
+    }
+    let notice = mail::notices(workspace)?.into_iter().find(|notice| notice.id == id);
+    let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
+    let goods = if is_released { notice.goods } else { BTreeSet::new() };
+    if goods.iter().any(|one| one.owner() != Some(workspace.party())) {
+        return Err(ErrorCode::RecallReleaseNotOurs.into());
+    }
+    let change = details::change(workspace, &foreign_key(workspace, id)?, &Released(goods))?;
+    sign_changes(workspace, vec![change])
+}
+
+/// Tells stock and picking what suppliers have recalled.
+pub struct SupplierRecalls;
+
+impl BusinessSystem for SupplierRecalls {
+    fn recalled_by_suppliers(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+        let mut notices = mail::notices(workspace)?;
+        notices.retain(|notice| notice.status != RecallStatus::Withdrawn);
+        let mut found = Vec::new();
+        if notices.is_empty() {
+            return Ok(found);
+        }
+        let cases = recall_cases::all(workspace)?;
+        for notice in notices {
+            let case = cases
+                .iter()
+                .rfind(|case| case.details.notice.as_ref() == Some(&notice.id));
+            let goods = match case.map(Case::status) {
+                None => unreleased(workspace, &notice)?,
+                Some(RecallStatus::Withdrawn) => continue,
+                // Our own recall does not name what has come since.
+                Some(_) => notice.goods,
+            };
+            found.extend(goods.into_iter().map(|one| (one, notice.since)));
+        }
+        Ok(found)
+    }
+}
