@@ -263,6 +263,20 @@ fn purchase_from_a_member_awaits_its_delivery_under_set_3() {
 }
 
 #[test]
+fn purchase_from_a_member_is_usable_once_received_under_set_4() {
+    let network = TestNetwork::under(1, RuleSet::Four);
+    let seller = network.join("Ningbo Lamps", "CN", "exporter");
+    let bought = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
+    bought.buyer.sign(
+        "logistics.received.1",
+        json!({ "shipment": bought.delivery }),
+        json!({}),
+    );
+    bought.receive();
+    bought.sell_return_and_scrap();
+}
+
+#[test]
 fn goods_sold_afloat_and_a_corrected_file_are_deducted_once() {
     let seller = firm("Ningbo Lamps", "CN");
     let (bought, packing) = Bought::by_file(&seller);

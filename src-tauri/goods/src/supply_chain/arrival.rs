@@ -7,12 +7,13 @@ use super::receipts::{Finding, Receipts};
 use super::rejected;
 use base::error::Result;
 use chrono::NaiveDate;
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Record, Subject, Time};
 use node::model::{StockMove, StockPlace};
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::Unit;
 use systems::view::Stage;
 use systems::{Payload, State};
+use workspace::query::days::{day_of, signed_at};
 use workspace::query::pending::PendingSubject;
 use workspace::read_model::Derivation;
 
@@ -62,12 +63,9 @@ impl<'a> Delivery<'a> {
                     delivery.departed = Some(day(&departed.place, &departed.at));
                 }
                 Payload::Delivered(delivered) => {
-                    delivery.handed_over = Some(Event {
-                        record: Some(record.id()),
-                        day: day(&delivered.place, &delivered.at),
-                        signed: record.claimed(),
-                    });
+                    delivery.hand_over(record, day(&delivered.place, &delivered.at));
                 }
+                Payload::ShipmentReceived(_) => delivery.hand_over(record, day_of(signed_at(&decoded.stored))),
                 _ => {}
             }
         }
@@ -75,6 +73,17 @@ impl<'a> Delivery<'a> {
             delivery.is_cancelled = state.stage == Stage::Cancelled;
         }
         Ok(delivery)
+    }
+
+    /// A shipment may be both received by us and delivered; the earlier counts.
+    fn hand_over(&mut self, record: &Record, day: NaiveDate) {
+        if self.handed_over.is_none_or(|known| day < known.day) {
+            self.handed_over = Some(Event {
+                record: Some(record.id()),
+                day,
+                signed: record.claimed(),
+            });
+        }
     }
 
     /// The earlier of the delivery and our receipt.

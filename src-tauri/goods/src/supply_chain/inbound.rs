@@ -36,7 +36,7 @@ pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Sub
         return Ok(None);
     };
     match pending.signed_state(&shipment)?.as_deref() {
-        Some(State::Shipment(state)) if !matches!(state.stage, Stage::Delivered | Stage::Cancelled) => {}
+        Some(State::Shipment(state)) if !state.is_with_consignee() && state.stage != Stage::Cancelled => {}
         _ => return Ok(None),
     }
     let receipts = if_here(Receipts::read(pending, &shipment))?;

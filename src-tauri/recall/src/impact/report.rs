@@ -223,8 +223,7 @@ impl<'a> Report<'a> {
         let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
             return (PartyRef::Party(self.snapshot.us), ImpactStage::Stock);
         };
-        let is_with_us =
-            self.snapshot.is_us(&state.consignee) && (account.is_received || state.stage == Stage::Delivered);
+        let is_with_us = self.snapshot.is_us(&state.consignee) && (account.is_received || state.is_with_consignee());
         let stage = match state.stage {
             _ if is_with_us && account.is_return => ImpactStage::Returned,
             _ if is_with_us => ImpactStage::Stock,
@@ -250,7 +249,7 @@ impl<'a> Report<'a> {
             _ if is_away && account.is_return => Part::SentBack,
             _ if is_away => Part::WithCustomers,
             ImpactStage::Packed | ImpactStage::InTransit => Part::InTransit,
-            _ if state.is_none_or(|state| state.stage == Stage::Delivered) => Part::OnHand,
+            _ if state.is_none_or(|state| state.is_with_consignee()) => Part::OnHand,
             _ => Part::AwaitingDelivery,
         };
         let blocked = account.withheld.rejected.min(held.max(0));

@@ -11,7 +11,7 @@ use goods::supply_chain::{inbound, receipts};
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::goods::{PartyRef, Quantity};
-use systems::view::{OrderView, Stage};
+use systems::view::OrderView;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -36,7 +36,7 @@ fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> 
 
 fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
     let state = pending.signed_state(delivery)?;
-    Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage == Stage::Delivered))
+    Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_with_consignee()))
 }
 
 /// None if nothing of it is left.
