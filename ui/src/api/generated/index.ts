@@ -1857,7 +1857,11 @@ filter?: ListFilter,
 /**
  * Add each row's date, amounts and references.
  */
-trade?: boolean, }
+trade?: boolean, 
+/**
+ * For lots: join the deliveries of one lot on this page into one row, with the supplier as `other` and no `trade`.
+ */
+whole_lots?: boolean, }
 | { "call": "edit-rows", 
 /**
  * At most 1,000.
@@ -3819,6 +3823,15 @@ terms: RecallTerms,
  * The id of the supplier's notice that it acknowledges and passes on.
  */
 notice?: string, }
+| { "call": "recall-extend", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * The goods, such as the lots that its gaps name.
+ */
+subjects: Array<string>, }
 | { "call": "recall-cases", }
 | { "call": "recall-case", 
 /**
@@ -9991,7 +10004,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked";
 
 export type GeneratedFile = { 
 /**
@@ -10688,6 +10701,10 @@ lot: string,
  * Its number.
  */
 number: string, 
+/**
+ * The numbers that cartons may show which left before it was renumbered.
+ */
+former?: Array<string>, 
 /**
  * The product's subject; empty if it is not disclosed to us.
  */
@@ -12863,7 +12880,11 @@ kind: LossKind,
  */
 name: string, };
 
-export type LotDetails = { number?: string, product?: string, 
+export type LotDetails = { 
+/**
+ * The number on its cartons. The lot keeps its subject.
+ */
+number?: string, product?: string, 
 /**
  * How much was made.
  */
@@ -12871,7 +12892,11 @@ quantity?: Quantity, origin?: string,
 /**
  * The supplier, or our own party.
  */
-maker?: PartyRef, place?: Place, at?: EventTime, };
+maker?: PartyRef, place?: Place, at?: EventTime, 
+/**
+ * The expiry date, `2027-03-01`; empty for none.
+ */
+expires?: string, };
 
 export type LotMade = { 
 /**
@@ -16890,7 +16915,7 @@ most: number,
  */
 reports: Array<PaymentLine>, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-merged.1", "body": PartnerMerged } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.adjusted.1", "body": StockAdjusted } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "parties.consent-asked.1", "body": ConsentAsked } | { "kind": "parties.consent-answered.1", "body": ConsentAnswered } | { "kind": "parties.voided.1", "body": Void } | { "kind": "supply-chain.voided.1", "body": Void } | { "kind": "logistics.voided.1", "body": Void } | { "kind": "marketplace.voided.1", "body": Void } | { "kind": "contracts.voided.1", "body": Void } | { "kind": "customs.voided.1", "body": Void } | { "kind": "credit.voided.1", "body": Void } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-merged.1", "body": PartnerMerged } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.adjusted.1", "body": StockAdjusted } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.received.1", "body": ShipmentReceived } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "parties.consent-asked.1", "body": ConsentAsked } | { "kind": "parties.consent-answered.1", "body": ConsentAnswered } | { "kind": "parties.voided.1", "body": Void } | { "kind": "supply-chain.voided.1", "body": Void } | { "kind": "logistics.voided.1", "body": Void } | { "kind": "marketplace.voided.1", "body": Void } | { "kind": "contracts.voided.1", "body": Void } | { "kind": "customs.voided.1", "body": Void } | { "kind": "credit.voided.1", "body": Void } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -18020,6 +18045,10 @@ net_grams: number | null,
  */
 goods: Array<string>, 
 /**
+ * The carton numbers of the lots whose subjects do not tell them.
+ */
+lot_numbers?: Array<[string, string]>, 
+/**
  * Its net mass in all cartons, if `net_grams` is rounded.
  */
 net_total_grams?: number, };
@@ -18157,6 +18186,10 @@ lots: Array<ImpactLot>,
  * Who got them: we first, then the others by name.
  */
 holders: Array<ImpactHolder>, 
+/**
+ * Who got goods of these products whose lot is unknown. They are in none of the sums.
+ */
+possible_holders?: Array<ImpactHolder>, 
 /**
  * Where the records leave doubt.
  */
@@ -19059,6 +19092,7 @@ export type Replies = {
 "recall-preview": RecallHoldings,
 "recall-list": GeneratedFile,
 "recall-review": RecallReview,
+"recall-extend": RecallReview,
 "recall-cases": Array<RecallSummary>,
 "recall-case": RecallPage,
 "recall-paper": GeneratedFile,
@@ -21062,6 +21096,12 @@ split_into: Array<string>,
  */
 split_from: string | null, };
 
+export type ShipmentReceived = { 
+/**
+ * The shipment.
+ */
+shipment: string, };
+
 export type ShipmentStatus = { 
 /**
  * What.
@@ -21109,6 +21149,10 @@ holder: PartyRef,
  * Current stage.
  */
 stage: Stage, 
+/**
+ * `true` if the consignee has signed that it has the goods, which does not change the stage.
+ */
+received?: boolean, 
 /**
  * Route.
  */
@@ -21919,6 +21963,10 @@ document: [string, string] | null,
  */
 record: string | null, change: Quantity, 
 /**
+ * Where the goods were, if not on hand. Such a change leaves the balance as it is.
+ */
+place?: "in-transit" | "awaiting-delivery" | "blocked", 
+/**
  * What was on hand after it.
  */
 balance: Quantity, };
@@ -21931,9 +21979,21 @@ export type StockOnHand = {
  */
 totals: Array<Quantity>, 
 /**
- * Likewise of bought-in lots whose shipment is not yet delivered, which `totals` leaves out.
+ * Likewise of goods that are on their way to us, which `totals` leaves out.
  */
 under_way?: Array<Quantity>, 
+/**
+ * Likewise of received goods that cannot be used until a member's shipment is delivered.
+ */
+awaiting_delivery?: Array<Quantity>, 
+/**
+ * Likewise of rejected goods that are not yet sent back or scrapped.
+ */
+blocked?: Array<Quantity>, 
+/**
+ * The part of `totals` that a recall blocks, ours or a supplier's.
+ */
+recalled?: Array<Quantity>, 
 /**
  * How many stocks match the search.
  */
@@ -21955,7 +22015,23 @@ booked: Quantity, surplus_lots: Array<string>,
 /**
  * The shipment in which it is still under way.
  */
-awaited_in?: string, };
+awaited_in?: string, 
+/**
+ * What is received, but not in `quantity` until `received_in` is delivered.
+ */
+awaiting_delivery?: Quantity, 
+/**
+ * What was rejected and is still here; `quantity` leaves it out.
+ */
+blocked?: Quantity, 
+/**
+ * The purchase whose goods receipt has rejected that.
+ */
+rejected_in?: string, 
+/**
+ * A recall blocks it.
+ */
+recalled?: boolean, };
 
 export type StopChange = { 
 /**
