@@ -13,6 +13,7 @@ use workspace::call::{Context, Handler, Host, call_name};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::reporting_stored_records;
+use workspace::signing::late_entry;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
@@ -136,13 +137,21 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
         return Ok(reply);
     }
     let started = Instant::now();
-    let reply = reporting_stored_records(|| handler(app, request));
+    let in_count = take_in_count(&mut request)?;
+    let reply = reporting_stored_records(|| late_entry::answering(in_count, || handler(app, request)));
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),
         Err(error) => tracing::warn!(call = name, ?elapsed, code = error.code, "call failed"),
     }
     reply
+}
+
+/// Removes the answer about later stock counts, which every call takes.
+fn take_in_count(request: &mut Value) -> Result<Option<bool>> {
+    let answer = request.as_object_mut().and_then(|members| members.remove("in_count"));
+    serde_json::from_value(answer.unwrap_or_default())
+        .map_err(|error| ErrorCode::BadCall.at("in_count").with("what", error))
 }
 
 /// Removes the member `call` and finds what it names.

@@ -144,6 +144,21 @@ pub trait BusinessSystem: Sync {
         Ok(())
     }
 
+    /// Takes back what stands in the way of the next steps of a correction.
+    fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
+        Ok(())
+    }
+
+    /// Runs once every system has completed a correction about which the user can be asked, or has been.
+    fn close_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        Ok(())
+    }
+
+    /// Looks at a review that is no correction. If its records are valid, queries see the state after them.
+    fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
+        Ok(())
+    }
+
     /// What follows from all steps of a correction.
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
         Ok(Vec::new())

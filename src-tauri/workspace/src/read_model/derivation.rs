@@ -50,19 +50,7 @@ pub(super) fn derive(
     participation: Participation,
 ) -> Result<DerivedRows> {
     let workspace = pending.workspace;
-    let derivation = Derivation {
-        workspace,
-        pending,
-        subject,
-        row,
-        participation,
-        now: workspace.clock.now(),
-        found: OnceCell::new(),
-        view: OnceCell::new(),
-        shared: RefCell::default(),
-        is_marked: Cell::new(false),
-        rows: RefCell::default(),
-    };
+    let derivation = Derivation::new(pending, subject, row, participation);
     let mut result = Ok(());
     let mut inputs = node::record_inputs(|| {
         match derivation.or_mark(twins::is_hidden(workspace, subject)) {
@@ -87,7 +75,24 @@ pub(super) fn derive(
     result.map(|()| DerivedRows { inputs, ..rows })
 }
 
-impl Derivation<'_> {
+impl<'a> Derivation<'a> {
+    /// One whose rows are stored only if the read model has asked for it.
+    pub fn new(pending: &'a PendingView<'a>, subject: &'a Subject, row: &'a Row, participation: Participation) -> Self {
+        Self {
+            workspace: pending.workspace,
+            pending,
+            subject,
+            row,
+            participation,
+            now: pending.workspace.clock.now(),
+            found: OnceCell::new(),
+            view: OnceCell::new(),
+            shared: RefCell::default(),
+            is_marked: Cell::new(false),
+            rows: RefCell::default(),
+        }
+    }
+
     /// The subject's state and records; read once for all systems.
     pub fn found(&self) -> Result<Option<&PendingSubject>> {
         let found = self.found.get_or_init(|| self.pending.find_with_outbox(self.subject));
@@ -226,6 +231,11 @@ impl Derivation<'_> {
 
     pub fn add_stock(&self, moved: StockMove) {
         self.rows.borrow_mut().stock.push(moved);
+    }
+
+    /// The moves that were added so far.
+    pub fn stock_moves(&self) -> Vec<StockMove> {
+        self.rows.borrow().stock.clone()
     }
 
     /// Says on Home, once, that the subject cannot be read in full, if it concerns us.

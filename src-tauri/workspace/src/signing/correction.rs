@@ -3,9 +3,9 @@
 //! While a [`Correction`] lives, its steps are the end of the outbox to this thread, private fields included. Whatever
 //! reads pending records therefore sees the state after them; the read model does not.
 
-use super::consent;
 use super::review::{self, Batch};
 use super::types::{Correcting, Review, SigningEffect};
+use super::{consent, late_entry};
 use crate::hooks;
 use crate::open_ledger::Workspace;
 use crate::query::{names, overwritten, voided};
@@ -80,6 +80,8 @@ pub struct Correction {
     pub voided: Vec<Step>,
     /// The payments among them that only stood in the way, until they are entered again.
     pub displaced_payments: Vec<Hash>,
+    /// Likewise the stock counts.
+    pub displaced_counts: Vec<Hash>,
     /// All steps so far.
     pub added: Vec<Step>,
 }
@@ -101,6 +103,7 @@ impl Correction {
             is_replaced: false,
             voided: Vec::new(),
             displaced_payments: Vec::new(),
+            displaced_counts: Vec::new(),
             added: Vec::new(),
         })
     }
@@ -194,6 +197,9 @@ impl Correction {
         attached: Vec<String>,
         private: &[PrivateValues],
     ) -> Result<Vec<Hash>> {
+        for system in workspace.systems {
+            system.before_steps(workspace, self, payloads)?;
+        }
         let mut batch = Batch::compose(workspace, payloads, attached, private)?;
         batch.sign_in_sequence(workspace, self.batch.records.last().map(Record::id))?;
         if let Some(problem) = batch.check(workspace)?.into_iter().next() {
@@ -229,6 +235,11 @@ impl Correction {
         for system in workspace.systems {
             system.complete_correction(workspace, &mut self)?;
         }
+        if late_entry::answer().is_some() {
+            for system in workspace.systems {
+                system.close_correction(workspace, &mut self)?;
+            }
+        }
         Ok((self.batch.records, self.batch.salted))
     }
 
@@ -236,6 +247,9 @@ impl Correction {
     pub fn review(mut self, workspace: &Workspace) -> Result<Review> {
         for system in workspace.systems {
             system.complete_correction(workspace, &mut self)?;
+        }
+        for system in workspace.systems {
+            system.close_correction(workspace, &mut self)?;
         }
         for system in workspace.systems {
             let effects = system.explain_correction(workspace, &self)?;

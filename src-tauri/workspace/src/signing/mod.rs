@@ -3,6 +3,7 @@
 pub mod calls;
 pub mod consent;
 pub mod correction;
+pub mod late_entry;
 pub mod review;
 pub mod sign;
 pub mod types;

@@ -1,6 +1,7 @@
 //! The check, review and sign calls. They sign exactly the bytes that the review showed.
 
-use super::correction;
+use super::correction::{self, Correction};
+use super::late_entry;
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
 use crate::attachments::attach::{self, ReviewAttachments};
@@ -163,7 +164,12 @@ pub fn review(
         hooks::check_before_review(workspace, payload)?;
     }
     let payloads = hooks::complete_payloads(workspace, payloads.to_vec())?;
-    if let Some(mut correction) = correction::take_awaiting() {
+    let correction = match correction::take_awaiting() {
+        // The answer adds steps around these records.
+        None if late_entry::answer().is_some() => Some(Correction::begin(None)?),
+        awaiting => awaiting,
+    };
+    if let Some(mut correction) = correction {
         correction.add_completed(workspace, &payloads, attached, private)?;
         return correction.review(workspace);
     }
@@ -196,7 +202,22 @@ fn prepare(
     let mut batch = Batch::compose(workspace, payloads, attached, private)?;
     batch.records = sign_drafts(workspace, &workspace.identity(), kit.as_ref(), &batch.drafts)?;
     let problems = batch.check(workspace)?;
+    if late_entry::can_ask() {
+        inspect(workspace, payloads, &batch, problems.is_empty())?;
+    }
     open(workspace, batch, kit, problems)
+}
+
+/// Shows the systems the state that valid records would leave.
+fn inspect(workspace: &Workspace, payloads: &[Payload], batch: &Batch, is_valid: bool) -> Result<()> {
+    let mut plan = node::PlannedRecords::begin();
+    if is_valid {
+        for (record, salted) in batch.records.iter().zip(&batch.salted) {
+            plan.push(record.clone(), compose::record_openings(record.id(), salted.clone()));
+        }
+    }
+    let mut systems = workspace.systems.iter();
+    systems.try_for_each(|system| system.inspect_review(workspace, payloads, is_valid))
 }
 
 /// Keeps a checked batch until it is signed.
@@ -223,13 +244,23 @@ pub(super) fn open(
         reviews.remove(0);
     }
     reviews.push((review.clone(), prepared));
-    Ok(Review {
+    let mut review = Review {
         review,
         records: batch.shown,
         correction: None,
+        later_counts: None,
         fingerprint: short_hash(&ids),
         problems,
-    })
+    };
+    if let Some(counts) = late_entry::take_unanswered() {
+        review.warn(
+            counts
+                .iter()
+                .map(|count| count.effect("consequence.stock-counted-later")),
+        );
+        review.later_counts = Some(counts);
+    }
+    Ok(review)
 }
 
 /// The canonical bytes of a record without its proof.

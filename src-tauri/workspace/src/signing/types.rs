@@ -1,5 +1,6 @@
 //! Reply types for reviewing records, browsing blocks and histories, and showing proofs and effects.
 
+use super::late_entry::LaterCount;
 use crate::attachments::types::{DocumentLine, ReviewDocument};
 use base::error::UserError;
 use serde::{Deserialize, Serialize};
@@ -36,6 +37,19 @@ pub struct Review {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub correction: Option<Vec<SigningEffect>>,
+    /// The stock counts that follow the date of this entry. Repeat the call with `in_count` to say whether they included it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub later_counts: Option<Vec<LaterCount>>,
+}
+
+impl Review {
+    /// Adds warnings about the whole to the effects of its last record.
+    pub fn warn(&mut self, warnings: impl IntoIterator<Item = SigningEffect>) {
+        if let Some(record) = self.records.last_mut() {
+            record.consequences.extend(warnings);
+        }
+    }
 }
 
 /// The record that an input replaces.

@@ -1,0 +1,85 @@
+//! Carries one question through a call: did a later stock count already include what is being entered?
+//!
+//! Any use case can move stock, and the answer decides which lots it may take. So the question is no member of each
+//! call: whoever meets such a count notes it here, the review reports it, and the caller repeats the call with `in_count`.
+
+use super::types::SigningEffect;
+use crate::hooks::effects::effect_message;
+use base::error::Result;
+use serde::Serialize;
+use std::cell::RefCell;
+use systems::shared::goods::Quantity;
+use ts_rs::TS;
+
+/// A stock count that follows the date of an entry.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct LaterCount {
+    /// The number of the lot.
+    pub lot: String,
+    /// The day of the count.
+    pub day: String,
+    /// What was counted.
+    pub counted: Quantity,
+    /// What the books had then.
+    pub booked: Quantity,
+}
+
+impl LaterCount {
+    /// A sentence about this count.
+    pub fn effect(&self, code: &str) -> SigningEffect {
+        effect_message(code, [])
+            .with_value("lot", &self.lot)
+            .with_value("date", &self.day)
+    }
+}
+
+struct Question {
+    answer: Option<bool>,
+    counts: Vec<LaterCount>,
+}
+
+thread_local! {
+    static QUESTION: RefCell<Option<Question>> = const { RefCell::new(None) };
+}
+
+/// Runs a call with the caller's answer. A refusal that an answer might lift lists the counts in `later_counts`, as JSON.
+pub fn answering<T>(answer: Option<bool>, call: impl FnOnce() -> Result<T>) -> Result<T> {
+    struct Restore(Option<Question>);
+    impl Drop for Restore {
+        fn drop(&mut self) {
+            QUESTION.set(self.0.take());
+        }
+    }
+    let counts = Vec::new();
+    let _outer = Restore(QUESTION.replace(Some(Question { answer, counts })));
+    call().map_err(|error| match take_unanswered() {
+        Some(counts) => error.with("later_counts", serde_json::json!(counts)),
+        None => error,
+    })
+}
+
+/// Whether there is a caller to ask. Background work has none.
+pub fn can_ask() -> bool {
+    QUESTION.with_borrow(Option::is_some)
+}
+
+/// Whether the later counts included the entry, if the caller has said.
+pub fn answer() -> Option<bool> {
+    QUESTION.with_borrow(|question| question.as_ref()?.answer)
+}
+
+/// Notes a count to ask about, unless the caller has answered.
+pub fn ask(count: LaterCount) {
+    QUESTION.with_borrow_mut(|question| {
+        if let Some(Question { answer: None, counts }) = question
+            && !counts.contains(&count)
+        {
+            counts.push(count);
+        }
+    });
+}
+
+pub(super) fn take_unanswered() -> Option<Vec<LaterCount>> {
+    let counts = QUESTION.with_borrow_mut(|question| Some(std::mem::take(&mut question.as_mut()?.counts)));
+    counts.filter(|counts| !counts.is_empty())
+}
