@@ -3,6 +3,7 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
+use goods::supply_chain::expiry;
 use goods::supply_chain::stock::{ReceivedStock, first_received};
 use ledger::{Hash, Subject};
 use membership::grants;
@@ -56,6 +57,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
     pub supplier_numbers: Vec<String>,
+    /// The expiry date of a lot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub expires: Option<String>,
     /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.
@@ -144,6 +149,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         row,
         reported_place: position.map(|position| position.place),
         received: first_received(workspace, &subject)?,
+        expires: expiry::of(&pending, &subject)?.map(|day| day.to_string()),
         bought_in: contents::bought_in(workspace, &subject)?,
         supplier_numbers: contents::supplier_numbers(workspace, &view)?,
         copies: partner_files::links::copies(workspace, &subject)?,
@@ -193,6 +199,7 @@ fn page_timeline(
 /// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
 fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
     let received = first_received(workspace, &goods.subject)?;
+    let expires = expiry::of(&PendingView::new(workspace), &goods.subject)?.map(|day| day.to_string());
     let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));
@@ -210,6 +217,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         names: mentions::mentioned_rows(workspace, &[mentioned])?,
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
+        expires,
         reported_place: None,
         copies: Vec::new(),
         bought_in: Vec::new(),

@@ -93,6 +93,22 @@ pub fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
     parsed.filter(|date| date.has_year || !cell.is_numeric)
 }
 
+/// The last day of a month that is written with its full year: `03/2027`, `2027-03`, `2027年3月`, `Mar 2027`.
+pub fn parse_month_end(text: &str) -> Option<NaiveDate> {
+    let text = values::to_half_width(text).to_lowercase().replace('ä', "a");
+    let parts = text
+        .split([' ', '.', '/', '-', '年', '月'])
+        .filter(|part| !part.is_empty());
+    let is_year = |part: &&str| part.len() == 4 && part.starts_with("20");
+    let (years, months): (Vec<&str>, Vec<&str>) = parts.partition(is_year);
+    let ([year], [month]) = (years.as_slice(), months.as_slice()) else {
+        return None;
+    };
+    let month = month_number(month).as_deref().unwrap_or(month).parse().ok()?;
+    let first = NaiveDate::from_ymd_opt(year.parse().ok()?, month, 1)?;
+    first.checked_add_months(chrono::Months::new(1))?.pred_opt()
+}
+
 /// `21.30`, `2130`, `930 Uhr` and `21h30` as `21:30`. A spreadsheet turns a typed `21.30` into the number `21.3`.
 pub fn with_colon(text: &str, is_numeric: bool) -> Option<String> {
     let text = text.trim_end_matches("Uhr").trim_end_matches('h').trim();

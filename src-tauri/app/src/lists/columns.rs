@@ -269,6 +269,7 @@ impl Reader<'_> {
                 "days_late",
                 facts.days_late.map(|days| ImportValue::Number(days.to_string())),
             ),
+            ("best_before", facts.expires.map(ImportValue::Day)),
             ("departed", facts.departed.map(ImportValue::Day)),
             ("reference", facts.reference.and_then(text)),
             ("order", facts.order.and_then(text)),

@@ -1,7 +1,7 @@
 //! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
 
 use super::lot_records::LotRecords;
-use super::{home, stock};
+use super::{expiry, home, stock};
 use crate::passport::published;
 use crate::{conformity, serials};
 use base::error::Result;
@@ -28,7 +28,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         "shipment" => stock::derive_shipment(derivation),
         "reservation" => stock::derive_reservation(derivation),
         _ => conformity::tickets::derive(derivation),
-    }
+    }?;
+    expiry::derive(derivation)
 }
 
 pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {

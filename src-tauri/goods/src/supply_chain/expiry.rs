@@ -1,14 +1,31 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
 
+use super::booking::booking_day;
+use super::lot_identity::carton_number;
 use crate::history;
 use crate::publications::{self, Publication};
+use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::stock::uses;
 use systems::{KindId, Payload, State};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::parse_day;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::read_model::{self, Derivation, Role};
 use workspace::records::details::Change;
+use workspace::signing::types::SigningEffect;
+
+/// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
+const EXPIRED: Role = Role::new("expired-lot", &["lot", "shipment"]);
 
 /// The published expiry date of a lot.
 #[derive(Serialize, Deserialize)]
@@ -27,8 +44,18 @@ pub fn change(lot: &Subject, day: Option<NaiveDate>) -> Change {
     publications::change(lot, "", expiry.as_ref())
 }
 
+/// The record that gives a lot the typed date, unless it has that. An empty text removes the date.
+pub fn restate(workspace: &Workspace, lot: &Subject, typed: &str, field: &str) -> Result<Option<Change>> {
+    let typed = Some(typed.trim()).filter(|text| !text.is_empty());
+    let day = typed.map(|text| parse_day(text, field)).transpose()?;
+    Ok((published(&PendingView::new(workspace), lot)? != day).then(|| change(lot, day)))
+}
+
 /// The expiry date of a lot, with unconfirmed records applied. A surplus has that of the lot with which it was found.
 pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
+    if lot.type_name() != "lot" {
+        return Ok(None);
+    }
     if let Some(day) = published(pending, lot)? {
         return Ok(Some(day));
     }
@@ -55,4 +82,66 @@ fn published(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDat
         newest.and_then(|value| Expiry::deserialize(value).ok())
     };
     Ok(expiry.and_then(|expiry| expiry.day.parse().ok()))
+}
+
+/// A sentence about a lot that expired on this day.
+pub fn effect(pending: &PendingView<'_>, code: &str, lot: &Subject, day: NaiveDate) -> Result<SigningEffect> {
+    Ok(effect_message(code, [])
+        .with_value("lot", carton_number(pending, lot)?)
+        .with_value("date", day))
+}
+
+/// Expired goods may be sent back or sold as such, so using them is not refused.
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let used_on = match signing.payload {
+        Payload::Packed(packed) => booking_day(&packed.at),
+        Payload::Processed(step) => booking_day(&step.at),
+        _ => return Ok(Vec::new()),
+    };
+    let pending = PendingView::new(signing.workspace);
+    let mut warnings = Vec::new();
+    for lot in BTreeSet::from_iter(uses(signing.payload).iter().map(|taken| taken.goods)) {
+        if let Some(day) = of(&pending, lot)?.filter(|day| *day < used_on) {
+            warnings.push(effect(&pending, "consequence.stock-expired", lot, day)?);
+        }
+    }
+    Ok(warnings)
+}
+
+/// Notes the expired lots among the stocks that a subject has opened.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let pending = derivation.pending;
+    for opening in derivation.stock_moves().iter().filter(|moved| moved.product.is_some()) {
+        let is_spent = opening.received_in.is_none()
+            && matches!(pending.signed_state(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
+        if !is_spent && of(pending, &opening.lot)?.is_some_and(|day| derivation.is_day_past(day)) {
+            derivation.relate_ranked(EXPIRED, "", 0, Some(opening.lot.to_string()));
+        }
+    }
+    Ok(())
+}
+
+/// Lists the expired lots of which something is on hand.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let model = read_model::current(workspace, EXPIRED.types)?;
+    let pending = PendingView::new(workspace);
+    let related = model.related(EXPIRED.name, "", 0, u32::MAX)?.rows;
+    for lot in BTreeSet::from_iter(related.into_iter().filter_map(|related| related.data)) {
+        let lot = parse_subject(&lot)?;
+        if model
+            .stock_balances(&lot, false)?
+            .iter()
+            .any(|stock| stock.millionths > 0)
+            && let Some(day) = of(&pending, &lot)?
+        {
+            let row = names::row(workspace, &lot)?;
+            home.watch.push(home_entry(
+                "stock-expired",
+                Some(row),
+                None,
+                &[("date", day.to_string())],
+            ));
+        }
+    }
+    Ok(())
 }

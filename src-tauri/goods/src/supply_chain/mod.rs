@@ -67,6 +67,7 @@ impl BusinessSystem for SupplyChain {
         let lot = parse_subject(&row.subject)?;
         Ok(Some(TradeFacts {
             under_way: inbound::awaited_in(pending, &lot)?.map(|_| true),
+            expires: expiry::of(pending, &lot)?.map(|day| day.to_string()),
             ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
         }))
     }
@@ -103,6 +104,7 @@ impl BusinessSystem for SupplyChain {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut warnings = blocking::warnings(signing)?;
         warnings.extend(inbound::warnings(signing)?);
+        warnings.extend(expiry::warnings(signing)?);
         Ok(warnings)
     }
 

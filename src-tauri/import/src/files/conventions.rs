@@ -103,6 +103,9 @@ impl Conventions {
                         .locode_fields
                         .extend(places::holds_codes(&texts).then_some(field.name));
                 }
+                CellType::Text if field.name == "best_before" => {
+                    conventions.infer_orders(field.name, &Vec::from_iter(cells.map(|cell| dates::parse_cell(&cell?))));
+                }
                 CellType::Text | CellType::Code => {}
             }
         }
@@ -121,6 +124,18 @@ impl Conventions {
         }
         conventions.collect_years(table, &dates);
         conventions
+    }
+
+    /// The orders of a column whose dates lie years from the others, and so go by its header and its own cells alone.
+    fn infer_orders(&mut self, field: &'static str, column: &[Option<ParsedDate>]) {
+        let stated = self.header(field).and_then(|header| header.date_order);
+        for separator in BTreeSet::from_iter(column.iter().flatten().filter_map(|date| date.separator)) {
+            let orders = match stated {
+                Some(order) => vec![order],
+                None => candidate_orders(column, separator, &DatesByField::new(), self.language),
+            };
+            self.date_orders.insert((field, separator), orders);
+        }
     }
 
     /// The header of a field's column, with the parts that the field can use.

@@ -7,13 +7,15 @@ use super::existing::field_label;
 use super::field_values::{self, FieldValues};
 use super::groups::RowGroup;
 use super::rows::RowParser;
+use super::types::ImportChange;
 use super::{ImportContent, legs, notes};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{NaiveDate, NaiveTime};
 use formats::answers::Question;
 use formats::cell_value::{self, ImportValue};
-use formats::zones;
+use formats::{dates, zones};
+use goods::supply_chain::expiry;
 use goods::supply_chain::lot_numbers::stored_number;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
@@ -29,7 +31,7 @@ use workspace::query::{days, names};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
-/// A new lot. One that is stored is never changed, since its quantity may have been used.
+/// A new lot. One that is stored keeps its values, since its quantity may have been used.
 pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let row = group.first();
     let written = row.require("number").and_then(|_| row.parse_code("number"));
@@ -64,7 +66,7 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
             return Ok(None);
         }
         let kept = other_values(context, &stored, day, place, origin, maker);
-        return Ok(Document::keeping(group, kept));
+        return complete_stored(context, group, &stored, kept, best_before.as_ref());
     }
     let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
     let (place, origin) = place_and_origin(context, place, origin, maker.as_ref());
@@ -74,7 +76,7 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         ("product", Some(ImportValue::Text(product.label))),
         ("unit", Some(ImportValue::Unit(quantity.unit))),
         ("made", Some(ImportValue::Day(day.to_string()))),
-        ("best_before", best_before.clone().map(ImportValue::Text)),
+        ("best_before", best_before.as_ref().map(BestBefore::value)),
         ("place", Some(ImportValue::Place(place.clone()))),
         ("origin", Some(ImportValue::Text(origin.clone()))),
         ("maker", maker.as_ref().map(Firm::value)),
@@ -191,30 +193,92 @@ fn assume_today(context: &mut Context<'_>) -> NaiveDate {
     context.today
 }
 
-/// As written, since it is often only a month. A day that only its header makes clear is spelled out.
-fn read_best_before(row: &mut RowParser<'_>) -> Option<String> {
-    let text = row.given_text("best_before")?;
-    row.add_note("best_before", &text, notes::BEST_BEFORE);
-    let header = row.conventions.header("best_before");
-    let order = header.and_then(|header| header.date_order);
-    let days = formats::dates::parse_cell(row.cell("best_before")?)
-        .filter(|date| date.has_year)
-        .map(|date| date.days);
-    let day = days.into_iter().flatten().find(|day| Some(day.0) == order);
-    Some(day.map_or(text, |day| day.1.to_string()))
+/// A cell with an expiry date.
+enum BestBefore {
+    Day(NaiveDate),
+    /// It names no single day, and is kept as a note.
+    Unread(String),
 }
 
-/// The lot, and its best-before date as an internal note.
-fn build(context: &Context<'_>, lot: LotMade, best_before: Option<String>) -> Build {
-    let note = best_before.map(|date| format!("{}: {date}", field_label("best_before", context.language)));
+impl BestBefore {
+    fn value(&self) -> ImportValue {
+        match self {
+            Self::Day(day) => ImportValue::Day(day.to_string()),
+            Self::Unread(text) => ImportValue::Text(text.clone()),
+        }
+    }
+}
+
+fn read_best_before(row: &mut RowParser<'_>) -> Option<BestBefore> {
+    let text = row.given_text("best_before")?;
+    let cell = row.cell("best_before")?.clone();
+    // As a number, October's `2027.10` has become `2027.1`.
+    if let Some(day) = dates::parse_month_end(&text).filter(|_| !cell.is_numeric) {
+        row.add_note("best_before", &text, notes::BEST_BEFORE);
+        return Some(BestBefore::Day(day));
+    }
+    let written = dates::parse_cell(&cell).filter(|date| date.has_year);
+    let day = written.and_then(|date| row.conventions.resolve_day("best_before", &date));
+    if day.is_none() {
+        row.warn("best_before", &text, "import.expiry-unread");
+    }
+    Some(day.map_or(BestBefore::Unread(text), BestBefore::Day))
+}
+
+/// The lot with its expiry date.
+fn build(context: &Context<'_>, lot: LotMade, best_before: Option<BestBefore>) -> Build {
+    let label = field_label("best_before", context.language);
     Box::new(move |workspace| {
         let mut changes: Vec<Change> = vec![(Payload::LotMade(lot.clone()), PrivateValues::new())];
         // The rules refuse a number that makes no subject.
-        if let (Some(note), Ok(subject)) = (&note, Subject::owned("lot", &workspace.party(), &lot.number)) {
-            changes.push(note_change(workspace, &subject, note, false)?);
+        let Ok(subject) = Subject::owned("lot", &workspace.party(), &lot.number) else {
+            return Ok(changes);
+        };
+        match &best_before {
+            Some(BestBefore::Day(day)) => changes.push(expiry::change(&subject, Some(*day))),
+            Some(BestBefore::Unread(text)) => {
+                changes.push(note_change(workspace, &subject, &format!("{label}: {text}"), false)?);
+            }
+            None => {}
         }
         Ok(changes)
     })
+}
+
+/// A stored lot keeps its values, but gets an expiry date if it has none.
+fn complete_stored(
+    context: &Context<'_>,
+    group: &mut RowGroup<'_>,
+    stored: &LotView,
+    mut kept: Vec<(&'static str, String)>,
+    best_before: Option<&BestBefore>,
+) -> Result<Option<Document>> {
+    let Some(&BestBefore::Day(day)) = best_before else {
+        return Ok(Document::keeping(group, kept));
+    };
+    let lot = parse_subject(&stored.subject)?;
+    let known = expiry::of(&PendingView::new(context.workspace), &lot)?;
+    kept.extend(
+        known
+            .filter(|known| *known != day)
+            .map(|known| ("best_before", known.to_string())),
+    );
+    let unchanged = Document::keeping(group, kept);
+    if known.is_some() {
+        return Ok(unchanged);
+    }
+    let change = ImportChange {
+        field: "best_before".to_owned(),
+        old: None,
+        new: Some(ImportValue::Day(day.to_string())),
+        conflict: false,
+        applied: true,
+    };
+    Ok(Some(Document {
+        differences: Some(vec![change]),
+        build: Some(Box::new(move |_| Ok(vec![expiry::change(&lot, Some(day))]))),
+        ..Document::default()
+    }))
 }
 
 fn stored_lot(context: &Context<'_>, number: &str) -> Result<Option<LotView>> {

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A missing year was inferred; the value is `text → year-month-day`.
 pub(super) const YEAR_ASSUMED: &str = "import.year-assumed";
-/// A lot has a best-before date.
+/// An expiry date names only a month.
 pub(super) const BEST_BEFORE: &str = "import.best-before";
 /// A sheet of products has no units.
 pub(super) const PIECES_ASSUMED: &str = "import.pieces-assumed";

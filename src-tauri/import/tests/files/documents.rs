@@ -198,12 +198,7 @@ fn lots_need_three_columns_and_name_their_errors() {
         ask("open")["view"]["made"],
         json!({ "value": 2_000, "scale": 0, "unit": "KGM" })
     );
-    assert!(
-        ask("notes")["notes"][0]["text"]
-            .as_str()
-            .unwrap()
-            .ends_with("01.12.2027")
-    );
+    assert_eq!(ask("open")["expires"], "2027-12-01");
     let bad = "Lot,SKU,Qty\n0042,007,499\nB-3,L-9,1\nB-4,007,2 kg\nB-5,007,1.5\nB-6,007,many\nB-7,007,1\nB-7,台灯,1\n";
     assert_eq!(
         problems(&run(&app, "lots", bad, json!({}))["refused"]),
@@ -331,4 +326,28 @@ fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
     assert_accepted(&run(&app, "packing", &heavier, options), 3);
     let packed = packing::query::packing_list(&app.workspace().unwrap(), &shipment).unwrap();
     assert_eq!(packed.totals.gross_grams, Some(1_735_500));
+}
+
+#[test]
+fn lots_get_their_expiry_dates_and_none_is_guessed() {
+    let factory = crate::testing::volumes::Factory::solo(1);
+    let app = factory.firm.app();
+    let file =
+        "Lot,SKU,Qty,Expiry date\nL-000,P-0,10,2031-05-06\nB,P-0,1,02/2032\nC,P-0,1,03/04/2031\nD,P-0,1,2031年4月\n";
+    let report = run(app, "lots", file, json!({}));
+    assert_eq!(
+        problems(&report["doubtful"]),
+        ["4 best_before import.expiry-unread 03/04/2031"]
+    );
+    let ask = |call: &str, lot: &str| call_ok(app, json!({ "call": call, "subject": own(app, "lot", lot) }));
+    assert_eq!(
+        json!(["L-000", "B", "C", "D"].map(|lot| ask("open", lot)["expires"].take())),
+        json!(["2031-05-06", "2032-02-29", null, "2031-04-30"])
+    );
+    assert!(
+        ask("notes", "C")["notes"][0]["text"]
+            .as_str()
+            .unwrap()
+            .ends_with("03/04/2031")
+    );
 }

@@ -117,6 +117,9 @@ pub struct TradeFacts {
     /// True for a bought-in lot whose shipment is not yet delivered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub under_way: Option<bool>,
+    /// The expiry date of a lot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires: Option<String>,
     /// True for an order whose status is `received` although rejected goods leave it short.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub with_rejections: Option<bool>,
