@@ -13,6 +13,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parties::Parties,
     &supply_chain::SupplyChain,
     &supply_chain::corrections::GoodsCorrections,
+    &supply_chain::late_entries::LateEntries,
     &trade::packing::Packings,
     &shipping::corrections::ShipmentCorrections,
     &logistics::Logistics,

@@ -2,6 +2,7 @@
 
 mod conformity;
 mod crowded;
+mod dates;
 mod labels;
 mod passport;
 mod read_model;

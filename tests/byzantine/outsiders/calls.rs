@@ -43,6 +43,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     partner-mail-answer review-purchase-receipt \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
+    review-count-settlement review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
     shop-save parcel-edit parcels-mark \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
@@ -147,6 +148,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "trace", "subject": subject }),
         json!({ "call": "stock-on-hand", "subject": subject }),
+        json!({ "call": "stock-list", "subject": subject }),
+        json!({ "call": "stock-list-export", "language": "en" }),
         json!({ "call": "stock-movements", "subject": subject }),
         json!({ "call": "stock-export", "subject": subject, "language": "en" }),
         json!({ "call": "recall-preview", "scope": { "subjects": [subject] } }),

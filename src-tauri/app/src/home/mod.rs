@@ -68,6 +68,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         billing::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),
+        supply_chain::late_entries::overturned::add_home_entries(workspace, home),
         supply_chain::expiry::add_home_entries(workspace, home),
         published::add_home_entries(workspace, home),
         parcels::page::derive::add_home_entry(workspace, home),

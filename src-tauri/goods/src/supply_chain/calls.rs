@@ -2,10 +2,13 @@
 
 use super::catalog::{self, CatalogProduct};
 use super::corrections::details::{self, LotDetails};
-use super::counts::{self, StockEntryLine};
+use super::counts::Stock;
+use super::late_entries::overturned;
 use super::movements::{self, StockMovements, StockOnHand};
 use super::production::{self, LotMaterial};
-use base::convert::parse_subject;
+use super::stock_entry::{self, StockEntryLine, parse_stock_day};
+use super::stock_list::{self, Selection, StockList};
+use base::convert::{parse_language, parse_subject};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use systems::supply_chain::records::AdjustmentReason;
@@ -26,8 +29,25 @@ calls!(
         difference: Option<String>,
         /// Ids of attached files, at most 8.
         attached: Vec<String>,
+        /// Its expiry date.
+        #[ts(optional)]
+        expires: Option<String>,
     ) -> Result<Review> {
-        production::review_lot(workspace, &lot, &materials, difference, attached)
+        production::review_lot(workspace, &lot, &materials, difference, attached, expires.as_deref())
+    }
+
+    /// Review a processing with the expiry dates of its outputs.
+    fn review_processing(
+        workspace: &Workspace,
+        /// The processing.
+        processing: Box<systems::supply_chain::records::Processed>,
+        /// By the number of an output.
+        expires: std::collections::BTreeMap<String, String>,
+        /// The record that this replaces.
+        #[ts(optional)]
+        corrects: Option<Correcting>,
+    ) -> Result<Review> {
+        production::review_processing(workspace, *processing, &expires, corrects.as_ref())
     }
 
     /// Review the correction of a lot. Another product or unit replaces it, with what was packed or made from it.
@@ -51,6 +71,9 @@ calls!(
         reason: AdjustmentReason,
         /// What was counted or scrapped, of 1 to 200 stocks.
         lines: Vec<StockEntryLine>,
+        /// A past day, with whose end a count is compared. Without it, now; of a replacement, the day of its original.
+        #[ts(optional)]
+        day: Option<String>,
         /// A remark that only our firm reads.
         #[ts(optional)]
         note: Option<String>,
@@ -58,7 +81,67 @@ calls!(
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
-        counts::review(workspace, reason, &lines, note.as_deref(), corrects.as_ref())
+        let day = parse_stock_day(workspace, day.as_deref())?;
+        stock_entry::review(workspace, reason, &lines, day, note.as_deref(), corrects.as_ref())
+    }
+
+    /// Review settling a count that later paperwork has overturned: `count-overturned` or `count-doubled` on Home.
+    fn review_count_settlement(
+        workspace: &Workspace,
+        /// The subject of that entry.
+        lot: String,
+        /// Its value of this name.
+        #[ts(optional)]
+        received_in: Option<String>,
+        /// True if the count included that paperwork; false if the books are right.
+        count_holds: bool,
+    ) -> Result<Review> {
+        let received_in = received_in.as_deref().map(parse_subject).transpose()?;
+        overturned::review(
+            workspace,
+            &Stock::new(&parse_subject(&lot)?, received_in.as_ref()),
+            count_holds,
+        )
+    }
+
+    /// The stock of 20 products by lot.
+    fn stock_list(
+        workspace: &Workspace,
+        /// At the end of this day; without it, now.
+        #[ts(optional)]
+        day: Option<String>,
+        /// Only this product or lot.
+        #[ts(optional)]
+        subject: Option<String>,
+        /// Also the lots of that product of which nothing is left.
+        #[ts(optional)]
+        with_spent: Option<bool>,
+        /// Products to skip.
+        #[ts(optional)]
+        offset: Option<u32>,
+    ) -> Result<StockList> {
+        let selection = Selection {
+            day: parse_stock_day(workspace, day.as_deref())?,
+            goods: subject.as_deref().map(parse_subject).transpose()?,
+            with_spent: with_spent.unwrap_or_default(),
+        };
+        stock_list::page(workspace, &selection, offset.unwrap_or_default())
+    }
+
+    /// All stock by lot and by product, as a spreadsheet.
+    fn stock_list_export(
+        workspace: &Workspace,
+        /// At the end of this day; without it, now.
+        #[ts(optional)]
+        day: Option<String>,
+        /// `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        stock_list::export(
+            workspace,
+            parse_stock_day(workspace, day.as_deref())?,
+            parse_language(&language)?,
+        )
     }
 
     /// What is on hand, in all and for 20 stocks.

@@ -1,48 +1,35 @@
-//! Enters stock counts and scrap.
+//! Reads and builds the counts and scrap of one stock.
 //!
 //! A surplus lot lies on the same shelf and carries the same labels as the lot with which it was found, so a count of
 //! that lot covers both. Otherwise counting it again would find the surplus again.
 
+use super::booking::{booking_day, closing_time, shifted};
 use super::lot_records::LotRecords;
+use super::receipts::withheld;
 use super::stock::product_of;
 use crate::{history, serials};
 use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
 use ledger::{Hash, Subject};
-use serde::Deserialize;
-use std::collections::BTreeSet;
+use node::model::{DatedMove, ReadModel};
 use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::{goods_stock_subject, received};
 use systems::supply_chain::records::{AdjustmentReason, LotMade, StockAdjusted};
 use systems::supply_chain::state::LotState;
-use systems::{KindId, Payload, RuleSet, State};
-use ts_rs::TS;
+use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::read_model;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::{Correction, Step};
-use workspace::signing::types::{Correcting, Review};
+use workspace::signing::correction::Correction;
 
-/// Stocks in one entry.
-const MAX_LINES: usize = 200;
+/// How long before the counts that close a day its scrap is booked.
+const SCRAP_LEAD_MILLIS: i64 = 1_000;
 /// Code points of a lot's number that its surplus lots repeat.
 const STEM_CHARS: usize = 54;
-
-/// What was counted or scrapped of one stock.
-#[derive(Clone, Debug, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct StockEntryLine {
-    /// The lot.
-    #[ts(type = "string")]
-    pub lot: Subject,
-    /// The shipment that has delivered it to us.
-    #[ts(optional, type = "string")]
-    pub received_in: Option<Subject>,
-    /// How much.
-    pub quantity: Quantity,
-}
 
 /// What we hold of a lot that we made, or of one delivery of it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,6 +39,7 @@ pub struct Stock {
 }
 
 /// A count, in millionths of the lot's unit.
+#[derive(Clone)]
 pub(super) struct Count {
     pub counted: i64,
     pub booked: i64,
@@ -59,6 +47,15 @@ pub(super) struct Count {
 }
 
 impl Count {
+    pub(super) fn day(&self) -> NaiveDate {
+        booking_day(&self.at)
+    }
+
+    /// What it found beyond the books; negative for a shortage.
+    pub(super) const fn difference(&self) -> i64 {
+        self.counted - self.booked
+    }
+
     pub(super) fn of(entry: &StockAdjusted) -> Option<Self> {
         Some(Self {
             counted: entry.counted.as_ref()?.millionths()?,
@@ -66,6 +63,11 @@ impl Count {
             at: entry.at.clone(),
         })
     }
+}
+
+/// The read model with current stocks. It does not see the steps of a planned correction.
+pub(super) fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
+    read_model::current(workspace, &["lot", "shipment", "reservation"])
 }
 
 /// The state of a lot with the outbox applied, or as it is disclosed.
@@ -130,13 +132,43 @@ impl Stock {
         Ok(found)
     }
 
-    /// What is on hand of it and its surplus lots.
+    /// What is usable of it and its surplus lots.
     pub(super) fn total(&self, workspace: &Workspace) -> Result<i64> {
         let surplus = self.surplus_lots(workspace)?.into_iter().map(|(_, left)| left);
-        Ok(surplus.fold(self.holding(workspace)?.0, i64::saturating_add))
+        let usable = self.holding(workspace)?.0 - withheld(&PendingView::new(workspace), self)?.total();
+        Ok(surplus.fold(usable, i64::saturating_add))
     }
 
-    fn entry(
+    /// What has changed [`Self::total`] on a day or later.
+    pub(super) fn moves_since(
+        &self,
+        workspace: &Workspace,
+        model: ReadModel<'_>,
+        day: NaiveDate,
+    ) -> Result<Vec<DatedMove>> {
+        let mut moves = model.moves_since(&self.lot, self.received_in.as_ref(), day)?;
+        for (lot, _) in self.surplus_lots(workspace)? {
+            moves.extend(model.moves_since(&lot, None, day)?);
+        }
+        Ok(moves)
+    }
+
+    /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
+    pub(super) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
+        let state = pending.signed_state(&self.lot)?;
+        if self.received_in.is_none() && matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some()) {
+            for decoded in history::standing(pending, &self.lot, &[KindId::StockAdjusted])? {
+                if let Payload::StockAdjusted(entry) = &decoded.payload
+                    && entry.surplus.as_ref() == Some(&self.lot)
+                {
+                    return Ok(Self::of(entry));
+                }
+            }
+        }
+        Ok(self.clone())
+    }
+
+    pub(super) fn entry(
         &self,
         workspace: &Workspace,
         reason: AdjustmentReason,
@@ -227,7 +259,7 @@ impl Stock {
         let (mut changes, mut surplus) = (Vec::new(), None);
         for (lot, left) in self.surplus_lots(workspace)?.into_iter().rev() {
             let share = change.clamp(-left, 0);
-            if share < 0 {
+            if share < 0 && lot_state(workspace, &lot)?.at <= count.at.time {
                 let entry = Self::new(&lot, None).entry(workspace, AdjustmentReason::Count, share, &count.at)?;
                 changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
                 change -= share;
@@ -249,8 +281,22 @@ impl Stock {
         steps.add(workspace, changes).map(drop)
     }
 
+    /// The end of a past day, but after its like entries of that day. Scrap comes before the counts that close it.
+    pub(super) fn time_on(&self, workspace: &Workspace, day: NaiveDate, reason: AdjustmentReason) -> Result<EventTime> {
+        let mut at = match reason {
+            AdjustmentReason::Count => closing_time(day)?,
+            AdjustmentReason::Scrap => shifted(&closing_time(day)?, -SCRAP_LEAD_MILLIS),
+        };
+        for (_, entry) in self.entries(&PendingView::new(workspace))? {
+            if entry.reason == reason && booking_day(&entry.at) == day && entry.at.time >= at.time {
+                at = shifted(&entry.at, 1);
+            }
+        }
+        Ok(at)
+    }
+
     /// Now, but after its other entries, which are ordered by their times.
-    fn next_time(&self, workspace: &Workspace) -> Result<EventTime> {
+    pub(super) fn next_time(&self, workspace: &Workspace) -> Result<EventTime> {
         let last = self
             .entries(&PendingView::new(workspace))?
             .pop()
@@ -261,75 +307,4 @@ impl Stock {
             zone: start_of(today(workspace))?.zone,
         })
     }
-}
-
-/// The quantity of a line in the unit of its lot.
-fn amount_of(workspace: &Workspace, line: &StockEntryLine) -> Result<i64> {
-    let (unit, typed) = (lot_state(workspace, &line.lot)?.unit, &line.quantity);
-    let is_comparable = typed.unit == unit || typed.unit.grams().zip(unit.grams()).is_some();
-    match is_comparable && typed.millionths().is_some() {
-        true => Ok(typed.millionths_in(unit)),
-        false => Err(ErrorCode::StockQuantity.with("value", number_of(&line.lot))),
-    }
-}
-
-/// Reviews counts or scrap. A replacement has the time of its original, and is compared with the books of then.
-pub(super) fn review(
-    workspace: &Workspace,
-    reason: AdjustmentReason,
-    lines: &[StockEntryLine],
-    note: Option<&str>,
-    corrects: Option<&Correcting>,
-) -> Result<Review> {
-    if workspace.node.rule_status().current < RuleSet::Three {
-        return Err(ErrorCode::StockRuleSet.into());
-    }
-    let stock_of = |line: &StockEntryLine| Stock::new(&line.lot, line.received_in.as_ref());
-    if !(1..=MAX_LINES).contains(&lines.len())
-        || lines.iter().map(stock_of).collect::<BTreeSet<_>>().len() < lines.len()
-    {
-        return Err(ErrorCode::StockLines.at("lines").with("most", MAX_LINES));
-    }
-    let note = note.map(str::trim).filter(|note| !note.is_empty());
-    let private = PrivateValues::from_iter(note.map(|note| ("note".to_owned(), note.into())));
-    let mut steps = corrects.map_or_else(
-        || Correction::begin(None),
-        |corrects| Correction::of(workspace, corrects, true),
-    )?;
-    let original = match steps.target.map(|id| Step::read(workspace, &id)).transpose()? {
-        Some(Step {
-            payload: Payload::StockAdjusted(entry),
-            ..
-        }) => Some(entry),
-        _ => None,
-    };
-    for (row, line) in lines.iter().enumerate() {
-        let stock = stock_of(line);
-        let original = original
-            .as_ref()
-            .filter(|entry| Stock::of(entry) == stock && entry.reason == reason);
-        let mut enter = || -> Result<()> {
-            let amount = amount_of(workspace, line)?;
-            let at = original.map_or_else(|| stock.next_time(workspace), |entry| Ok(entry.at.clone()))?;
-            if reason == AdjustmentReason::Scrap {
-                let entry = Payload::StockAdjusted(stock.entry(workspace, reason, -amount, &at)?);
-                return steps.add(workspace, vec![(entry, private.clone())]).map(drop);
-            }
-            let booked = original
-                .and_then(Count::of)
-                .map_or_else(|| stock.total(workspace), |count| Ok(count.booked))?;
-            stock.count(
-                workspace,
-                &mut steps,
-                &Count {
-                    counted: amount,
-                    booked,
-                    at,
-                },
-                &private,
-            )
-        };
-        enter().map_err(|error| error.at(&format!("lines.{row}.quantity")))?;
-    }
-    steps.review(workspace)
 }

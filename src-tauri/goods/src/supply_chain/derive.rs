@@ -1,5 +1,6 @@
 //! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
 
+use super::late_entries::overturned;
 use super::lot_records::LotRecords;
 use super::{expiry, home, stock};
 use crate::passport::published;
@@ -29,6 +30,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         "reservation" => stock::derive_reservation(derivation),
         _ => conformity::tickets::derive(derivation),
     }?;
+    overturned::derive(derivation)?;
     expiry::derive(derivation)
 }
 

@@ -1,5 +1,9 @@
 //! Enters a lot with its materials and files in one signature, and creates what the materials need.
 
+mod from_stock;
+
+use super::counts::Stock;
+use super::expiry;
 use super::lot_numbers::stored_number;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
@@ -11,19 +15,20 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use systems::State;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::shared::places::country_name;
-use systems::supply_chain::records::{CorrectionReason, LotMade};
+use systems::supply_chain::records::{CorrectionReason, LotMade, Processed};
 use systems::supply_chain::state::LotState;
+use systems::{Payload, State};
 use ts_rs::TS;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
+use workspace::signing::correction::replacing;
 use workspace::signing::review;
-use workspace::signing::types::Review;
+use workspace::signing::types::{Correcting, Review, SigningEffect};
 
 /// A material of a new lot. Products, suppliers and lots that do not exist yet are created.
 #[derive(Clone, Debug, Deserialize, TS)]
@@ -32,7 +37,7 @@ use workspace::signing::types::Review;
 pub struct LotMaterial {
     /// The number or name of its product; not needed for a lot that exists.
     pub material: Option<String>,
-    /// The number of its lot.
+    /// The number of its lot. Without it, lots of `material` are picked from stock.
     pub number: Option<String>,
     /// How much was used.
     pub quantity: Option<Quantity>,
@@ -54,6 +59,9 @@ struct Batch<'a> {
     changes: Vec<Change>,
     /// The products and suppliers that the batch creates, by type, spelling and country.
     created: BTreeMap<(&'static str, String, Option<String>), Subject>,
+    /// The millionths that earlier materials take of each stock.
+    taken: BTreeMap<Stock, i64>,
+    warnings: Vec<SigningEffect>,
 }
 
 /// Reviews a lot. With materials it is made from them; `attached` become an internal note on it.
@@ -63,6 +71,7 @@ pub(crate) fn review_lot(
     materials: &[LotMaterial],
     difference: Option<String>,
     attached: Vec<String>,
+    expires: Option<&str>,
 ) -> Result<Review> {
     let lot = &LotMade {
         number: stored_number(workspace, &lot.product, &lot.number, false)?,
@@ -73,15 +82,24 @@ pub(crate) fn review_lot(
         lot,
         changes: Vec::new(),
         created: BTreeMap::new(),
+        taken: BTreeMap::new(),
+        warnings: Vec::new(),
     };
     let mut inputs = Vec::new();
+    // The row of each input.
+    let mut rows = Vec::new();
     for (row, material) in materials.iter().enumerate() {
         let missing = |field: &str| {
             let error = ErrorCode::MaterialIncomplete.at(&format!("materials.{row}.{field}"));
             error.with("row", row + 1)
         };
         let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
-        inputs.push(json!({ "lot": batch.input_lot(material, quantity, missing)?, "quantity": quantity }));
+        let picked = batch.pick(material, quantity);
+        match picked.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
+            Some(picked) => inputs.extend(picked),
+            None => inputs.push(json!({ "lot": batch.input_lot(material, quantity, missing)?, "quantity": quantity })),
+        }
+        rows.resize(inputs.len(), row);
     }
     if inputs.is_empty() {
         batch.add("supply-chain.lot-made.1", json!(lot))?;
@@ -97,24 +115,62 @@ pub(crate) fn review_lot(
             "difference": difference });
         batch.add("supply-chain.processed.1", body)?;
     }
+    if let Some(typed) = expires {
+        let subject = batch.own("lot", &lot.number)?;
+        batch
+            .changes
+            .extend(expiry::restate(workspace, &subject, typed, "expires")?);
+    }
     if !attached.is_empty() {
         let subject = batch.own("lot", &lot.number)?;
         batch.changes.push(notes::note_change(workspace, &subject, "", false)?);
     }
     let (payloads, private): (Vec<_>, Vec<_>) = batch.changes.into_iter().unzip();
-    let review = review::review(workspace, &payloads, attached, &private)?;
-    let shortage = review.problems.iter().find_map(|problem| shortage(problem, materials));
+    let mut review = review::review(workspace, &payloads, attached, &private)?;
+    review.warn(batch.warnings);
+    let shortage = review
+        .problems
+        .iter()
+        .find_map(|problem| shortage(problem, materials, &rows));
     shortage.map_or(Ok(review), Err)
 }
 
+/// Reviews a processing with the expiry dates of its outputs, by their numbers.
+pub(super) fn review_processing(
+    workspace: &Workspace,
+    processing: Processed,
+    expires: &BTreeMap<String, String>,
+    corrects: Option<&Correcting>,
+) -> Result<Review> {
+    let mut changes = Vec::new();
+    for (number, typed) in expires {
+        let unknown = || ErrorCode::BadSubject.at("expires").with("value", number);
+        let row = processing
+            .outputs
+            .iter()
+            .position(|output| output.number == *number)
+            .ok_or_else(unknown)?;
+        let lot = Subject::owned("lot", &workspace.party(), number).map_err(|_| unknown())?;
+        changes.extend(expiry::restate(
+            workspace,
+            &lot,
+            typed,
+            &format!("outputs.{row}.expires"),
+        )?);
+    }
+    changes.insert(0, (Payload::Processed(processing), PrivateValues::new()));
+    replacing(workspace, corrects, || review::review_changes(workspace, changes))
+}
+
 /// Names the material of which the rules found too little.
-fn shortage(problem: &UserError, materials: &[LotMaterial]) -> Option<UserError> {
-    let row = problem
+fn shortage(problem: &UserError, materials: &[LotMaterial], rows: &[usize]) -> Option<UserError> {
+    let input = problem
         .field
         .as_deref()?
         .strip_prefix("inputs.")?
         .strip_suffix(".quantity")?;
-    let number = typed(materials.get(row.parse::<usize>().ok()?)?.number.as_ref())?;
+    let row = *rows.get(input.parse::<usize>().ok()?)?;
+    let number = typed(materials.get(row)?.number.as_ref())?;
     let error = ErrorCode::MaterialShort.at(&format!("materials.{row}.quantity"));
     Some(error.with("value", number).with("left", problem.values.get("left")?))
 }

@@ -11,6 +11,8 @@ use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
+use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::expiry;
 use goods::supply_chain::stock::on_hand;
 use goods::supply_chain::suppliers::Articles;
 use ledger::{Party, Subject};
@@ -25,6 +27,7 @@ use workspace::query::twins::MET_NAMESPACE;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
+use workspace::signing::types::SigningEffect;
 
 /// The records of a packing, with what they do.
 pub(super) struct Planned {
@@ -32,6 +35,8 @@ pub(super) struct Planned {
     pub(super) shipment: Subject,
     pub(super) list: PackingList,
     pub(super) made: Vec<LotToMake>,
+    /// What the review says of the expired lots that were left out.
+    pub(super) expired: Vec<SigningEffect>,
 }
 
 fn public(payload: Payload) -> Change {
@@ -176,6 +181,25 @@ fn require_not_bought_in(workspace: &Workspace, made: &[LotToMake]) -> Result<()
     Ok(())
 }
 
+/// The warning that a lot is made although an expired one is in stock.
+pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
+
+fn expired_lots(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
+    let mut warnings = Vec::new();
+    for (product, needed) in demand(cartons) {
+        let is_short = needed.millionths_in(needed.unit) > stock.held(product);
+        let code = if is_short {
+            MADE_FOR_EXPIRED
+        } else {
+            "consequence.stock-expired-left"
+        };
+        for (lot, day) in stock.expired(product) {
+            warnings.push(expiry::effect(pending, code, lot, day)?);
+        }
+    }
+    Ok(warnings)
+}
+
 /// Adds the records that pack these cartons, and returns their packages.
 fn pack(
     workspace: &Workspace,
@@ -210,9 +234,11 @@ fn pack(
     let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
     let pending = PendingView::new(workspace);
 
-    let mut stock = Stock::load(workspace, &mut target.catalogue, made_by)?;
+    let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
+    stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
-    stock.reserve(cartons)?;
+    stock.reserve(&pending, cartons)?;
+    planned.expired = expired_lots(&pending, &stock, cartons)?;
     let new_lots = Lookups::run(|lookups| {
         let origin = |product: &Subject| {
             let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
@@ -280,6 +306,7 @@ pub(super) fn plan(
         shipment,
         list: PackingList::default(),
         made: Vec::new(),
+        expired: Vec::new(),
     };
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
     if !is_whole {

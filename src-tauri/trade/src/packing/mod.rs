@@ -82,7 +82,18 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
 /// has the field `rows.INDEX.MEMBER`.
 pub fn packing_changes(workspace: &Workspace, input: &PackingInput) -> Result<Vec<Change>> {
     let (mut target, packing) = read_valid(workspace, input)?;
-    Ok(changes::plan(workspace, &mut target, input, &packing)?.changes)
+    let planned = changes::plan(workspace, &mut target, input, &packing)?;
+    // No review would say that expired goods may be leaving under a new number.
+    if let Some(warning) = planned
+        .expired
+        .into_iter()
+        .find(|warning| warning.code == changes::MADE_FOR_EXPIRED)
+    {
+        let mut refusal = ErrorCode::StockExpired.at("rows");
+        refusal.values = warning.values;
+        return Err(refusal);
+    }
+    Ok(planned.changes)
 }
 
 /// The review of the records for an input.
@@ -96,7 +107,7 @@ pub(crate) fn review(
         target.corrected = if_here(query::packing_list(workspace, &target.subject))?;
     }
     let is_repacked = corrects.is_some() && repack::is_needed(workspace, &target, input, &packing)?;
-    let (planned, review) = match corrects.filter(|_| is_repacked) {
+    let (planned, mut review) = match corrects.filter(|_| is_repacked) {
         Some(corrects) => repack::review(workspace, target, (input, &packing), corrects)?,
         None => {
             let mut planned = changes::plan(workspace, &mut target, input, &packing)?;
@@ -107,6 +118,7 @@ pub(crate) fn review(
             (planned, review)
         }
     };
+    review.warn(planned.expired);
     Ok(PackingReview {
         review,
         shipment: planned.shipment,

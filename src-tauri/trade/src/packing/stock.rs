@@ -1,5 +1,5 @@
-//! Allocates our own and received lots to cartons, as the rows name them or else oldest first, and makes a lot for
-//! what is short.
+//! Allocates our own and received lots to cartons, as the rows name them or else in picking order, and makes a lot
+//! for what is short.
 
 mod for_consumers;
 
@@ -8,20 +8,18 @@ use super::query::catalogue::{Catalogue, lot_origin, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::blocking::recalled_at;
-use goods::supply_chain::inbound::awaited_in;
-use goods::supply_chain::lot_numbers::has_number;
-use goods::supply_chain::stock::packable;
+use chrono::NaiveDate;
+use goods::supply_chain::articles::{our_product, stock_product};
+use goods::supply_chain::lot_identity::{carton_number, has_number};
+use goods::supply_chain::picking::{self, Candidate, Obstacle, Priority};
 use ledger::{Subject, Time};
-use node::model::LotStock;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::Arc;
-use systems::State;
 use systems::logistics::records::{Content, Package};
-use systems::shared::goods::{Outcome, PartyRef, Quantity, Unit};
+use systems::shared::goods::{Quantity, Unit};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::signing::late_entry::{self, LaterCount};
 
 /// Characters of the shipment's number that begin the number of a new lot, which may have 60.
 const NUMBER_PREFIX: usize = 50;
@@ -32,7 +30,7 @@ struct StockLot {
     lot: Subject,
     /// The shipment that brought it, if it was bought or returned.
     received_in: Option<Subject>,
-    made: Time,
+    priority: Priority,
     /// The lot's own unit.
     unit: Unit,
     /// In millionths of the product's unit.
@@ -52,48 +50,37 @@ impl StockLot {
 }
 
 /// The lots that can be packed.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Stock {
-    /// By product, oldest first.
+    /// By product, in picking order.
     free: BTreeMap<Subject, VecDeque<StockLot>>,
     /// What is set aside for rows that name a lot, by product and number. A lot may have come in several shipments.
     named: BTreeMap<(Subject, String), VecDeque<StockLot>>,
-    /// Those that are left out because their last inspection failed.
-    failed: BTreeSet<Subject>,
-    /// Those that are still under way to us, and are taken last.
-    awaited: BTreeSet<Subject>,
+    /// By product, those that are left out because their last inspection failed.
+    failed: BTreeMap<Subject, Vec<Subject>>,
+    /// By product, those that are packed only if a row names them, each with its expiry date.
+    expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
+    /// By product, the counts since the packing that missed goods.
+    short_counts: BTreeMap<Subject, Vec<LaterCount>>,
     /// When the youngest of the lots that were taken was made.
     youngest: Option<Time>,
 }
 
-/// Our stocks of the catalogue's products that have something left and are known to be free of recalls, also of their
-/// inputs.
-fn lots_in_stock(workspace: &Workspace, catalogue: &Catalogue) -> Result<Vec<LotStock>> {
-    let stocks = packable(workspace, catalogue.products())?;
-    Ok(workspace.node.with_outbox(|tables| {
-        let mut lots = Vec::new();
-        for stock in &stocks {
-            if tables
-                .row(&stock.lot)?
-                .is_some_and(|row| !row.recalled && row.recall_unknown.is_none())
-            {
-                lots.push(stock.clone());
-            }
-        }
-        Ok(lots)
-    })?)
-}
-
-/// The state of a lot that this shipment brought. The rules let us pack it only if we are the consignee ourselves.
-fn received_state(pending: &PendingView<'_>, lot: &Subject, shipment: &Subject) -> Result<Option<Arc<State>>> {
-    let us = PartyRef::Party(pending.workspace.party());
-    if !matches!(pending.signed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us) {
+/// The product of the catalogue for which a stock counts: its lot's own, or else our article for that.
+fn product_in(pending: &PendingView<'_>, catalogue: &Catalogue, found: &Candidate) -> Result<Option<Subject>> {
+    let Some(product) = found
+        .state
+        .links()
+        .into_iter()
+        .find(|link| link.type_name() == "product")
+    else {
         return Ok(None);
-    }
-    match lot.owner().map(PartyRef::Party) == Some(us) {
-        true => pending.signed_state(lot),
-        false => pending.try_state(lot),
-    }
+    };
+    Ok(Some(match &found.stock.received_in {
+        _ if catalogue.article(&product).is_some() => product,
+        Some(shipment) => stock_product(pending, shipment, &found.stock.lot, &product)?,
+        None => our_product(pending, &product)?,
+    }))
 }
 
 /// Whether a lot bears the number of one that was made because the stock did not cover this shipment.
@@ -131,67 +118,64 @@ pub(super) fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
 }
 
 impl Stock {
-    /// The lots of the catalogue's products that existed at `time`, except those whose last inspection failed.
-    pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
-        let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
-        let (pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
-        let (mut failed, mut awaited) = (BTreeSet::new(), BTreeSet::new());
-        for LotStock {
-            lot,
-            received_in,
-            millionths,
-        } in lots_in_stock(workspace, catalogue)?
-        {
-            let found = match (&received_in, pending.get(&lot)) {
-                (Some(shipment), _) => received_state(&view, &lot, shipment)?,
-                (None, Some(entry)) => Some(Arc::clone(&entry.state)),
-                (None, None) => workspace.node.entry(&lot)?.map(|entry| entry.state),
-            };
-            let Some(whole @ State::Lot(state)) = found.as_deref() else {
+    /// The lots of the catalogue's products that existed at `time`, for a packing of `day`.
+    pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time, day: NaiveDate) -> Result<Self> {
+        let pending = PendingView::new(workspace);
+        let mut products = BTreeSet::new();
+        for product in catalogue.products() {
+            products.extend([product.clone(), our_product(&pending, product)?]);
+        }
+        let mut stock = Self::default();
+        for found in picking::candidates(workspace, &products, time, day)? {
+            let Some(product) = product_in(&pending, catalogue, &found)? else {
                 continue;
             };
-            let last = state.standing.inspections.last.last();
-            if last.is_some_and(|inspection| inspection.outcome == Outcome::Failed) {
-                failed.insert(lot);
-                continue;
-            }
-            let is_fit = !state.void && state.at <= time;
-            let known = |link: &Subject| Some((link.clone(), catalogue.article(link)?.unit));
-            let Some((product, unit)) = state.links.iter().find_map(known).filter(|_| is_fit) else {
+            let Some(unit) = catalogue.article(&product).map(|article| article.unit) else {
                 continue;
             };
-            awaited.extend(awaited_in(&view, &lot)?.map(|_| lot.clone()));
-            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole)?);
-            let left = if received_in.is_some() { millionths } else { state.left };
-            stock.entry(product).or_default().push_back(StockLot {
+            let lot = found.stock.lot;
+            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&pending, &lot, &found.state)?);
+            stock
+                .short_counts
+                .entry(product.clone())
+                .or_default()
+                .extend(found.short_count);
+            let held = StockLot {
                 lot,
-                received_in,
-                made: state.at,
-                unit: state.unit,
-                left: Quantity::from_millionths(left, state.unit).millionths_in(unit),
-            });
+                received_in: found.stock.received_in,
+                priority: found.priority,
+                unit: found.unit,
+                left: Quantity::from_millionths(found.left, found.unit).millionths_in(unit),
+            };
+            match found.obstacle {
+                _ if held.left <= 0 => {}
+                Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held.lot),
+                Some(Obstacle::Expired(day)) => stock.expired.entry(product).or_default().push((held, day)),
+                None => stock.free.entry(product).or_default().push_back(held),
+            }
         }
-        // Our own recall of a supplier's goods is in no row.
-        let received = stock.values().flatten().filter(|free| free.received_in.is_some());
-        let recalled = recalled_at(workspace, received.map(|free| &free.lot), time)?;
-        for lots in stock.values_mut() {
-            lots.retain(|free| free.left > 0 && !recalled.contains(&free.lot));
-            lots.make_contiguous().sort_by_cached_key(|one| {
-                (
-                    awaited.contains(&one.lot),
-                    one.made,
-                    one.lot.clone(),
-                    one.received_in.clone(),
-                )
-            });
+        Ok(stock)
+    }
+
+    /// The lots of a product that are left out because they have expired, each with that day.
+    pub fn expired(&self, product: &Subject) -> BTreeMap<&Subject, NaiveDate> {
+        let lots = self.expired.get(product).into_iter().flatten();
+        lots.filter(|(held, _)| held.left > 0)
+            .map(|(held, day)| (&held.lot, *day))
+            .collect()
+    }
+
+    /// Asks about the later counts that missed goods which these cartons may have taken.
+    pub(super) fn ask_about_counts(&self, cartons: &[Cartons]) {
+        for range in cartons {
+            for (product, _) in &range.contents {
+                for count in self.short_counts.get(product).into_iter().flatten() {
+                    if range.lots.get(product).is_none_or(|named| named.number == count.lot) {
+                        late_entry::ask(count.clone());
+                    }
+                }
+            }
         }
-        Ok(Self {
-            free: stock,
-            named: BTreeMap::new(),
-            failed,
-            awaited,
-            youngest: None,
-        })
     }
 
     /// Puts first what void packages held and the `kept` ones do not take again, also items and received goods.
@@ -233,7 +217,7 @@ impl Stock {
                     let new = StockLot {
                         lot,
                         received_in,
-                        made,
+                        priority: Priority::of_lot(made),
                         unit: quantity.unit,
                         left: 0,
                     };
@@ -259,20 +243,36 @@ impl Stock {
     }
 
     /// Sets aside what these cartons take from the lots that they name.
-    pub(super) fn reserve(&mut self, cartons: &[Cartons]) -> Result<()> {
+    pub(super) fn reserve(&mut self, pending: &PendingView<'_>, cartons: &[Cartons]) -> Result<()> {
+        // A sheet may name each of a thousand lots, so their numbers are read once.
+        let mut numbers = BTreeMap::<Subject, String>::new();
+        let mut is_named = |lot: &Subject, typed: &str| -> Result<bool> {
+            if !numbers.contains_key(lot) {
+                numbers.insert(lot.clone(), carton_number(pending, lot)?);
+            }
+            Ok(numbers.get(lot).is_some_and(|number| number == typed)
+                || (number_of(lot).starts_with(typed) && has_number(pending, lot, typed)?))
+        };
         for range in cartons {
             for (product, each) in &range.contents {
                 let Some(named) = range.lots.get(product) else { continue };
                 let refusal =
                     |code: ErrorCode| code.at(&format!("rows.{}.lot", named.row)).with("value", &named.number);
-                let is_named = |lot: &Subject| has_number(lot, product, &named.number);
-                let lots = self.free.get_mut(product).into_iter().flatten();
-                let lots = Vec::from_iter(lots.filter(|free| is_named(&free.lot)));
+                let free = self.free.get_mut(product).into_iter().flatten();
+                let expired = self.expired.get_mut(product).into_iter().flatten();
+                let mut lots = Vec::new();
+                for held in free.chain(expired.map(|(held, _)| held)) {
+                    if is_named(&held.lot, &named.number)? {
+                        lots.push(held);
+                    }
+                }
                 let Some(first) = lots.first() else {
-                    return Err(match self.failed.iter().any(is_named) {
-                        true => refusal(ErrorCode::PackingLotFailed),
-                        false => refusal(ErrorCode::PackingLot),
-                    });
+                    for lot in self.failed.get(product).into_iter().flatten() {
+                        if is_named(lot, &named.number)? {
+                            return Err(refusal(ErrorCode::PackingLotFailed));
+                        }
+                    }
+                    return Err(refusal(ErrorCode::PackingLot));
                 };
                 // Another firm's lot may have the same number.
                 if lots.iter().any(|free| free.lot.owner() != first.lot.owner()) {
@@ -328,7 +328,7 @@ impl Stock {
             lots.push_back(StockLot {
                 lot: lot.clone(),
                 received_in: None,
-                made: time,
+                priority: Priority::of_lot(time),
                 unit,
                 left: short,
             });
@@ -384,8 +384,13 @@ impl Stock {
             && let Some(oldest) = lots.front_mut()
         {
             let taken = needed.min(oldest.left);
-            contents.push(oldest.content(taken, each.unit));
-            youngest = youngest.max(Some(oldest.made));
+            let new = oldest.content(taken, each.unit);
+            let is_same = |known: &&mut Content| known.subject == new.subject && known.received_in == new.received_in;
+            match contents.iter_mut().find(is_same) {
+                Some(known) => known.quantity = plus(&known.quantity, &new.quantity),
+                None => contents.push(new),
+            }
+            youngest = youngest.max(Some(oldest.priority.made));
             needed -= taken;
             oldest.left -= taken * i64::from(count);
             if oldest.left <= 0 {

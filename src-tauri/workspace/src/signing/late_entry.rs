@@ -52,7 +52,7 @@ pub fn answering<T>(answer: Option<bool>, call: impl FnOnce() -> Result<T>) -> R
     }
     let counts = Vec::new();
     let _outer = Restore(QUESTION.replace(Some(Question { answer, counts })));
-    call().map_err(|error| match take_unanswered() {
+    call().map_err(|error| match unanswered() {
         Some(counts) => error.with("later_counts", serde_json::json!(counts)),
         None => error,
     })
@@ -79,7 +79,7 @@ pub fn ask(count: LaterCount) {
     });
 }
 
-pub(super) fn take_unanswered() -> Option<Vec<LaterCount>> {
-    let counts = QUESTION.with_borrow_mut(|question| Some(std::mem::take(&mut question.as_mut()?.counts)));
+pub(super) fn unanswered() -> Option<Vec<LaterCount>> {
+    let counts = QUESTION.with_borrow(|question| Some(question.as_ref()?.counts.clone()));
     counts.filter(|counts| !counts.is_empty())
 }

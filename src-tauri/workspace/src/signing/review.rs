@@ -252,7 +252,7 @@ pub(super) fn open(
         fingerprint: short_hash(&ids),
         problems,
     };
-    if let Some(counts) = late_entry::take_unanswered() {
+    if let Some(counts) = late_entry::unanswered() {
         review.warn(
             counts
                 .iter()

@@ -22,7 +22,7 @@ use workspace::signing::types::SigningEffect;
 /// Stocks that a review names.
 const MAX_STOCKS: usize = 20;
 
-fn quantity_text(quantity: &Quantity) -> LocalText {
+pub(in crate::supply_chain) fn quantity_text(quantity: &Quantity) -> LocalText {
     let written = quantity.to_string();
     let (digits, unit) = written.split_once(' ').unwrap_or_default();
     let text = |language, point: &str| {
@@ -45,7 +45,9 @@ fn stock_change(workspace: &Workspace, stock: &Stock) -> Result<SigningEffect> {
     };
     let state = lot_state(workspace, &stock.lot)?;
     let before = match Correction::before(on_hand) {
-        Err(error) if error.code == ErrorCode::UnknownSubject => Quantity::from_millionths(0, state.unit),
+        Err(error) if error.code == ErrorCode::UnknownSubject || error.code == ErrorCode::StockNotHeld => {
+            Quantity::from_millionths(0, state.unit)
+        }
         before => before?,
     };
     let after = match on_hand() {

@@ -10,6 +10,7 @@ mod later_counts;
 mod replacement;
 
 pub use details::restate_lot;
+pub(super) use effects::quantity_text;
 
 use super::counts::{Stock, lot_state};
 use crate::history;

@@ -2,12 +2,12 @@
 
 use super::{Catalogue, Stock};
 use base::error::Result;
-use goods::supply_chain::blocking::recalled_at;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 
 impl Stock {
@@ -18,12 +18,12 @@ impl Stock {
         catalogue: &mut Catalogue,
         time: Time,
     ) -> Result<(Self, BTreeMap<Subject, BTreeSet<Subject>>)> {
-        let (mut stock, mut blocked) = (Self::load(workspace, catalogue, time)?, BTreeMap::new());
+        let (mut stock, mut blocked) = (Self::load(workspace, catalogue, time, day_of(time))?, BTreeMap::new());
         let pending = PendingView::new(workspace);
         for product in catalogue.products() {
             let all = workspace::read_model::without_collecting(|| on_hand(workspace, [product]))?;
             let lots = stock.free.entry(product.clone()).or_default();
-            let mut unfit = recalled_at(workspace, lots.iter().map(|free| &free.lot), time)?;
+            let mut unfit = BTreeSet::new();
             for free in lots.iter() {
                 let until = LotRecords::read(&pending, &free.lot)?.and_then(|records| records.certified_until());
                 unfit.extend(until.filter(|until| *until < time).map(|_| free.lot.clone()));
@@ -31,7 +31,7 @@ impl Stock {
             lots.retain(|free| !unfit.contains(&free.lot));
             // Returns go first, since each is a stock of its own to count.
             lots.make_contiguous()
-                .sort_by_key(|free| (stock.awaited.contains(&free.lot), free.made, free.received_in.is_none()));
+                .sort_by_key(|free| (free.priority, free.received_in.is_none()));
             let left_out = all
                 .into_iter()
                 .map(|held| held.lot)

@@ -1,0 +1,170 @@
+//! Finds what planned records change in the movements of stock, by deriving those with and without them.
+
+use super::recount::is_count_move;
+use crate::supply_chain::booking::entry_order;
+use crate::supply_chain::counts::{Count, Stock};
+use crate::supply_chain::lot_records::LotRecords;
+use crate::supply_chain::{receipts, stock};
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::{Subject, Time};
+use node::Participation;
+use node::model::{StockMove, StockPlace};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::supply_chain::records::{AdjustmentReason, made_goods};
+use systems::view::Row;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, today};
+use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
+use workspace::reads::if_here;
+use workspace::records::subjects::written_subjects;
+use workspace::signing::correction::Correction;
+
+/// A move that is added, or with the opposite sign one that is taken back.
+pub(super) struct MoveChange {
+    pub day: NaiveDate,
+    /// Its place among the moves of its day; none if it was entered afterwards, and so may lie anywhere in that day.
+    order: Option<Time>,
+    pub millionths: i64,
+}
+
+impl MoveChange {
+    pub(super) fn precedes(&self, count: &Count) -> bool {
+        (self.day, self.order) < (count.day(), Some(entry_order(&count.at)))
+    }
+}
+
+/// What happens to the usable quantity of a stock and its surplus lots, apart from counts.
+#[derive(Default)]
+pub(super) struct StockChanges {
+    pub moves: Vec<MoveChange>,
+    /// Its product, if the stock was not on hand before.
+    pub new_of: Option<Subject>,
+}
+
+impl StockChanges {
+    /// What they add to the books at the time of a count.
+    pub(super) fn before(&self, count: &Count) -> i64 {
+        self.moves
+            .iter()
+            .filter(|moved| moved.precedes(count))
+            .map(|moved| moved.millionths)
+            .sum()
+    }
+}
+
+/// The subjects whose moves a record may change.
+pub(super) fn sources(workspace: &Workspace, payload: &Payload) -> Vec<Subject> {
+    let us = workspace.party();
+    let mut subjects = match payload.voided().unwrap_or(payload) {
+        Payload::Packed(packed) => vec![packed.shipment.clone()],
+        Payload::Delivered(delivered) => vec![delivered.shipment.clone()],
+        Payload::SupplyChainAnnotated(annotation) => vec![annotation.about.clone()],
+        Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Scrap => {
+            vec![entry.received_in.as_ref().unwrap_or(&entry.lot).clone()]
+        }
+        corrected @ (Payload::GoodsCorrected(_) | Payload::ShipmentCorrected(_)) => written_subjects(corrected, &us),
+        other => made_goods(other, &us),
+    };
+    subjects.retain(|subject| matches!(subject.type_name(), "lot" | "shipment"));
+    subjects
+}
+
+fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<StockMove>> {
+    let pending = PendingView::new(workspace);
+    let mut all = Vec::new();
+    for subject in subjects {
+        let row = Row::from_subject(subject);
+        let derivation = Derivation::new(&pending, subject, &row, Participation::None);
+        match pending.signed_state(subject)?.as_deref() {
+            Some(State::Lot(lot)) if derivation.is_ours() => {
+                stock::derive_lot(&derivation, lot, LotRecords::read(&pending, subject)?.as_ref())?;
+            }
+            Some(State::Shipment(_)) => stock::derive_shipment(&derivation)?,
+            _ => {}
+        }
+        all.extend(derivation.stock_moves());
+    }
+    Ok(all)
+}
+
+/// Our own lots that the receipts of these shipments name.
+fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<Subject>> {
+    let pending = PendingView::new(workspace);
+    let mut lots = Vec::new();
+    for shipment in subjects.iter().filter(|subject| subject.type_name() == "shipment") {
+        for receipt in if_here(receipts::read(&pending, shipment))?.unwrap_or_default() {
+            lots.extend(
+                receipt
+                    .lines
+                    .into_iter()
+                    .filter(|line| line.received_in.is_none())
+                    .map(|line| line.lot),
+            );
+        }
+    }
+    Ok(lots)
+}
+
+fn stock_of(moved: &StockMove) -> Stock {
+    Stock::new(&moved.lot, moved.received_in.as_ref())
+}
+
+/// The differences between two derivations.
+fn compare(
+    pending: &PendingView<'_>,
+    mut old: Vec<StockMove>,
+    mut new: Vec<StockMove>,
+) -> Result<BTreeMap<Stock, StockChanges>> {
+    let mut changes = BTreeMap::<Stock, StockChanges>::new();
+    let opened = new
+        .iter()
+        .filter_map(|moved| Some((stock_of(moved), moved.product.clone()?.0)));
+    let mut products: BTreeMap<Stock, Subject> = opened.collect();
+    for moves in [&mut old, &mut new] {
+        moves.retain(|moved| moved.place == StockPlace::OnHand && !is_count_move(moved.kind));
+    }
+    let identity = |moved: &StockMove| (stock_of(moved), moved.kind, moved.day, moved.record, moved.millionths);
+    let [old_ones, new_ones] = [&old, &new].map(|moves| BTreeSet::from_iter(moves.iter().map(identity)));
+    let mut places = BTreeMap::new();
+    let mut add = |moved: &StockMove, order, millionths, new_of: Option<Subject>| -> Result<()> {
+        let entry = changes.entry(stock_of(moved).counted_with(pending)?).or_default();
+        entry.moves.push(MoveChange {
+            day: moved.day,
+            order,
+            millionths,
+        });
+        entry.new_of = entry.new_of.take().or(new_of);
+        Ok(())
+    };
+    for moved in &old {
+        products.remove(&stock_of(moved));
+        if !new_ones.contains(&identity(moved)) {
+            let order = (day_of(moved.signed) <= moved.day).then_some(moved.signed);
+            // A replacement of the same day takes the place of its original, whichever lots it names.
+            places.insert((moved.kind, moved.day), order);
+            add(moved, order, -moved.millionths, None)?;
+        }
+    }
+    let today = today(pending.workspace);
+    for moved in new.iter().filter(|moved| !old_ones.contains(&identity(moved))) {
+        let order = match places.get(&(moved.kind, moved.day)) {
+            Some(order) => *order,
+            None if moved.day < today => None,
+            // What happens today follows the counts that are entered already.
+            None => continue,
+        };
+        add(moved, order, moved.millionths, products.remove(&stock_of(moved)))?;
+    }
+    Ok(changes)
+}
+
+/// The changes that this thread's planned records make to the moves of these subjects.
+pub(super) fn planned(workspace: &Workspace, mut subjects: BTreeSet<Subject>) -> Result<BTreeMap<Stock, StockChanges>> {
+    subjects.extend(Correction::before(|| received_lots(workspace, &subjects))?);
+    subjects.extend(received_lots(workspace, &subjects)?);
+    let before = Correction::before(|| moves_of(workspace, &subjects))?;
+    compare(&PendingView::new(workspace), before, moves_of(workspace, &subjects)?)
+}

@@ -1,0 +1,250 @@
+//! Keeps a stock count true when paperwork of an earlier date is entered after it.
+//!
+//! Only the user knows whether the count included the movement, so every review that has one asks
+//! ([`workspace::signing::late_entry`]). If it did, the count is voided and entered again against the new books. If not,
+//! a count without a difference says so. Without an answer nothing is added, and Home lists the count (`overturned`).
+
+mod changes;
+mod new_stock;
+pub mod overturned;
+pub(super) mod recount;
+
+use super::booking::booking_day;
+use super::counts::{Stock, stock_model};
+use super::receipts;
+use base::error::Result;
+use changes::StockChanges;
+use chrono::NaiveDate;
+use ledger::Hash;
+use recount::StoredCount;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::stock::uses;
+use systems::supply_chain::records::AdjustmentReason;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::today;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::signing::correction::Correction;
+use workspace::signing::late_entry;
+
+/// Asks about the counts that follow an entry, and acts on the answer.
+pub struct LateEntries;
+
+impl BusinessSystem for LateEntries {
+    fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
+        for stored in counts_in_the_way(workspace, payloads)? {
+            if late_entry::answer() == Some(true) {
+                correction.take_back(workspace, &stored.record)?;
+                correction.displaced_counts.push(stored.record);
+            }
+            late_entry::ask(stored.describe(workspace)?);
+        }
+        Ok(())
+    }
+
+    fn close_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let payloads = Vec::from_iter(correction.added.iter().map(|step| &step.payload));
+        let mut affected = affected_counts(workspace, &payloads, &correction.displaced_counts)?;
+        // A new stock takes from counts that the same entry may change first.
+        affected.sort_by_key(|one| one.is_new);
+        for one in affected {
+            match late_entry::answer() {
+                Some(true) => one.include(workspace, correction)?,
+                Some(false) => one.exclude(workspace, correction)?,
+                None => one.ask(workspace)?,
+            }
+        }
+        Ok(())
+    }
+
+    fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
+        if is_valid {
+            let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
+            return affected.iter().try_for_each(|one| one.ask(workspace));
+        }
+        for stored in counts_in_the_way(workspace, payloads)? {
+            late_entry::ask(stored.describe(workspace)?);
+        }
+        Ok(())
+    }
+}
+
+/// The day on which a record says that goods were made or moved.
+fn stated_day(payload: &Payload) -> Option<NaiveDate> {
+    Some(booking_day(match payload {
+        Payload::LotMade(made) => &made.at,
+        Payload::Packed(packed) => &packed.at,
+        Payload::Processed(step) => &step.at,
+        Payload::Delivered(delivered) => &delivered.at,
+        Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Scrap => &entry.at,
+        _ => return None,
+    }))
+}
+
+/// The first count of a stock since a past day, if it missed goods that a movement of that day may explain.
+pub(super) fn short_count(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<Option<StoredCount>> {
+    match StoredCount::all(workspace, stock)?
+        .into_iter()
+        .find(|stored| stored.count.day() >= day)
+    {
+        Some(first) if first.entry.taken() > 0 && first.can_be_voided(workspace)? => Ok(Some(first)),
+        _ => Ok(None),
+    }
+}
+
+/// The later counts that have left too little for these records.
+fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<StoredCount>> {
+    let mut wanted = BTreeMap::new();
+    for payload in payloads.iter().filter(|_| late_entry::can_ask()) {
+        let Some(day) = stated_day(payload).filter(|day| *day < today(workspace)) else {
+            continue;
+        };
+        for taken in uses(payload).iter().filter(|taken| taken.goods.type_name() == "lot") {
+            let stock = Stock::new(taken.goods, taken.received_in);
+            let (sum, _) = wanted.entry(stock).or_insert((0_i64, day));
+            *sum = sum.saturating_add(taken.amount);
+        }
+    }
+    let mut counts = Vec::new();
+    for (stock, (amount, day)) in wanted {
+        let is_ours = stock.received_in.is_some() || stock.lot.owner() == Some(workspace.party());
+        if is_ours
+            && let Some(stored) = short_count(workspace, &stock, day)?
+            && if_here(receipts::usable(&PendingView::new(workspace), &stock))?.is_some_and(|left| left < amount)
+        {
+            counts.push(stored);
+        }
+    }
+    Ok(counts)
+}
+
+/// A change of the books before a count.
+struct Affected {
+    stock: Stock,
+    /// Whether the stock was unknown at the count, so that `counts` are those of other stocks.
+    is_new: bool,
+    /// Otherwise its own next count.
+    counts: Vec<StoredCount>,
+    /// What is added to the books since the count before.
+    added: i64,
+    /// The balance of the stock after the count, unless that is entered again.
+    balance: i64,
+}
+
+impl Affected {
+    fn ask(&self, workspace: &Workspace) -> Result<()> {
+        self.counts
+            .iter()
+            .try_for_each(|stored| stored.describe(workspace).map(late_entry::ask))
+    }
+
+    fn include(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {
+        if self.is_new {
+            return new_stock::include(workspace, steps, &self.stock, self.added, &self.counts);
+        }
+        self.counts
+            .iter()
+            .try_for_each(|stored| stored.restate(workspace, steps, self.added, 0))
+    }
+
+    fn exclude(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {
+        let Some(first) = self.counts.first() else {
+            return Ok(());
+        };
+        let own = StoredCount::all(workspace, &self.stock)?;
+        let last = own
+            .iter()
+            .rfind(|stored| stored.count.day() == first.count.day())
+            .unwrap_or(first);
+        let balance = self.balance + last.count.counted - first.count.counted;
+        match last.confirm(workspace, steps, &self.stock, balance) {
+            // A clerk who may not count must still enter the paperwork. Home then asks a colleague.
+            Err(refusal) if !refusal.retry => {
+                steps.explain(first.describe(workspace)?.effect("consequence.stock-counted-later"));
+                Ok(())
+            }
+            confirmed => confirmed,
+        }
+    }
+}
+
+/// The counts of a stock whose books change.
+fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, displaced: &[Hash]) -> Vec<Affected> {
+    let mut affected = Vec::new();
+    let mut absorbed = 0;
+    for stored in counts {
+        let sum = changes.before(&stored.count);
+        if sum != absorbed || displaced.contains(&stored.record) {
+            affected.push(Affected {
+                stock: stock.clone(),
+                is_new: false,
+                added: sum - absorbed,
+                balance: stored.count.counted + sum,
+                counts: vec![stored],
+            });
+        }
+        absorbed = sum;
+    }
+    // What adds to the stock comes first, so that no step finds too little.
+    affected.sort_by_key(|one| one.added);
+    affected
+}
+
+/// The counts that planned records overturn. Stocks whose counts they enter again or remove have been seen to.
+fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Hash]) -> Result<Vec<Affected>> {
+    let today = today(workspace);
+    let sources = |payload: &&Payload| changes::sources(workspace, payload);
+    let may_be_late =
+        |payload: &&Payload| stated_day(payload).is_none_or(|day| day < today) && !sources(payload).is_empty();
+    if !late_entry::can_ask() || !payloads.iter().any(may_be_late) {
+        return Ok(Vec::new());
+    }
+    let mut settled = BTreeSet::new();
+    for payload in payloads {
+        if let Payload::StockAdjusted(entry) = payload.voided().unwrap_or(payload)
+            && entry.counted.is_some()
+            && payload.void().is_none_or(|void| !displaced.contains(&void.record))
+        {
+            settled.insert(Stock::of(entry));
+        }
+    }
+    let mut changed = changes::planned(workspace, payloads.iter().flat_map(sources).collect())?;
+    changed.retain(|stock, _| !settled.contains(stock));
+    let has_new = changed.values().any(|changes| changes.new_of.is_some());
+    let model = has_new.then(|| stock_model(workspace)).transpose()?;
+    let mut affected = Vec::new();
+    for (stock, changes) in changed {
+        let counts = Correction::before(|| StoredCount::all(workspace, &stock))?;
+        let Some((product, model)) = changes.new_of.as_ref().zip(model) else {
+            affected.extend(own_counts(&stock, counts, &changes, displaced));
+            continue;
+        };
+        // Goods that were counted in transit were in that count's books.
+        let Some(day) = changes
+            .moves
+            .iter()
+            .map(|moved| moved.day)
+            .min()
+            .filter(|_| counts.is_empty())
+        else {
+            continue;
+        };
+        let counts = new_stock::counts_of(workspace, model, &stock, product, day)?;
+        if let Some(added) = counts
+            .first()
+            .map(|first| changes.before(&first.count))
+            .filter(|added| *added > 0)
+        {
+            affected.push(Affected {
+                stock,
+                is_new: true,
+                counts,
+                added,
+                balance: added,
+            });
+        }
+    }
+    Ok(affected)
+}

@@ -1,0 +1,272 @@
+//! Finds the stored counts that later paperwork has overturned, lists them on Home, and settles them when told how.
+
+use super::new_stock;
+use super::recount::{StoredCount, is_count_move};
+use crate::supply_chain::booking::entry_order;
+use crate::supply_chain::corrections::quantity_text;
+use crate::supply_chain::counts::{Count, Stock, lot_state, stock_model};
+use crate::supply_chain::shelves;
+use base::error::{ErrorCode, Result, UserError};
+use chrono::{Datelike as _, NaiveDate};
+use ledger::{Subject, Time};
+use node::model::{ReadModel, StockMove, StockPlace};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::goods::Quantity;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of;
+use workspace::query::names;
+use workspace::read_model::{Derivation, Role};
+use workspace::reads::if_here;
+use workspace::records::private::find_record;
+use workspace::records::subjects::parse_payload;
+use workspace::signing::correction::Correction;
+use workspace::signing::types::Review;
+
+/// By product: the counts that found more than the books had, each as an [`Addition`].
+const SURPLUS: Role = Role::new("count-surplus", &["lot", "shipment"]);
+/// By product: the uncounted stocks that were entered after the day of their arrival, each as an [`Addition`].
+const ENTERED_LATE: Role = Role::new("stock-entered-late", &["lot", "shipment"]);
+
+/// Goods that came into the books.
+#[derive(Serialize, Deserialize)]
+struct Addition {
+    lot: Subject,
+    received_in: Option<Subject>,
+    /// Its business day, counted from the beginning of the era.
+    day: i32,
+    entered: Time,
+    millionths: i64,
+}
+
+/// Notes the surpluses and the late arrivals among the moves of a subject.
+pub(in crate::supply_chain) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let mut stocks = BTreeMap::<Stock, Vec<StockMove>>::new();
+    for moved in derivation.stock_moves() {
+        stocks
+            .entry(Stock::new(&moved.lot, moved.received_in.as_ref()))
+            .or_default()
+            .push(moved);
+    }
+    let record_of = |moved: &StockMove| {
+        moved
+            .record
+            .map_or(Ok(None), |id| find_record(derivation.workspace, &id))
+    };
+    for moves in stocks.values() {
+        let Some((product, _)) = moves.iter().find_map(|moved| moved.product.as_ref()) else {
+            continue;
+        };
+        let note = |role, moved: &StockMove, entered, millionths| {
+            let addition = Addition {
+                lot: moved.lot.clone(),
+                received_in: moved.received_in.clone(),
+                day: moved.day.num_days_from_ce(),
+                entered,
+                millionths,
+            };
+            derivation.relate_ranked(role, product.as_str(), 0, Some(json!(addition).to_string()));
+        };
+        for moved in moves.iter().filter(|moved| moved.counted.is_some()) {
+            if let Some(record) = record_of(moved)?
+                && let Some(Payload::StockAdjusted(entry)) = parse_payload(&record)
+                && let Some(count) = Count::of(&entry).filter(|count| count.difference() > 0)
+            {
+                note(SURPLUS, moved, record.claimed(), count.difference());
+            }
+        }
+        if !moves.iter().any(|moved| is_count_move(moved.kind))
+            && let Some(arrival) = moves
+                .iter()
+                .find(|moved| moved.place == StockPlace::OnHand && moved.millionths > 0 && moved.kind != "unblocked")
+        {
+            let entered = record_of(arrival)?.map_or(arrival.signed, |record| record.claimed().max(arrival.signed));
+            if day_of(entered) > arrival.day {
+                note(ENTERED_LATE, arrival, entered, arrival.millionths);
+            }
+        }
+    }
+    Ok(())
+}
+
+fn additions(model: ReadModel<'_>, role: Role, product: &str) -> Result<Vec<Addition>> {
+    let rows = model.related(role.name, product, 0, u32::MAX)?.rows.into_iter();
+    rows.map(|row| serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply))
+        .collect()
+}
+
+/// The stocks that were entered after a count had found at least half as much too many of their product.
+fn perhaps_counted(model: ReadModel<'_>) -> Result<BTreeSet<Stock>> {
+    let mut stocks = BTreeSet::new();
+    for (product, _) in model.targets(SURPLUS.name, "")? {
+        let surpluses = additions(model, SURPLUS, &product)?;
+        for late in additions(model, ENTERED_LATE, &product)? {
+            let explains = |found: &Addition| {
+                found.day >= late.day && found.entered < late.entered && found.millionths >= late.millionths / 2
+            };
+            if surpluses.iter().any(explains) {
+                stocks.insert(Stock::new(&late.lot, late.received_in.as_ref()));
+            }
+        }
+    }
+    Ok(stocks)
+}
+
+/// How much more the books have after a count than it found.
+///
+/// What was entered after it for the same day may have happened before it, and items leave their lot without a date.
+/// A difference that these explain is none.
+fn excess(workspace: &Workspace, model: ReadModel<'_>, stored: &StoredCount) -> Result<i64> {
+    let stock = stored.stock();
+    let count = &stored.count;
+    let moves = stock.moves_since(workspace, model, count.day())?;
+    let order = entry_order(&count.at);
+    // A count of goods in transit is booked on the day of their arrival.
+    if !moves
+        .iter()
+        .any(|moved| moved.day == count.day() && moved.signed == order)
+    {
+        return Ok(0);
+    }
+    let mut excess = stock.total(workspace)? - count.counted;
+    let mut lowest = match stock.received_in {
+        Some(_) => 0,
+        None => -lot_state(workspace, &stock.lot)?.singled,
+    };
+    let mut highest = 0;
+    for moved in moves
+        .iter()
+        .filter(|moved| (moved.day, moved.signed) > (count.day(), order))
+    {
+        excess -= moved.millionths;
+        if moved.day == count.day() && !is_count_move(&moved.kind) {
+            lowest -= moved.millionths.max(0);
+            highest -= moved.millionths.min(0);
+        }
+    }
+    Ok(if (lowest..=highest).contains(&excess) {
+        0
+    } else {
+        excess
+    })
+}
+
+/// What stands against the books of a stock.
+enum Finding {
+    /// Its last counts, oldest first, each with what the books have more.
+    Differs(Vec<(StoredCount, i64)>),
+    /// Counts of other stocks that may have seen it, and what the books have of it then.
+    Uncounted(Vec<StoredCount>, i64),
+}
+
+impl Finding {
+    fn of(workspace: &Workspace, model: ReadModel<'_>, stock: &Stock) -> Result<Option<Self>> {
+        let counts = StoredCount::all(workspace, stock)?;
+        if counts.is_empty() {
+            return Self::of_uncounted(workspace, model, stock);
+        }
+        let mut differing = Vec::new();
+        for stored in counts.into_iter().rev() {
+            match excess(workspace, model, &stored)? {
+                0 => break,
+                excess => differing.insert(0, (stored, excess)),
+            }
+        }
+        Ok((!differing.is_empty()).then_some(Self::Differs(differing)))
+    }
+
+    fn of_uncounted(workspace: &Workspace, model: ReadModel<'_>, stock: &Stock) -> Result<Option<Self>> {
+        let moves = stock.moves_since(workspace, model, NaiveDate::MIN)?;
+        let Some((product, arrival)) = shelves::product_of(model, stock)?.zip(moves.first()) else {
+            return Ok(None);
+        };
+        let counts = new_stock::counts_of(workspace, model, stock, &product, arrival.day)?;
+        let day = counts.first().map(|first| first.count.day());
+        let booked: i64 = moves
+            .iter()
+            .filter(|moved| Some(moved.day) <= day)
+            .map(|moved| moved.millionths)
+            .sum();
+        Ok((booked > 0).then_some(Self::Uncounted(counts, booked)))
+    }
+
+    /// The count in question, and the balance of the stock after it.
+    fn balance(&self) -> Option<(&StoredCount, i64)> {
+        match self {
+            Self::Differs(counts) => counts.last().map(|(last, excess)| (last, last.count.counted + excess)),
+            Self::Uncounted(counts, booked) => counts.first().map(|first| (first, *booked)),
+        }
+    }
+}
+
+/// Lists each stock whose books no longer agree with its last count.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let model = stock_model(workspace)?;
+    let mut stocks = perhaps_counted(model)?;
+    stocks.extend(
+        model
+            .counts_that_differ()?
+            .into_iter()
+            .map(|(lot, received_in)| Stock { lot, received_in }),
+    );
+    for stock in stocks {
+        // A key that reads no goods receipts cannot count either.
+        let Some(finding) = if_here(Finding::of(workspace, model, &stock))?.flatten() else {
+            continue;
+        };
+        let Some((stored, balance)) = finding.balance() else {
+            continue;
+        };
+        let count = stored.describe(workspace)?;
+        let mut values = vec![("date", count.day), ("lot", count.lot)];
+        values.extend(
+            stock
+                .received_in
+                .as_ref()
+                .map(|shipment| ("received_in", shipment.to_string())),
+        );
+        let code = match &finding {
+            Finding::Differs(_) => "count-overturned",
+            Finding::Uncounted(..) => "count-doubled",
+        };
+        let mut entry = home_entry(code, Some(names::row(workspace, &stock.lot)?), None, &values);
+        let balance = Quantity::from_millionths(balance, lot_state(workspace, &stock.lot)?.unit);
+        for (name, quantity) in [("counted", &count.counted), ("balance", &balance)] {
+            entry.names.insert(name.to_owned(), quantity_text(quantity));
+        }
+        home.now.push(entry);
+    }
+    Ok(())
+}
+
+/// Reviews the records that make the count hold again, or that confirm the books.
+pub(in crate::supply_chain) fn review(workspace: &Workspace, stock: &Stock, count_holds: bool) -> Result<Review> {
+    let settled = || {
+        ErrorCode::StockCountSettled
+            .at("lot")
+            .with("value", names::number_of(&stock.lot))
+    };
+    let finding = Finding::of(workspace, stock_model(workspace)?, stock)?.ok_or_else(settled)?;
+    let mut steps = Correction::begin(None)?;
+    match &finding {
+        _ if !count_holds => {
+            let (stored, balance) = finding.balance().ok_or_else(settled)?;
+            stored.confirm(workspace, &mut steps, stock, balance)?;
+        }
+        Finding::Uncounted(counts, booked) => new_stock::include(workspace, &mut steps, stock, *booked, counts)?,
+        Finding::Differs(counts) => {
+            let mut absorbed = 0;
+            for (stored, excess) in counts {
+                if *excess != absorbed {
+                    stored.restate(workspace, &mut steps, excess - absorbed, 0)?;
+                }
+                absorbed = *excess;
+            }
+        }
+    }
+    steps.review(workspace)
+}

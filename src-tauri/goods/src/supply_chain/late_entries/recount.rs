@@ -1,0 +1,165 @@
+//! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
+
+use crate::supply_chain::booking::shifted;
+use crate::supply_chain::counts::{Count, Stock, lot_state};
+use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::receipts::withheld;
+use base::error::{ErrorCode, Result};
+use base::i18n::{Language, translate};
+use ledger::Hash;
+use systems::shared::goods::Quantity;
+use systems::supply_chain::records::StockAdjusted;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::late_entry::LaterCount;
+
+/// Whether a move of this kind is the difference of a count.
+pub(in crate::supply_chain) fn is_count_move(kind: &str) -> bool {
+    matches!(kind, "counted" | "surplus")
+}
+
+/// A count with its record.
+#[derive(Clone)]
+pub(in crate::supply_chain) struct StoredCount {
+    pub record: Hash,
+    pub entry: StockAdjusted,
+    pub count: Count,
+}
+
+impl StoredCount {
+    /// The counts of a stock that are not void, oldest first.
+    pub(in crate::supply_chain) fn all(workspace: &Workspace, stock: &Stock) -> Result<Vec<Self>> {
+        let entries = stock.entries(&PendingView::new(workspace))?.into_iter();
+        Ok(entries
+            .filter_map(|(record, entry)| Count::of(&entry).map(|count| Self { record, entry, count }))
+            .collect())
+    }
+
+    pub(super) fn stock(&self) -> Stock {
+        Stock::of(&self.entry)
+    }
+
+    pub(in crate::supply_chain) fn describe(&self, workspace: &Workspace) -> Result<LaterCount> {
+        let unit = self.entry.change.unit;
+        Ok(LaterCount {
+            lot: carton_number(&PendingView::new(workspace), &self.entry.lot)?,
+            day: self.count.day().to_string(),
+            counted: Quantity::from_millionths(self.count.counted, unit),
+            booked: Quantity::from_millionths(self.count.booked, unit),
+        })
+    }
+
+    /// False once what it found has been used, or what it missed of a processed lot has been found again.
+    pub(super) fn can_be_voided(&self, workspace: &Workspace) -> Result<bool> {
+        if let Some(surplus) = &self.entry.surplus
+            && (!lot_state(workspace, surplus)?.is_untouched()
+                || !Stock::new(surplus, None)
+                    .entries(&PendingView::new(workspace))?
+                    .is_empty())
+        {
+            return Ok(false);
+        }
+        if self.entry.received_in.is_some() {
+            return Ok(true);
+        }
+        let lot = lot_state(workspace, &self.entry.lot)?;
+        let taken = self.entry.taken();
+        Ok(lot.left + taken >= 0 && (lot.missing >= taken || !lot.has_inputs()))
+    }
+
+    /// Enters it again with `added` more in the books, and without the goods that have `moved` to another stock. One
+    /// that cannot be voided gets a second count for the change.
+    pub(super) fn restate(&self, workspace: &Workspace, steps: &mut Correction, added: i64, moved: i64) -> Result<()> {
+        let stock = self.stock();
+        let mut count = self.count.clone();
+        count.counted -= moved;
+        let private = Step::read(workspace, &self.record)?.private;
+        if steps.displaced_counts.contains(&self.record) {
+            count.booked += added;
+        } else if self.can_be_voided(workspace)? {
+            // A goods receipt does not deduct what an earlier count has missed, until that is void.
+            let missing = || withheld(&PendingView::new(workspace), &stock).map(|found| found.missing);
+            let before = missing()?;
+            steps.take_back(workspace, &self.record)?;
+            count.booked += added + before - missing()?;
+        } else {
+            count.booked = self.count.counted + added;
+            count.at = shifted(&count.at, 1);
+        }
+        enter(workspace, steps, &stock, &count, &private)?;
+        steps.explain(self.describe(workspace)?.effect("consequence.stock-count-holds"));
+        Ok(())
+    }
+
+    /// States that the books' `balance` of a stock was right at the time of this count, whatever that has found.
+    pub(super) fn confirm(
+        &self,
+        workspace: &Workspace,
+        steps: &mut Correction,
+        stock: &Stock,
+        balance: i64,
+    ) -> Result<()> {
+        let count = Count {
+            counted: balance,
+            booked: balance,
+            at: shifted(&self.count.at, 1),
+        };
+        // The record keeps the note, whatever language its reader has.
+        let notes =
+            [Language::En, Language::Zh, Language::De].map(|language| translate(language, "stock.not-in-count", &[]));
+        let private = PrivateValues::from([("note".to_owned(), notes.join(" / ").into())]);
+        enter(workspace, steps, stock, &count, &private)
+    }
+}
+
+/// Adds a count, unless the movements before or after it would then take more than there was.
+pub(super) fn enter(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    stock: &Stock,
+    count: &Count,
+    private: &PrivateValues,
+) -> Result<()> {
+    let lot = lot_state(workspace, &stock.lot)?;
+    let lowest = count.booked.min(stock.total(workspace)? + count.difference());
+    if lowest < 0 {
+        let code = if count.booked < 0 {
+            ErrorCode::StockShortBefore
+        } else {
+            ErrorCode::StockShortAfter
+        };
+        return Err(code
+            .with("value", carton_number(&PendingView::new(workspace), &stock.lot)?)
+            .with("day", count.day())
+            .with("expected", Quantity::from_millionths(-lowest, lot.unit)));
+    }
+    let mut count = count.clone();
+    count.at.time = count.at.time.max(lot.at);
+    stock.count(workspace, steps, &count, private)
+}
+
+/// Adds a count that may lie before others. The next of those had found its difference too, and gives it up.
+pub(in crate::supply_chain) fn insert(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    stock: &Stock,
+    count: &Count,
+    private: &PrivateValues,
+) -> Result<()> {
+    let mut all = StoredCount::all(workspace, stock)?.into_iter();
+    let difference = count.difference();
+    // What adds to the stock comes first, so that no step finds too little.
+    match all.find(|next| next.count.at.time > count.at.time) {
+        Some(next) if difference < 0 => {
+            next.restate(workspace, steps, difference, 0)?;
+            enter(workspace, steps, stock, count, private)
+        }
+        Some(next) if difference > 0 => {
+            enter(workspace, steps, stock, count, private)?;
+            next.restate(workspace, steps, difference, 0)
+        }
+        _ => enter(workspace, steps, stock, count, private),
+    }
+}

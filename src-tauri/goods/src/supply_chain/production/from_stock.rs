@@ -1,0 +1,95 @@
+//! Takes a material from stock: from all deliveries of the lot that it names, or else in picking order.
+
+use super::{Batch, LotMaterial, typed};
+use crate::serials::query::product_of;
+use crate::supply_chain::articles::units_fit;
+use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::counts::Stock;
+use crate::supply_chain::expiry;
+use crate::supply_chain::lot_identity::has_number;
+use crate::supply_chain::picking::{self, Candidate, Obstacle};
+use base::error::{ErrorCode, Result};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use systems::shared::goods::{Quantity, Unit};
+use workspace::query::pending::PendingView;
+use workspace::signing::late_entry;
+
+impl Batch<'_> {
+    /// The stocks that a row may mean. None if it describes a purchase, or a product that we do not have.
+    fn candidates(&self, material: &LotMaterial) -> Result<Vec<Candidate>> {
+        let number = typed(material.number.as_ref());
+        let product = match (typed(material.material.as_ref()), number) {
+            _ if material.received.is_some() || typed(material.supplier.as_ref()).is_some() => None,
+            (Some(name), _) => self.find("product", name, None)?,
+            (None, Some(number)) => product_of(self.workspace, &self.own("lot", number)?)?,
+            (None, None) => None,
+        };
+        let Some(product) = product else { return Ok(Vec::new()) };
+        let pending = PendingView::new(self.workspace);
+        let at = &self.lot.at;
+        let mut found = Vec::new();
+        for one in picking::candidates(self.workspace, &[product].into(), at.time, booking_day(at))? {
+            if number.map_or(Ok(true), |number| has_number(&pending, &one.stock.lot, number))? {
+                found.push(one);
+            }
+        }
+        Ok(found)
+    }
+
+    /// The inputs for a row, unless it is left to [`Self::input_lot`].
+    pub(super) fn pick(&mut self, material: &LotMaterial, quantity: &Quantity) -> Result<Option<Vec<Value>>> {
+        let number = typed(material.number.as_ref());
+        let wanted = quantity.millionths().unwrap_or_default();
+        let mut candidates = self.candidates(material)?;
+        candidates.retain(|one| units_fit(one.unit, quantity.unit));
+        let named = number
+            .map(|number| self.own("lot", number))
+            .transpose()?
+            .map(|lot| Stock::new(&lot, None));
+        if wanted == 0 || candidates.iter().all(|one| Some(&one.stock) == named.as_ref()) {
+            return Ok(None);
+        }
+        let pending = PendingView::new(self.workspace);
+        let mut gone = self.taken.clone();
+        let mut needed = wanted;
+        let mut picked = BTreeMap::<(Stock, Unit), i64>::new();
+        for one in candidates {
+            one.short_count.into_iter().for_each(late_entry::ask);
+            let gone = gone.entry(one.stock.clone()).or_default();
+            let left = (one.left - *gone).max(0);
+            *gone = (*gone - one.left).max(0);
+            let amount = Quantity::from_millionths(needed, quantity.unit)
+                .millionths_in(one.unit)
+                .min(left);
+            match one.obstacle.filter(|_| number.is_none()) {
+                Some(Obstacle::Expired(day)) if left > 0 => {
+                    self.warnings.push(expiry::effect(
+                        &pending,
+                        "consequence.stock-expired-left",
+                        &one.stock.lot,
+                        day,
+                    )?);
+                }
+                None if amount > 0 => {
+                    needed -= Quantity::from_millionths(amount, one.unit).millionths_in(quantity.unit);
+                    *self.taken.entry(one.stock.clone()).or_default() += amount;
+                    *picked.entry((one.stock, one.unit)).or_default() += amount;
+                }
+                _ => {}
+            }
+        }
+        if needed > 0 {
+            let refusal = match number {
+                Some(number) => ErrorCode::MaterialShort.with("value", number),
+                None => ErrorCode::MaterialNoStock.with("value", material.material.as_deref().unwrap_or_default()),
+            };
+            return Err(refusal.with("left", Quantity::from_millionths(wanted - needed, quantity.unit)));
+        }
+        let inputs = picked.into_iter().map(|((stock, unit), amount)| {
+            let quantity = Quantity::from_millionths(amount, unit);
+            json!({ "lot": stock.lot, "received_in": stock.received_in, "quantity": quantity })
+        });
+        Ok(Some(inputs.collect()))
+    }
+}

@@ -1,0 +1,283 @@
+//! Reviews a stock count or scrap, of now or of the end of a past day.
+
+use super::booking::booking_day;
+use super::counts::{Count, Stock, lot_state, stock_model};
+use super::late_entries::recount::{self, StoredCount};
+use super::lot_identity::carton_number;
+use super::shelves::{self, Shelf};
+use base::error::{ErrorCode, Result, UserError};
+use chrono::NaiveDate;
+use ledger::Subject;
+use node::model::ReadModel;
+use serde::Deserialize;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::{EventTime, Quantity};
+use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
+use systems::{Payload, RuleSet};
+use ts_rs::TS;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{parse_day, today};
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::types::{Correcting, Review};
+
+/// Lines in one entry.
+const MAX_LINES: usize = 200;
+
+/// What was counted or scrapped of one stock.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct StockEntryLine {
+    /// The lot.
+    #[ts(type = "string")]
+    pub lot: Subject,
+    /// The shipment that has delivered it to us.
+    #[ts(optional, type = "string")]
+    pub received_in: Option<Subject>,
+    /// How much.
+    pub quantity: Quantity,
+    /// Whether a count covers all of the product that bears this lot's number, whichever delivery brought it.
+    #[ts(optional)]
+    pub whole_lot: Option<bool>,
+}
+
+impl StockEntryLine {
+    fn stock(&self) -> Stock {
+        Stock::new(&self.lot, self.received_in.as_ref())
+    }
+
+    /// Its quantity in the unit of its lot.
+    fn amount(&self, workspace: &Workspace) -> Result<i64> {
+        let unit = lot_state(workspace, &self.lot)?.unit;
+        let typed = &self.quantity;
+        if super::articles::units_fit(typed.unit, unit) && typed.millionths().is_some() {
+            Ok(typed.millionths_in(unit))
+        } else {
+            Err(ErrorCode::StockQuantity.with("value", number_of(&self.lot)))
+        }
+    }
+}
+
+/// Parses the day of a count or list.
+pub(super) fn parse_stock_day(workspace: &Workspace, text: Option<&str>) -> Result<Option<NaiveDate>> {
+    match text.map(|text| parse_day(text, "day")).transpose()? {
+        Some(day) if day > today(workspace) => Err(ErrorCode::StockDayAhead.at("day").with("value", day)),
+        day => Ok(day),
+    }
+}
+
+fn bad_lines() -> UserError {
+    ErrorCode::StockLines.at("lines").with("most", MAX_LINES)
+}
+
+/// An entry whose lines are being added.
+struct Sheet<'a> {
+    workspace: &'a Workspace,
+    model: ReadModel<'a>,
+    steps: Correction,
+    reason: AdjustmentReason,
+    /// None for now.
+    past_day: Option<NaiveDate>,
+    private: PrivateValues,
+    /// The stocks that a line covers.
+    covered: BTreeSet<Stock>,
+    /// By product.
+    shelves: BTreeMap<Subject, Vec<Shelf>>,
+}
+
+impl Sheet<'_> {
+    fn time(&self, stock: &Stock) -> Result<EventTime> {
+        match self.past_day {
+            Some(day) => stock.time_on(self.workspace, day, self.reason),
+            None => stock.next_time(self.workspace),
+        }
+    }
+
+    /// What the books had of a stock at the time of the entry.
+    fn booked(&self, stock: &Stock) -> Result<i64> {
+        let total = stock.total(self.workspace)?;
+        let Some(day) = self.past_day else { return Ok(total) };
+        let moves = stock.moves_since(self.workspace, self.model, NaiveDate::MIN)?;
+        if moves.iter().all(|moved| moved.day > day) {
+            let number = carton_number(&PendingView::new(self.workspace), &stock.lot)?;
+            return Err(ErrorCode::StockNotYetHeld.with("value", number).with("day", day));
+        }
+        // The model still has the count that this replaces.
+        let replaced: BTreeSet<NaiveDate> = self.replaced(stock).map(|entry| booking_day(&entry.at)).collect();
+        let later = moves.iter().filter(|moved| moved.day > day);
+        let later = later.filter(|moved| !(replaced.contains(&moved.day) && recount::is_count_move(&moved.kind)));
+        Ok(total - later.map(|moved| moved.millionths).sum::<i64>())
+    }
+
+    /// The entries of a stock that the correction has taken back.
+    fn replaced<'s>(&'s self, stock: &'s Stock) -> impl Iterator<Item = &'s StockAdjusted> {
+        self.steps.voided.iter().filter_map(move |step| match &step.payload {
+            Payload::StockAdjusted(entry) if Stock::of(entry) == *stock => Some(entry),
+            _ => None,
+        })
+    }
+
+    /// The other stocks on hand that bear the number of this one.
+    fn other_deliveries(&mut self, stock: &Stock) -> Result<Vec<Stock>> {
+        let pending = PendingView::new(self.workspace);
+        let Some(product) = shelves::product_of(self.model, stock)? else {
+            return Ok(Vec::new());
+        };
+        let shelves = match self.shelves.entry(product) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => {
+                let balances = shelves::balances(self.model, new.key(), self.past_day)?;
+                new.insert(shelves::group(&pending, balances)?)
+            }
+        };
+        let own = stock.counted_with(&pending)?;
+        let number = carton_number(&pending, &own.lot)?;
+        let unit = lot_state(self.workspace, &own.lot)?.unit;
+        let alike = shelves
+            .iter()
+            .filter(|shelf| shelf.number == number && shelf.unit == unit);
+        Ok(alike
+            .flat_map(|shelf| &shelf.on_hand)
+            .filter(|other| **other != own)
+            .cloned()
+            .collect())
+    }
+
+    fn scrap(&mut self, stock: &Stock, amount: i64, at: &EventTime) -> Result<()> {
+        let entry = Payload::StockAdjusted(stock.entry(self.workspace, self.reason, -amount, at)?);
+        self.steps
+            .add(self.workspace, vec![(entry, self.private.clone())])
+            .map(drop)
+    }
+
+    /// Divides what was counted among the stocks. The first takes a surplus; a shortage goes where goods are left.
+    fn count(&mut self, stocks: &[Stock], amount: i64) -> Result<()> {
+        let mut counts = Vec::new();
+        for stock in stocks {
+            let booked = self.booked(stock)?;
+            let at = self.time(stock)?;
+            counts.push(Count {
+                counted: booked,
+                booked,
+                at,
+            });
+        }
+        let mut difference = amount - counts.iter().map(|count| count.booked).sum::<i64>();
+        for (stock, count) in stocks.iter().zip(&mut counts) {
+            let share = difference.max(-count.booked.min(stock.total(self.workspace)?));
+            count.counted += share;
+            difference -= share;
+        }
+        for (stock, mut count) in stocks.iter().zip(counts) {
+            // Only a later count can make up for the rest.
+            let share = difference.max(-count.counted);
+            count.counted += share;
+            difference -= share;
+            recount::insert(self.workspace, &mut self.steps, stock, &count, &self.private)?;
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, line: &StockEntryLine) -> Result<()> {
+        let amount = line.amount(self.workspace)?;
+        let stock = line.stock();
+        if self.reason == AdjustmentReason::Scrap {
+            if self.past_day.is_some() {
+                // It refuses a day before the goods came.
+                self.booked(&stock)?;
+            }
+            return self.scrap(&stock, amount, &self.time(&stock)?);
+        }
+        let pending = PendingView::new(self.workspace);
+        let mut stocks = self.other_deliveries(&stock)?;
+        if line.whole_lot == Some(true) {
+            stocks.insert(0, stock.counted_with(&pending)?);
+            if !stocks
+                .iter()
+                .all(|one| *one == stock || self.covered.insert(one.clone()))
+            {
+                return Err(bad_lines());
+            }
+            return self.count(&stocks, amount);
+        }
+        if stocks.iter().any(|other| !self.covered.contains(other)) {
+            let warning = effect_message("consequence.stock-one-delivery", []);
+            self.steps
+                .explain(warning.with_value("lot", carton_number(&pending, &stock.lot)?));
+        }
+        self.count(&[stock], amount)
+    }
+
+    /// Unless it names another day, a replacement has the time of its original, and is compared with the books of then.
+    fn replace(&mut self, line: &StockEntryLine, original: &StockAdjusted, day: Option<NaiveDate>) -> Result<()> {
+        let stock = line.stock();
+        let former_day = booking_day(&original.at);
+        if let Some(day) = day.filter(|day| *day != former_day) {
+            let counts = StoredCount::all(self.workspace, &stock)?;
+            let has_later = counts.iter().any(|other| other.count.day() >= day.min(former_day));
+            if has_later || self.replaced(&stock).count() > 1 {
+                return Err(ErrorCode::StockDayFixed.into());
+            }
+            return self.add(line);
+        }
+        let counted = line.amount(self.workspace)?;
+        if self.reason == AdjustmentReason::Scrap {
+            return self.scrap(&stock, counted, &original.at);
+        }
+        let booked = Count::of(original).map_or_else(|| stock.total(self.workspace), |count| Ok(count.booked))?;
+        let at = original.at.clone();
+        stock.count(
+            self.workspace,
+            &mut self.steps,
+            &Count { counted, booked, at },
+            &self.private,
+        )
+    }
+}
+
+/// Reviews counts or scrap.
+pub(super) fn review(
+    workspace: &Workspace,
+    reason: AdjustmentReason,
+    lines: &[StockEntryLine],
+    day: Option<NaiveDate>,
+    note: Option<&str>,
+    corrects: Option<&Correcting>,
+) -> Result<Review> {
+    if workspace.node.rule_status().current < RuleSet::Three {
+        return Err(ErrorCode::StockRuleSet.into());
+    }
+    let covered: BTreeSet<Stock> = lines.iter().map(StockEntryLine::stock).collect();
+    if !(1..=MAX_LINES).contains(&lines.len()) || covered.len() < lines.len() {
+        return Err(bad_lines());
+    }
+    let note = note.map(str::trim).filter(|note| !note.is_empty());
+    let mut sheet = Sheet {
+        workspace,
+        model: stock_model(workspace)?,
+        steps: match corrects {
+            Some(corrects) => Correction::of(workspace, corrects, true)?,
+            None => Correction::begin(None)?,
+        },
+        reason,
+        past_day: day.filter(|day| *day < today(workspace)),
+        private: PrivateValues::from_iter(note.map(|note| ("note".to_owned(), note.into()))),
+        covered,
+        shelves: BTreeMap::new(),
+    };
+    let original = sheet.steps.target.map(|id| Step::read(workspace, &id)).transpose()?;
+    for (row, line) in lines.iter().enumerate() {
+        let added = match original.as_ref().map(|step| &step.payload) {
+            Some(Payload::StockAdjusted(entry)) if Stock::of(entry) == line.stock() && entry.reason == reason => {
+                sheet.replace(line, entry, day)
+            }
+            _ => sheet.add(line),
+        };
+        added.map_err(|error| error.at(&format!("lines.{row}.quantity")))?;
+    }
+    sheet.steps.review(workspace)
+}

@@ -1,0 +1,263 @@
+//! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
+
+use super::counts::{Stock, stock_model};
+use super::expiry;
+use super::shelves::{self, Shelf};
+use base::convert::saturating_u32;
+use base::error::{Result, UserError};
+use base::i18n::{Language, translate};
+use base::replies::GeneratedFile;
+use chrono::NaiveDate;
+use ledger::Subject;
+use node::model::{ReadModel, StockBalance};
+use print::format::LocaleFormat;
+use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::{LocalText, Quantity, Unit};
+use ts_rs::TS;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::today;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+
+/// Products of a page.
+const PAGE_SIZE: usize = 20;
+
+/// The stock of a day.
+#[derive(Debug, Serialize, TS)]
+pub struct StockList {
+    pub day: String,
+    /// How many products have any.
+    pub total: u32,
+    /// A page of them, by number.
+    pub products: Vec<ProductStock>,
+}
+
+/// The stock of a product.
+#[derive(Debug, Serialize, TS)]
+pub struct ProductStock {
+    pub product: String,
+    pub number: String,
+    pub name: LocalText,
+    /// The sum of its lots, once for each unit that cannot be converted.
+    pub on_hand: Vec<Quantity>,
+    pub lots: Vec<ListedLot>,
+}
+
+/// All deliveries of a lot, with their surplus.
+#[derive(Debug, Serialize, TS)]
+pub struct ListedLot {
+    /// With `received_in`, the stock that a count of the whole lot names.
+    pub lot: String,
+    pub received_in: Option<String>,
+    /// As on its cartons.
+    pub number: String,
+    /// The earliest expiry date.
+    pub expires: Option<String>,
+    pub on_hand: Quantity,
+    /// Rejected at the goods receipt.
+    pub blocked: Quantity,
+    /// Received, but not usable until the shipment is delivered.
+    pub awaiting_delivery: Quantity,
+    pub in_transit: Quantity,
+}
+
+/// What to list.
+#[derive(Default)]
+pub(super) struct Selection {
+    pub day: Option<NaiveDate>,
+    /// A product or lot.
+    pub goods: Option<Subject>,
+    /// Whether the spent lots of a product are listed too. A lot that is asked for always is.
+    pub with_spent: bool,
+}
+
+impl Selection {
+    fn lot(&self) -> Option<&Subject> {
+        self.goods.as_ref().filter(|goods| goods.type_name() == "lot")
+    }
+
+    fn balances(&self, model: ReadModel<'_>, past_day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
+        let Some(goods) = &self.goods else {
+            return Ok(model.stock_balances_on(past_day.unwrap_or(NaiveDate::MAX), None, false)?);
+        };
+        if self.lot().is_none() && !self.with_spent {
+            return shelves::balances(model, goods, past_day);
+        }
+        let all = model.stock_balances(goods, true)?;
+        let mut found = Vec::new();
+        for product in BTreeSet::from_iter(all.iter().map(|balance| &balance.product)) {
+            found.extend(shelves::balances(model, product, past_day)?);
+        }
+        let mut seen = BTreeSet::new();
+        found.extend(all.into_iter().map(|spent| StockBalance {
+            millionths: 0,
+            in_transit: 0,
+            awaiting_delivery: 0,
+            blocked: 0,
+            ..spent
+        }));
+        found.retain(|balance| seen.insert(Stock::new(&balance.lot, balance.received_in.as_ref())));
+        Ok(found)
+    }
+}
+
+fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf) -> Result<Option<ListedLot>> {
+    let any = shelf
+        .balances
+        .first()
+        .map(|first| Stock::new(&first.lot, first.received_in.as_ref()));
+    let Some(stock) = shelf.on_hand.first().cloned().or(any) else {
+        return Ok(None);
+    };
+    let mut days = BTreeSet::new();
+    for balance in &shelf.balances {
+        days.extend(expiry::of(pending, &balance.lot)?);
+    }
+    let sum = |part: fn(&StockBalance) -> i64| {
+        Quantity::from_millionths(shelf.balances.iter().map(part).fold(0, i64::saturating_add), shelf.unit)
+    };
+    Ok(Some(ListedLot {
+        lot: stock.lot.to_string(),
+        received_in: stock.received_in.as_ref().map(Subject::to_string),
+        number: shelf.number.clone(),
+        expires: days.first().map(NaiveDate::to_string),
+        on_hand: sum(|balance| balance.millionths),
+        blocked: sum(|balance| balance.blocked),
+        awaiting_delivery: sum(|balance| balance.awaiting_delivery),
+        in_transit: sum(|balance| balance.in_transit),
+    }))
+}
+
+/// Masses are added up in the smallest of their units.
+fn totals(lots: &[ListedLot]) -> Vec<Quantity> {
+    let masses = lots
+        .iter()
+        .map(|lot| lot.on_hand.unit)
+        .filter(|unit| unit.grams().is_some());
+    let mass_unit = masses.min_by_key(|unit| unit.grams());
+    let mut sums = BTreeMap::<Unit, i64>::new();
+    for ListedLot { on_hand, .. } in lots {
+        let unit = on_hand.unit.grams().and(mass_unit).unwrap_or(on_hand.unit);
+        let sum = sums.entry(unit).or_default();
+        *sum = sum.saturating_add(on_hand.millionths_in(unit));
+    }
+    sums.into_iter()
+        .map(|(unit, sum)| Quantity::from_millionths(sum, unit))
+        .collect()
+}
+
+fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usize) -> Result<StockList> {
+    let today = today(workspace);
+    let mut by_product = BTreeMap::<_, Vec<StockBalance>>::new();
+    for balance in selection.balances(stock_model(workspace)?, selection.day.filter(|day| *day < today))? {
+        by_product
+            .entry((number_of(&balance.product), balance.product.clone()))
+            .or_default()
+            .push(balance);
+    }
+    let total = saturating_u32(by_product.len() as u64);
+    let pending = PendingView::new(workspace);
+    let mut products = Vec::new();
+    for ((number, product), balances) in by_product.into_iter().skip(offset).take(limit) {
+        let mut lots = Vec::new();
+        for shelf in shelves::group(&pending, balances)? {
+            if selection.lot().is_none_or(|lot| shelf.holds(lot)) {
+                lots.extend(listed_lot(&pending, &shelf)?);
+            }
+        }
+        let state = pending.signed_state(&product)?;
+        let name = match state.as_ref().and_then(|state| state.product()) {
+            Some(facts) => facts.name.clone(),
+            None => names::row(workspace, &product)?.name,
+        };
+        products.push(ProductStock {
+            product: product.to_string(),
+            number,
+            name,
+            on_hand: totals(&lots),
+            lots,
+        });
+    }
+    let day = selection.day.unwrap_or(today).to_string();
+    Ok(StockList { day, total, products })
+}
+
+pub(super) fn page(workspace: &Workspace, selection: &Selection, offset: u32) -> Result<StockList> {
+    list(workspace, selection, offset as usize, PAGE_SIZE)
+}
+
+pub(super) fn export(workspace: &Workspace, day: Option<NaiveDate>, language: Language) -> Result<GeneratedFile> {
+    let list = list(
+        workspace,
+        &Selection {
+            day,
+            ..Selection::default()
+        },
+        0,
+        usize::MAX,
+    )?;
+    let bytes = workbook(&list, language).map_err(UserError::bad_reply)?;
+    Ok(GeneratedFile::inline(format!("stock-{}.xlsx", list.day), &bytes))
+}
+
+fn write_day(sheet: &mut Worksheet, row: u32, column: u16, day: &str) -> Result<(), XlsxError> {
+    let format = Format::new().set_num_format("yyyy-mm-dd");
+    match ExcelDateTime::parse_from_str(day) {
+        Ok(date) => sheet.write_datetime_with_format(row, column, date, &format).map(drop),
+        // A supplier may publish a year that no spreadsheet has.
+        Err(_) => sheet.write_string(row, column, day).map(drop),
+    }
+}
+
+/// One sheet by lot, and one with the sums by product.
+fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> {
+    let text = |key: &str| translate(language, &format!("stock.list.{key}"), &[]);
+    let number = |quantity: &Quantity| quantity.value as f64 / 10_f64.powi(quantity.scale.into());
+    let begin_row = |sheet: &mut Worksheet, row, product: &ProductStock, quantity: &Quantity| {
+        write_day(sheet, row, 0, &list.day)?;
+        sheet.write_string(row, 1, &product.number)?;
+        sheet.write_string(row, 2, LocaleFormat::new(language).localize(&product.name))?;
+        sheet.write_number(row, 3, number(quantity))?;
+        sheet
+            .write_string(row, 4, translate(language, &format!("units.{:?}", quantity.unit), &[]))
+            .map(drop)
+    };
+    let bold = Format::new().set_bold();
+    let headings = ["day", "product", "name", "on_hand", "unit"].map(text);
+    let mut book = Workbook::new();
+
+    let sheet = book.add_worksheet().set_name(text("by-lot"))?;
+    let more = ["lot", "expires", "blocked", "awaiting_delivery", "in_transit"].map(text);
+    sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
+    let lots = list
+        .products
+        .iter()
+        .flat_map(|product| product.lots.iter().map(move |lot| (product, lot)));
+    for (row, (product, lot)) in (1_u32..).zip(lots) {
+        begin_row(sheet, row, product, &lot.on_hand)?;
+        sheet.write_string(row, 5, &lot.number)?;
+        if let Some(day) = &lot.expires {
+            write_day(sheet, row, 6, day)?;
+        }
+        sheet.write_row(
+            row,
+            7,
+            [&lot.blocked, &lot.awaiting_delivery, &lot.in_transit].map(number),
+        )?;
+    }
+    sheet.set_freeze_panes(1, 0)?.autofit();
+
+    let sheet = book.add_worksheet().set_name(text("by-product"))?;
+    sheet.write_row_with_format(0, 0, &headings, &bold)?;
+    let sums = list
+        .products
+        .iter()
+        .flat_map(|product| product.on_hand.iter().map(move |sum| (product, sum)));
+    for (row, (product, sum)) in (1_u32..).zip(sums) {
+        begin_row(sheet, row, product, sum)?;
+    }
+    sheet.set_freeze_panes(1, 0)?.autofit();
+    book.save_to_buffer()
+}
