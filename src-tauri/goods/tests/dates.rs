@@ -94,9 +94,9 @@ impl Firm {
 
     fn packing(&self, count: i64, day: i64) -> Value {
         let mut input = self.call(json!({ "call": "packing-draft", "subject": self.0.shipment }))["input"].take();
-        input["rows"] = json!([{ "product": self.product(), "cartons": 1, "per_carton": pieces(count) }]);
+        input["rows"] = json!([{ "product": self.product(), "cartons": 1, "per_carton": count.to_string() }]);
         input["at"] = json!(start_of(self.date(day)).unwrap());
-        json!({ "call": "review-packing", "input": input })
+        json!({ "call": "packing-review", "input": input })
     }
 
     fn stock(&self, day: i64) -> String {

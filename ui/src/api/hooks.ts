@@ -55,6 +55,7 @@ const LEDGER_CALLS = [
   "order-products",
   "stock-on-hand",
   "stock-movements",
+  "stock-list",
   "customer-terms",
   "shops",
   "parcel",

@@ -44,15 +44,50 @@ export function resumeCalls(): void {
   for (const resume of waitingCalls.splice(0)) resume();
 }
 
-/** Sends a request to the core. Rejects with a `UserError`; while the window is locked, it waits instead. */
-export async function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
+async function send<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
   try {
     return (await (await getTransport()).send(request)) as ReplyOf<C>;
   } catch (error) {
     if ((error as G.UserError | null)?.code !== "window-locked") throw error;
     await new Promise<void>((resume) => waitingCalls.push(resume));
-    return call(request);
+    return send(request);
   }
+}
+
+/** Asks the user whether these stock counts included an entry; null if the question is dismissed. */
+export type CountAsker = (counts: G.LaterCount[]) => Promise<boolean | null>;
+
+let askAboutCounts: CountAsker | null = null;
+
+export function setCountAsker(asker: CountAsker | null): void {
+  askAboutCounts = asker;
+}
+
+async function repeatWithAnswer<C extends G.Call>(request: C, counts: G.LaterCount[]): Promise<ReplyOf<C>> {
+  const answer = await askAboutCounts?.(counts);
+  if (typeof answer === "boolean") return send<C>({ ...request, in_count: answer });
+  throw { code: "count-unanswered", field: null, values: {}, retry: true } satisfies G.UserError;
+}
+
+type MaybeReview = { later_counts?: G.LaterCount[]; review?: MaybeReview } | null | undefined;
+
+/**
+ * Sends a request to the core. Rejects with a `UserError`; while the window is locked, it waits instead. The review of
+ * an entry that is dated before a stock count is requested again with the user's answer, whichever form it comes from.
+ */
+export function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
+  return send(request).then(
+    (reply) => {
+      const review = reply as MaybeReview;
+      const counts = review?.later_counts ?? review?.review?.later_counts;
+      return counts ? repeatWithAnswer(request, counts) : reply;
+    },
+    (error: Partial<G.UserError> | null) => {
+      const counts = error?.values?.later_counts;
+      if (!counts) throw error;
+      return repeatWithAnswer(request, JSON.parse(counts));
+    },
+  );
 }
 
 /** Subscribes to core events and returns the unsubscribe function. */

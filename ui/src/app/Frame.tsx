@@ -21,6 +21,7 @@ import { SigningStrip } from "../shared/signing";
 import { LockedBanner } from "../shared/Unlock";
 import { AdmissionBanner } from "./Admission";
 import { ClockBanner } from "./ClockBanner";
+import { LaterCountsDialog } from "./LaterCountsDialog";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
@@ -278,6 +279,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <SigningStrip />
       </div>
       <StatusLine />
+      <LaterCountsDialog />
       <Palette
         open={searching}
         onClose={() => setSearching(false)}

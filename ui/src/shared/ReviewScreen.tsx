@@ -30,6 +30,7 @@ import { useSession } from "./session";
 import {
   awaitedShipments,
   containerWarnings,
+  expiryWarnings,
   recalledLots,
   SIGN_KEY_QUIET_MS,
   sanctionsWarnings,
@@ -78,6 +79,7 @@ function SigningEffects(props: { effects: SigningEffect[] }) {
             {t([`consequences.${c.code.replace(/^consequence\./, "")}`, "consequences.other"], {
               ...f.values(c),
               ...formatTimestamps(c),
+              ...(c.values.date && { date: f.date(c.values.date) }),
               code: c.code,
             })}
           </span>
@@ -239,6 +241,14 @@ function ReviewedRecords({ review, names: known, previous, summary }: ReviewProp
   );
 }
 
+function ExpiryWarnings({ review }: { review: Review }) {
+  const { t, f } = useLocale();
+  return expiryWarnings(review).map(({ code, values }, n) => {
+    const title = t(code.replace("consequence.", "consequences."), { lot: values.lot, date: f.date(values.date) });
+    return <Banner key={n} tone="late" title={title} id="review-expired" />;
+  });
+}
+
 /** Signs the review once and leaves; after a failure the screen stays, with the reason. */
 function useSignAndLeave({ review, draft, kind, resubmits, after, query, onSigning, onSigned }: ReviewProps) {
   const signing = useSigning();
@@ -300,6 +310,7 @@ export function ReviewScreen(props: ReviewProps) {
       {containerWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.container-elsewhere", f.values(effect))} />
       ))}
+      <ExpiryWarnings review={review} />
       {props.warning}
       <ReviewedRecords {...props} />
       <div className="sr-fingerprint">

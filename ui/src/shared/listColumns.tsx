@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../api/errors";
 import type { LocalText, NamesakeMarks, Row, Table as TableName, TradeFacts } from "../api/generated";
 import type { Column } from "../components/Table";
+import { ExpiryDate } from "./ExpiryDate";
 import { CargoStates, FREIGHT_COLUMNS, FreightCell, type FreightColumn, LineValue } from "./FreightCells";
 import { displayNumber, type Formats, joinParts, useLocale } from "./format";
 import { ListPrice, PicturedName } from "./ListingCells";
@@ -31,6 +32,7 @@ export type ColumnName =
   | "hs"
   | "price"
   | "date"
+  | "expires"
   | "amount"
   | "balance"
   | "days_late"
@@ -128,6 +130,7 @@ function Unreadable({ error }: { error: unknown }) {
 function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   const facts = row.trade?.freight;
   if (isFreightColumn(name)) return <FreightCell name={name} facts={facts} />;
+  if (name === "expires") return <ExpiryDate expires={row.trade?.expires} />;
   if (facts?.lines.length && (name === "conveyance" || name === "expected"))
     return <LineValue lines={facts.lines} name={name} />;
   if (name === "other" && facts?.customer) return <span title={facts.customer}>{facts.customer}</span>;
@@ -135,7 +138,9 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
   return renderRowCell(name, row, f, narrow);
 }
 
-function renderRowCell(name: Exclude<ColumnName, FreightColumn>, row: ListRow, f: Formats, narrow: boolean): ReactNode {
+type RowColumn = Exclude<ColumnName, FreightColumn | "expires">;
+
+function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   switch (name) {
     case "number":
       return <strong title={displayNumber(row)}>{displayNumber(row)}</strong>;
@@ -223,10 +228,11 @@ export function useColumns(
     key: name,
     label: t([`columns.${table}.${name}`, `columns.${name}`]),
     right: NUMERIC_COLUMNS.includes(name),
-    sortable: name !== "country" && name !== "price",
+    sortable: name !== "country" && name !== "price" && name !== "expires",
     always: n === 0,
     extra:
       (HIDDEN_COLUMNS[table]?.includes(name) && !(name === "owner" && showsOwner)) ||
+      (name === "expires" && !rows.some((row) => row.trade?.expires)) ||
       (table === "shipments" && isHiddenOnBoard(name, rows, chip)),
     cell: (row: ListRow) => renderCell(name, row, f, narrow),
   }));

@@ -44,10 +44,19 @@ export function containerWarnings(review: Review) {
   return effects.filter(({ code }) => code === "consequence.container-elsewhere");
 }
 
+/** What a review says of expired lots that it takes or leaves out. */
+export function expiryWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => code.startsWith("consequence.stock-expired"));
+}
+
+const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequence.stock-");
+
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recalledLots(review).length > 0) return true;
+  if (expiryWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");

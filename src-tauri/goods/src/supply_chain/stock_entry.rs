@@ -18,7 +18,7 @@ use systems::{Payload, RuleSet};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::days::{parse_day, today};
+use workspace::query::days::{day_of_event, parse_day, today};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
@@ -216,7 +216,7 @@ impl Sheet<'_> {
     fn replace(&mut self, line: &StockEntryLine, original: &StockAdjusted, day: Option<NaiveDate>) -> Result<()> {
         let stock = line.stock();
         let former_day = booking_day(&original.at);
-        if let Some(day) = day.filter(|day| *day != former_day) {
+        if let Some(day) = day.filter(|day| *day != former_day && *day != day_of_event(&original.at)) {
             let counts = StoredCount::all(self.workspace, &stock)?;
             let has_later = counts.iter().any(|other| other.count.day() >= day.min(former_day));
             if has_later || self.replaced(&stock).count() > 1 {

@@ -9,6 +9,7 @@ import { joinParts, useLocale } from "../../../shared/format";
 import { ResetButton } from "../../../shared/ResetDamaged";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
+import { CountSettlement } from "./CountSettlement";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
 
@@ -100,6 +101,7 @@ export function useEntryText(): (entry: HomeEntry) => string {
       // Plural selection needs the count as a number, not as text.
       ...(values.count && { count: Number(values.count) }),
       ...(code === "conformity-ending" && { day: f.date(values.day) }),
+      ...(values.date && { date: f.date(values.date) }),
       name,
       what,
       action: kind ? t([`turn.${kind}.${entry.row?.status}`, `turn.${kind}`, `actions.${kind}`], kind) : "",
@@ -182,6 +184,7 @@ export function EntryItem({ entry }: { entry: HomeEntry }) {
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
+      {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
       {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}

@@ -17,6 +17,7 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
+import { ExpiryDate, hasExpired } from "../../../shared/ExpiryDate";
 import { useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
 import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
@@ -103,7 +104,7 @@ function useStock({ subject, left }: LotView) {
   return enabled && (data?.totals[0] ?? left);
 }
 
-function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {
+function LotFacts({ view, detail: { row, names, expires } }: { view: LotView; detail: Detail }) {
   const left = useStock(view);
   const { t, f } = useLocale();
   const currentPlace = useCurrentPlace(row);
@@ -112,6 +113,7 @@ function LotFacts({ view, row, names }: { view: LotView; row: Row; names: Subjec
       items={[
         [t("goods.left"), left && <strong key="l">{f.quantity(left)}</strong>],
         [t("goods.made"), f.quantity(view.made)],
+        [t("fields.expires"), expires && <ExpiryDate key="e" expires={expires} />],
         [t("stock.count-difference"), view.missing && f.quantity({ ...view.missing, value: -view.missing.value })],
         [t("stock.moves.scrapped"), view.scrapped && f.quantity(view.scrapped)],
         [t("stock.found-with"), view.found_with && <SubjectLink key="w" id={view.found_with} names={names} />],
@@ -158,7 +160,7 @@ function ItemFacts({ view, row, names }: { view: SerialView; row: Row; names: Su
 function GoodsFacts(props: { detail: Detail }) {
   const { view, row, names } = props.detail;
   if (view.type === "product") return <ProductFacts view={view} names={names} />;
-  if (view.type === "lot") return <LotFacts view={view} row={row} names={names} />;
+  if (view.type === "lot") return <LotFacts view={view} detail={props.detail} />;
   if (view.type === "item") return <ItemFacts view={view} row={row} names={names} />;
   return null;
 }
@@ -213,6 +215,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
         {row.recall_unknown && <RecallUnknown />}
         {view.type !== "item" && <SerialAlarms subject={row.subject} />}
         {hasFailed && view.type === "lot" && <Warning role="status">{t("stock.inspection-failed")}</Warning>}
+        {hasExpired(detail.expires) && <Warning role="status">{t("stock.expired")}</Warning>}
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />

@@ -2,6 +2,7 @@
 
 import { DetailPage, DetailTop, Hint, PageHead, StateRow } from "../../../components/Blocks";
 import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
+import { ExpiryDate } from "../../../shared/ExpiryDate";
 import { useLocale } from "../../../shared/format";
 import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
 import { SubjectLink } from "../../../shared/RecordBody";
@@ -43,6 +44,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
           more={[
             [t("fields.product"), link(view.facts?.product)],
             [t("fields.lot"), link(view.facts?.lot)],
+            [t("fields.expires"), detail.expires && <ExpiryDate key="e" expires={detail.expires} />],
             [t("fields.shipment"), link(row.shipment)],
           ]}
         />

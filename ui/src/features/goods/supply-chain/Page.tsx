@@ -1,4 +1,4 @@
-// The goods page, with tabs for products, lots, serialised items, recalls, conformity and service.
+// The goods page, with tabs for products, lots, serialised items, stock, recalls, conformity and service.
 
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../../api/generated";
@@ -13,13 +13,14 @@ import { ConformityOverview } from "../conformity/Overview";
 import { Tickets } from "../conformity/Tickets";
 import { GoodsDetail } from "./Detail";
 import { useOwnGoods } from "./OwnGoods";
+import { StockListPage } from "./StockList";
 
 const TABS = ["products", "lots", "items"] as const;
 const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
 const PRODUCT_FILTERS = ["active", "recalled", "single-sourced", "archived"];
 const COLUMNS: Record<(typeof TABS)[number], readonly ColumnName[]> = {
   products: ["number", "name", "hs", "code", "status", "at", "owner"],
-  lots: ["number", "name", "status", "quantity", "date", "place", "at", "owner"],
+  lots: ["number", "name", "status", "quantity", "date", "expires", "place", "at", "owner"],
   items: ["number", "name", "status", "place", "at", "code", "owner"],
 };
 const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
@@ -31,7 +32,7 @@ const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
 export function GoodsTabs({ tab }: { tab: string }) {
   return (
     <PageTabs
-      tabs={[...TABS, "recalls", "conformity", "service"]}
+      tabs={[...TABS, "stock", "recalls", "conformity", "service"]}
       tab={tab}
       labelPrefix="tables"
       open={(next) => navigate(["goods", next])}
@@ -39,13 +40,18 @@ export function GoodsTabs({ tab }: { tab: string }) {
   );
 }
 
-function SectionsPage({ tab }: { tab: "conformity" | "service" }) {
+const SECTIONS = { stock: StockListPage, conformity: ConformityOverview, service: Tickets };
+
+function SectionsPage({ tab }: { tab: keyof typeof SECTIONS }) {
+  const Content = SECTIONS[tab];
   const { t } = useTranslation();
   return (
     <PageFrame layout="list">
       <PageHead title={t("goods.title")} />
       <GoodsTabs tab={tab} />
-      <div className="sr-conformity-page">{tab === "conformity" ? <ConformityOverview /> : <Tickets />}</div>
+      <div className="sr-conformity-page">
+        <Content />
+      </div>
     </PageFrame>
   );
 }
@@ -54,7 +60,8 @@ export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
   const ownGoods = useOwnGoods(tab);
-  if (props.tab === "conformity" || props.tab === "service") return <SectionsPage tab={props.tab} />;
+  if (props.tab === "stock" || props.tab === "conformity" || props.tab === "service")
+    return <SectionsPage tab={props.tab} />;
   return (
     <PageFrame layout="list">
       <PageHead title={t("goods.title")}>

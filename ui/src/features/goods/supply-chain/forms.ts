@@ -3,11 +3,12 @@
 import type { Detail } from "../../../api/generated";
 import { lazyComponent } from "../../../shared/feature";
 import { amendmentForm } from "../../../shared/form/amendment";
-import { formatTimeInput, nowInput } from "../../../shared/form/assemble";
+import { assembleBody, formatTimeInput, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY } from "../../../shared/form/commonFields";
 import { decimalToInput } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext } from "../../../shared/form/spec";
 import { kindOf, viewOf } from "../../../shared/payload";
+import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
 import { MassBalance } from "./MassBalance";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
@@ -84,6 +85,7 @@ const lotForm: Form = {
     PLACE_FIELD,
     AT,
     { path: "maker", type: "who", optional: true },
+    EXPIRES_FIELD,
     MATERIALS_FIELD,
     DIFFERENCE_FIELD,
   ],
@@ -95,7 +97,7 @@ const lotForm: Form = {
   },
   deriveValues: (_from, _before, next) => withBlankRow(next),
   // They belong to other records of the same signature.
-  fixed: () => ({ materials: undefined, difference: undefined }),
+  fixed: () => ({ materials: undefined, expires: undefined, difference: undefined }),
   reviewCall: lotReviewCall,
   Extra: LotWarnings,
 };
@@ -131,6 +133,13 @@ function firstInput(from: FormContext) {
   return { lot, quantity, received_in: (disclosed && from.detail?.row.shipment) || undefined };
 }
 
+const OUTPUT_FIELDS: Field[] = [
+  NUMBER,
+  PRODUCT_WITH_UNIT,
+  QUANTITY,
+  { path: "net_grams", type: "grams", optional: true },
+];
+
 const processingForm: Form = {
   kind: "supply-chain.processed",
   home: ["goods", "lots"],
@@ -149,13 +158,16 @@ const processingForm: Form = {
       path: "outputs",
       type: "list",
       minEntries: 1,
-      fields: [NUMBER, PRODUCT_WITH_UNIT, QUANTITY, { path: "net_grams", type: "grams", optional: true }],
+      fields: [...OUTPUT_FIELDS, EXPIRES_FIELD],
     },
     PLACE_FIELD,
     AT,
     DIFFERENCE_FIELD,
   ],
   Extra: MassBalance,
+  // The record's outputs have no expiry dates.
+  fixed: (_from, values) => assembleBody([{ path: "outputs", type: "list", fields: OUTPUT_FIELDS }], values).body,
+  reviewCall: processingReviewCall,
   start: (from) => ({ inputs: [firstInput(from)], outputs: [{}], place: subjectPlace(from), at: nowInput() }),
 };
 

@@ -4,6 +4,7 @@ import type { Call, LotMade, LotMaterial } from "../../../api/generated";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/payload";
+import { typedExpiry } from "./expiry";
 
 /** The core says which fields a row lacks, since that depends on whether its lot exists. */
 export const MATERIALS_FIELD: Field = {
@@ -41,7 +42,8 @@ export function withBlankRow(values: FormValues): FormValues {
 
 export function lotReviewCall(lot: Body, values: FormValues, attached: string[]): Call | undefined {
   const materials = rowsOf(values).filter(isFilled);
-  if (materials.length === 0 && attached.length === 0) return undefined;
+  const expires = typedExpiry(values);
+  if (materials.length === 0 && attached.length === 0 && !expires) return undefined;
   const { body } = assembleBody([MATERIALS_FIELD, DIFFERENCE_FIELD], { ...values, materials });
   return {
     call: "review-lot",
@@ -49,5 +51,6 @@ export function lotReviewCall(lot: Body, values: FormValues, attached: string[])
     materials: (body.materials ?? []) as unknown as LotMaterial[],
     difference: body.difference as string | undefined,
     attached,
+    expires,
   };
 }

@@ -9,7 +9,12 @@ import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 const { subject: lot, number } = lotRow(0);
 const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 
-function openLot(records: object[] = []) {
+const elsewhere = { blocked: pieces(0), awaiting_delivery: pieces(0), in_transit: pieces(0) };
+const listed = { lot, number, received_in: null, expires: "2025-06-30", on_hand: pieces(100), ...elsewhere };
+const product = { product: "product:P", number: "P", name: { en: "Tea" }, on_hand: [pieces(100)], lots: [listed] };
+const STOCK_LIST = { day: "2025-12-31", total: 1, products: [product] };
+
+function openLot(records: object[] = [], question: object = {}) {
   const [quantity, review] = [pieces(100), { review: "r", records, fingerprint: "AB", problems: [] }];
   const stock = { lot, number, received_in: null, shipment: null, quantity, booked: quantity, surplus_lots: [] };
   const made = { day: "2026-10-01", kind: "made", lot, number, document: null, record: ENTRY.id };
@@ -18,7 +23,8 @@ function openLot(records: object[] = []) {
     correction: () => ({ entry: ENTRY, about: lotRow(0), remedy: "void", problem: null }),
     "stock-on-hand": () => ({ totals: [quantity], total: 1, stocks: [stock] }),
     "stock-movements": () => ({ total: 1, rows: [{ ...made, change: quantity, balance: quantity }] }),
-    "review-stock-entry": () => review,
+    "stock-list": () => STOCK_LIST,
+    "review-stock-entry": (request) => ("in_count" in request ? review : { ...review, ...question }),
     "review-lot-correction": () => review,
   });
 }
@@ -40,8 +46,32 @@ it.each([
   await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), String(count));
   await reviewAndSign(transport);
   expect(requestsOf(transport, "review-stock-entry")).toMatchObject([
-    { reason, lines: [{ lot, quantity: pieces(count) }] },
+    { reason, lines: [{ lot, quantity: pieces(count), whole_lot: reason === "count" }] },
   ]);
+});
+
+it.each(["yes", "no"])("asks whether a later count included dated scrap, and sends %s", async (answer) => {
+  const later_counts = [{ lot: number, day: "2025-12-31", counted: pieces(70), booked: pieces(100) }];
+  const transport = openLot([], { later_counts });
+  await userEvent.click(await screen.findByTestId("stock-scrap"));
+  await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), "30");
+  await userEvent.type(screen.getByTestId("stock-day"), "29.12.2025");
+  await userEvent.click(screen.getByTestId("review"));
+  expect(await screen.findByRole("dialog")).toHaveTextContent("70 pcs counted, 100 pcs in the books");
+  await userEvent.click(screen.getByTestId(`in-count-${answer}`));
+  await screen.findByTestId("sign");
+  expect(requestsOf(transport, "review-stock-entry")[1]).toMatchObject({
+    day: "2025-12-29",
+    in_count: answer === "yes",
+  });
+});
+
+it("lists the stock of a past day with its expired lots", async () => {
+  const transport = renderApp(READY_SESSION, "#/goods/stock", { "stock-list": () => STOCK_LIST });
+  await userEvent.type(await screen.findByTestId("stock-day"), "31.12.2025");
+  await waitFor(() => expect(requestsOf(transport, "stock-list").at(-1)?.day).toBe("2025-12-31"));
+  expect(screen.getByRole("row", { name: new RegExp(number) })).toHaveTextContent(/Expired.*100 pcs/);
+  expect(await axeViolations()).toEqual([]);
 });
 
 it("warns once, above the records, of goods that have not arrived", async () => {

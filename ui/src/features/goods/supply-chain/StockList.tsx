@@ -1,0 +1,115 @@
+// The stock of all products by lot, now or at the end of a past day.
+
+import { Group } from "@mantine/core";
+import { useState } from "react";
+import type { ProductStock, StockList } from "../../../api/generated";
+import { useCall, useCallMutation } from "../../../api/hooks";
+import { Hint, Link, SecondaryButton } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ExpiryDate } from "../../../shared/ExpiryDate";
+import { parseDate } from "../../../shared/form/dates";
+import { joinParts, useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
+import { subjectUrl } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
+import { STOCK_PAGE_SIZE } from "./Stock";
+import { isMistypedDay, StockDayField } from "./StockDayField";
+import "./stock.css";
+
+const OTHER_PLACES = ["blocked", "awaiting_delivery", "in_transit"] as const;
+type Place = "on_hand" | (typeof OTHER_PLACES)[number];
+
+function ProductRows({ product, places, day }: { product: ProductStock; places: Place[]; day: string }) {
+  const { f } = useLocale();
+  return (
+    <tbody>
+      <tr>
+        <th colSpan={3} scope="rowgroup">
+          <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
+        </th>
+        {places.map((place) => (
+          <td key={place} className="sr-right">
+            {place === "on_hand" && <strong>{f.list(product.on_hand.map(f.quantity))}</strong>}
+          </td>
+        ))}
+      </tr>
+      {product.lots.map((lot) => (
+        <tr key={lot.lot}>
+          <td />
+          <td>
+            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>
+          </td>
+          <td>
+            <ExpiryDate expires={lot.expires} day={day} />
+          </td>
+          {places.map((place) => (
+            <td key={place} className="sr-right">
+              {lot[place].value > 0 && f.quantity(lot[place])}
+            </td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  );
+}
+
+function StockTable({ list: { day, products } }: { list: StockList }) {
+  const { t, f } = useLocale();
+  if (products.length === 0) return <Hint>{t("stock.list.empty", { date: f.date(day) })}</Hint>;
+  const lots = products.flatMap((product) => product.lots);
+  const places: Place[] = ["on_hand", ...OTHER_PLACES.filter((place) => lots.some((lot) => lot[place].value > 0))];
+  return (
+    <div className="sr-stock" data-testid="stock-list">
+      <table className="sr-num">
+        <caption>{`${t("stock.list.day")} ${f.date(day)}`}</caption>
+        <thead>
+          <tr>
+            <th>{t("fields.product")}</th>
+            <th>{t("stock.list.lot")}</th>
+            <th>{t("stock.list.expires")}</th>
+            {places.map((place) => (
+              <th key={place} className="sr-right">
+                {t(`stock.list.${place}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {products.map((product) => (
+          <ProductRows key={product.product} {...{ product, places, day }} />
+        ))}
+      </table>
+    </div>
+  );
+}
+
+export function StockListPage() {
+  const { t, f } = useLocale();
+  const [{ text, offset }, setQuery] = useState({ text: "", offset: 0 });
+  const day = parseDate(text)?.day;
+  const asked = useCall({ call: "stock-list", day, offset }, { keepPrevious: true });
+  const file = useCallMutation<"stock-list-export">(({ name, content }) => saveFile(name, content));
+  return (
+    <>
+      <Group align="end" my="sm">
+        <StockDayField label={t("stock.list.day")} text={text} set={(typed) => setQuery({ text: typed, offset: 0 })} />
+        <SecondaryButton
+          size="sm"
+          onClick={() => file.mutate({ call: "stock-list-export", day, language: f.language })}
+          disabled={isMistypedDay(text)}
+          loading={file.isPending}
+          data-testid="stock-list-export"
+        >
+          {t("stock.list.export")}
+        </SecondaryButton>
+      </Group>
+      <ErrorBanner error={file.error} />
+      {asked.data ? <StockTable list={asked.data} /> : <QueryStatus query={asked} />}
+      <Pager
+        offset={offset}
+        size={STOCK_PAGE_SIZE}
+        total={asked.data?.total ?? 0}
+        onTurn={(next) => setQuery({ text, offset: next })}
+      />
+    </>
+  );
+}
