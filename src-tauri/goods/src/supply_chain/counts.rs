@@ -4,6 +4,7 @@
 //! that lot covers both. Otherwise counting it again would find the surplus again.
 
 use super::booking::{booking_day, closing_time, shifted};
+use super::lot_identity::carton_number;
 use super::lot_records::LotRecords;
 use super::receipts::withheld;
 use super::stock::product_of;
@@ -192,7 +193,8 @@ impl Stock {
 
     /// The lot for a surplus. Two devices choose the same number, so only one of them books it.
     fn surplus_lot(&self, workspace: &Workspace, amount: i64, at: &EventTime) -> Result<(Subject, LotMade)> {
-        let (state, number) = (lot_state(workspace, &self.lot)?, number_of(&self.lot));
+        let state = lot_state(workspace, &self.lot)?;
+        let number = carton_number(&PendingView::new(workspace), &self.lot)?;
         let unknown = || ErrorCode::StockSurplusUnknown.with("value", &number);
         let place = match workspace.node.disclosed_goods(&self.lot)? {
             Some(goods) => goods.place(),

@@ -2,6 +2,7 @@
 
 use super::goods_of;
 use crate::supply_chain::counts::{Stock, lot_state};
+use crate::supply_chain::lot_identity::carton_number;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,7 +66,7 @@ fn stock_change(workspace: &Workspace, stock: &Stock) -> Result<SigningEffect> {
         code,
         [("before", quantity_text(&before)), ("after", quantity_text(&after))],
     );
-    Ok(effect.with_value("lot", number_of(&stock.lot)))
+    Ok(effect.with_value("lot", carton_number(&PendingView::new(workspace), &stock.lot)?))
 }
 
 fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<SigningEffect>> {
@@ -95,7 +96,7 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
     if let Some(at) = &corrected.at {
         effects.push(effect_message("consequence.stock-day", []).with_value("day", day_of_event(at)));
     }
-    let number = number_of(&corrected.about);
+    let number = carton_number(&PendingView::new(workspace), &corrected.about)?;
     Ok(effects
         .into_iter()
         .map(|effect| effect.with_value("lot", &number))
@@ -138,8 +139,10 @@ fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<
             .iter()
             .any(|(_, entry)| entry.counted.is_some() && entry.at.time > signed)
         {
-            warnings
-                .push(effect_message("consequence.stock-counted-since", []).with_value("lot", number_of(&stock.lot)));
+            warnings.push(
+                effect_message("consequence.stock-counted-since", [])
+                    .with_value("lot", carton_number(&pending, &stock.lot)?),
+            );
         }
     }
     Ok(warnings)

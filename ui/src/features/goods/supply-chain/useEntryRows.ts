@@ -37,16 +37,14 @@ export function useEntryRows({ subject, reason, day, search, offset }: RowQuery,
       .flatMap((product) => product.lots)
       .filter((lot) => lot.on_hand.value > 0 || lot.in_transit.value + lot.awaiting_delivery.value === 0)
       .filter((lot) => lot.number.toLowerCase().includes(wanted));
-    const rows = lots
-      .slice(offset, offset + STOCK_PAGE_SIZE)
-      .map(
-        (lot): EntryRow => ({
-          ...lot,
-          label: lot.number,
-          booked: lot.on_hand,
-          wholeLot: `${lot.number} ${lot.on_hand.unit}`,
-        }),
-      );
+    const rows = lots.slice(offset, offset + STOCK_PAGE_SIZE).map(
+      (lot): EntryRow => ({
+        ...lot,
+        label: lot.number,
+        booked: lot.on_hand,
+        wholeLot: `${lot.number} ${lot.on_hand.unit}`,
+      }),
+    );
     return { asked: list, rows, total: lots.length };
   }
   const stocks = onHand.data?.stocks ?? [];
