@@ -281,3 +281,27 @@ fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     firm.sign(firm.entry("scrap", "GONE", 10, 0));
     assert_eq!(firm.home(), "");
 }
+
+#[test]
+fn one_count_covers_all_deliveries_of_a_lot() {
+    let firm = Firm::with_lot(60);
+    firm.sign(firm.making("B", 40, -20));
+    firm.sign(json!({ "call": "review-lot-correction", "lot": firm.lot("B"), "details": { "number": "A" } }));
+    let mut one_delivery = firm.entry("count", "A", 100, 0);
+    one_delivery["lines"][0]["whole_lot"] = Value::Null;
+    assert_eq!(
+        firm.call(one_delivery)["correction"][0]["code"],
+        "consequence.stock-one-delivery"
+    );
+    for (count, day) in [(100, -3), (30, -2), (35, 0)] {
+        firm.sign(firm.entry("count", "A", count, day));
+        assert_eq!(firm.stock(0), format!("A {count}"));
+    }
+    let mut packing = firm.packing(70, -2);
+    packing["input"]["rows"][0]["lot"] = json!("A");
+    firm.sign(included(packing));
+    assert_eq!(
+        [firm.stock(-3), firm.stock(-2), firm.stock(0), firm.home()],
+        ["A 100", "A 30", "A 35", ""]
+    );
+}

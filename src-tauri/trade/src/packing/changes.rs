@@ -2,8 +2,8 @@
 
 use super::checks::{Packing, trimmed};
 use super::matching::{Matched, match_cartons};
-use super::query::build_list;
 use super::query::details::{PackingDetails, read_packing};
+use super::query::{add_expiry_dates, build_list};
 use super::rows::Cartons;
 use super::stock::{Stock, demand};
 use super::target::{Existing, Target};
@@ -333,5 +333,6 @@ pub(super) fn plan(
         .changes
         .extend(usual::remember(workspace, packing, target.corrected.as_ref())?);
     planned.list = build_list(&packages, &measures, &target.catalogue, target.cargo());
+    add_expiry_dates(&PendingView::new(workspace), &mut planned.list)?;
     Ok(planned)
 }

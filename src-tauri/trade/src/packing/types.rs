@@ -4,6 +4,7 @@ use base::error::UserError;
 use formats::decimal::Decimal;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use systems::logistics::records::{Cargo, Leg};
 use systems::shared::goods::{EventTime, LocalText, Mode, Place, Quantity, Unit};
 use ts_rs::TS;
@@ -280,6 +281,10 @@ pub struct PackingList {
     pub totals: Measures,
     /// As the carrier takes it: pallets and loose cartons, with the pallets' mass and volume.
     pub with_pallets: Measures,
+    /// The expiry dates of the lots that have one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[ts(as = "Option<BTreeMap<String, String>>", optional)]
+    pub expiry_dates: BTreeMap<Subject, String>,
 }
 
 /// A range of equal cartons, or one package that was packed by hand.

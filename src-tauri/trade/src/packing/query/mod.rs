@@ -15,7 +15,9 @@ use super::types::{Container, PackingList};
 use base::error::Result;
 use catalogue::Catalogue;
 use details::PackingDetails;
+use goods::supply_chain::expiry;
 use ledger::Subject;
+use std::collections::BTreeSet;
 use systems::logistics::records::{Cargo, Package};
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
@@ -31,7 +33,19 @@ pub fn packing_list(workspace: &Workspace, shipment: &Subject) -> Result<Packing
     let mut catalogue = Catalogue::default();
     catalogue.add_shipment(&pending, shipment, &view.packages)?;
     let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
-    Ok(build_list(&view.packages, &details, &catalogue, cargo))
+    let mut list = build_list(&view.packages, &details, &catalogue, cargo);
+    add_expiry_dates(&pending, &mut list)?;
+    Ok(list)
+}
+
+pub(super) fn add_expiry_dates(pending: &PendingView<'_>, list: &mut PackingList) -> Result<()> {
+    let contents = list.ranges.iter().flat_map(|range| &range.contents);
+    for goods in BTreeSet::from_iter(contents.flat_map(|content| &content.goods)) {
+        if let Some(day) = expiry::of(pending, goods)? {
+            list.expiry_dates.insert(goods.clone(), day.to_string());
+        }
+    }
+    Ok(())
 }
 
 /// The packing list of packages that need not be on the ledger yet.

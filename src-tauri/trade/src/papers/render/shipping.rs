@@ -4,7 +4,7 @@ use super::boxes::Form;
 use super::consignment::TradeLine;
 use super::table::{NUMBER, TEXT, Table, WIDE, text};
 use super::wording::Languages;
-use crate::packing::types::{Dimensions, PackedRange, RangeContent};
+use crate::packing::types::{Dimensions, PackedRange, PackingList, RangeContent};
 use goods::supply_chain::lot_numbers::plain_number;
 use ledger::Subject;
 use print::format::LocaleFormat;
@@ -51,11 +51,11 @@ impl PackedRow<'_> {
     }
 
     /// The name, and below it the cartons' size and place and the lots or serial numbers.
-    fn description(&self, words: Languages, containers: usize) -> Cell {
+    fn description(&self, words: Languages, packing: &PackingList) -> Cell {
         let range = self.range;
         let first = LocaleFormat::new(words.first);
         let numbered = |code: &str, number: u32| format!("{} {number}", first.message(code));
-        let container = range.container.filter(|_| containers > 1);
+        let container = range.container.filter(|_| packing.containers.len() > 1);
         let carton = [
             (range.kind != "CT").then(|| words.join(" / ", |f| f.package_kind(&range.kind))),
             range.size.map(|size| centimetres(words, size)),
@@ -63,10 +63,17 @@ impl PackedRow<'_> {
             container.map(|container| numbered("container", container)),
         ];
         let mut details: Vec<String> = carton.into_iter().flatten().filter(|_| self.is_first).collect();
+        let with_expiry = |goods: &Subject| {
+            let number = self.printed_number(goods);
+            match packing.expiry_dates.get(goods) {
+                Some(day) => format!("{number} ({})", first.translate("expires", &[("date", day.as_str())])),
+                None => number,
+            }
+        };
         for (prefix, code) in [("lot:", "lot"), ("item:", "serial")] {
             let goods = self.content.goods.iter().filter(|one| one.as_str().starts_with(prefix));
             let mut seen = BTreeSet::new();
-            let mut numbers: Vec<String> = goods.map(|goods| self.printed_number(goods)).collect();
+            let mut numbers: Vec<String> = goods.map(with_expiry).collect();
             numbers.retain(|number| seen.insert(number.clone()));
             details.extend((!numbers.is_empty()).then(|| format!("{} {}", first.message(code), numbers.join(", "))));
         }
@@ -136,9 +143,7 @@ fn add_ranges(form: &mut Form<'_>) {
     let mut table = Table::new(words, &rows);
     table.add_plain(TEXT, "carton-numbers", PackedRow::marks);
     table.add_plain(TEXT, "article", |row| text(row.line.number.as_str()));
-    table.add_plain(WIDE, "description", |row| {
-        row.description(words, packing.containers.len())
-    });
+    table.add_plain(WIDE, "description", |row| row.description(words, packing));
     let cartons = |row: &PackedRow<'_>| count(words, row.measures().packages);
     table.add(
         NUMBER,
