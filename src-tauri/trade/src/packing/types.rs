@@ -62,7 +62,7 @@ pub struct PackingRow {
     pub pallet: Option<u32>,
     /// Its container: the number, or the position in the list of containers, from 1.
     pub container: Option<String>,
-    /// The number of the lot that its goods are from; none: the oldest lots.
+    /// The number of the lot that its goods are from; none: those that expire first, then the oldest.
     pub lot: Option<String>,
     /// The number of the order that its goods are for; none: the orders are filled in turn.
     #[serde(default, skip_serializing_if = "Option::is_none")]

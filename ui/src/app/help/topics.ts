@@ -22,6 +22,7 @@ const SCREENS: Record<string, Screens> = {
     subjects: ["product", "lot", "item", "disclosed"],
     forms: ["supply-chain.", "marketplace.list", "contracts.offered"],
   },
+  "stock-dates": { routes: ["goods/stock"], forms: ["supply-chain.adjusted"] },
   conformity: {
     routes: ["goods/conformity", "goods/service", "market/certificates"],
     subjects: ["certificate"],
