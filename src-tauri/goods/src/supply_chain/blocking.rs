@@ -1,5 +1,6 @@
 //! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched.
 
+use super::lot_identity::{carton_number, same_lots};
 use super::lot_records::LotRecords;
 use super::recall_cases;
 use super::recall_types::RecallStatus;
@@ -50,10 +51,12 @@ pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
                 .iter()
                 .enumerate()
                 .find(|(_, input)| blocked.contains(&input.lot));
-            Ok(first.map(|(at, input)| {
-                let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{at}.lot"));
-                error.with("value", number_of(&input.lot))
-            }))
+            let Some((at, input)) = first else { return Ok(None) };
+            let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{at}.lot"));
+            Ok(Some(error.with(
+                "value",
+                carton_number(&PendingView::new(workspace), &input.lot)?,
+            )))
         }
         Payload::Packed(packed) => {
             // After departure it corrects what has left, which the recall must know.
@@ -90,23 +93,46 @@ pub fn recalled_at<'a>(
     at: Time,
 ) -> Result<BTreeSet<Subject>> {
     let goods: BTreeSet<&Subject> = goods.collect();
+    if goods.is_empty() {
+        return Ok(BTreeSet::new());
+    }
     let mut blocked = refused_at(workspace, goods.iter().copied(), at)?;
-    blocked.extend(under_notice(workspace, &goods, at)?);
+    let named = &under_notice(workspace, at)? | &other_deliveries(workspace, at)?;
+    blocked.extend(stemming_from(&PendingView::new(workspace), goods, &named)?);
     Ok(blocked)
 }
 
-/// Those of these goods that a supplier's notice names, or that are made from such.
-fn under_notice(workspace: &Workspace, goods: &BTreeSet<&Subject>, at: Time) -> Result<BTreeSet<Subject>> {
+/// The goods of suppliers' notices.
+fn under_notice(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
     let mut named = BTreeSet::new();
-    for system in workspace.systems.iter().filter(|_| !goods.is_empty()) {
+    for system in workspace.systems {
         let mut recalled = system.recalled_by_suppliers(workspace)?;
         recalled.retain(|(_, since)| at.plus_millis(HISTORY_MILLIS) > *since);
         named.extend(recalled.into_iter().map(|(goods, _)| goods));
     }
-    let pending = PendingView::new(workspace);
+    Ok(named)
+}
+
+/// The further deliveries of the lots that our recalls name. The ledger may not mark them.
+fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
+    let mut cases = recall_cases::all(workspace)?;
+    cases.retain(|case| case.status() != RecallStatus::Withdrawn && at.plus_millis(HISTORY_MILLIS) > case.since);
+    let subjects = cases.iter().flat_map(|case| &case.details.scope.subjects);
+    let named: BTreeSet<Subject> = subjects.filter_map(|one| one.parse().ok()).collect();
+    if named.is_empty() {
+        return Ok(named);
+    }
+    Ok(&same_lots(workspace, &named)? - &named)
+}
+
+fn stemming_from<'a>(
+    pending: &PendingView<'_>,
+    goods: impl IntoIterator<Item = &'a Subject>,
+    named: &BTreeSet<Subject>,
+) -> Result<BTreeSet<Subject>> {
     let mut found = BTreeSet::new();
-    for one in goods.iter().copied().filter(|_| !named.is_empty()) {
-        if stems_from(&pending, one, &named)? {
+    for one in goods {
+        if !named.is_empty() && stems_from(pending, one, named)? {
             found.insert(one.clone());
         }
     }
@@ -131,20 +157,25 @@ fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subje
 /// Whoever enters a record by hand with goods under a supplier's notice decides for these goods, and is told so.
 pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
-    let (goods, at): (Vec<Subject>, _) = match signing.payload {
+    let (goods, at): (BTreeSet<Subject>, _) = match signing.payload {
         Payload::Packed(Packed { at, .. }) | Payload::Processed(Processed { at, .. }) => (
             uses(signing.payload).iter().map(|one| one.goods.clone()).collect(),
             at.time,
         ),
         Payload::Departed(departed) if departed.reported.is_none() => {
             let state = workspace.pending_state(&departed.shipment)?;
-            (state.map(|state| state.links()).unwrap_or_default(), departed.at.time)
+            (state.iter().flat_map(|state| state.links()).collect(), departed.at.time)
         }
         _ => return Ok(Vec::new()),
     };
-    let named = under_notice(workspace, &goods.iter().collect(), at)?;
-    let warning = |lot| effect_message("consequence.supplier-recalled", []).with_value("number", number_of(lot));
-    Ok(named.iter().map(warning).collect())
+    let pending = PendingView::new(workspace);
+    let mut warnings = Vec::new();
+    for lot in stemming_from(&pending, &goods, &under_notice(workspace, at)?)? {
+        warnings.push(
+            effect_message("consequence.supplier-recalled", []).with_value("number", carton_number(&pending, &lot)?),
+        );
+    }
+    Ok(warnings)
 }
 
 /// Those of these goods that are recalled on the ledger or by us, unless `at` is well before their recall.
@@ -217,7 +248,8 @@ fn blocked_cargo(
         let sources = sources_of(workspace, &content.subject, content.received_in.as_ref())?.into_iter();
         let sources = sources.map(|source| names::resolve(workspace, &source).map(Some));
         if !sources.collect::<Result<Vec<_>>>()?.contains(&consignee) {
-            let error = ErrorCode::RecallBlockedCargo.with("value", number_of(&content.subject));
+            let error = ErrorCode::RecallBlockedCargo
+                .with("value", carton_number(&PendingView::new(workspace), &content.subject)?);
             return Ok(Some(error.with("shipment", number_of(shipment))));
         }
     }

@@ -1,6 +1,7 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
 use super::counts::Stock;
+use super::lot_identity::carton_number;
 use super::{blocking, receipts};
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
@@ -10,7 +11,7 @@ use ledger::Subject;
 use node::model::{ReadModel, StockBalance, StockPlace};
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, XlsxError};
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
@@ -57,6 +58,10 @@ pub struct StockOnHandRow {
     pub received_in: Option<String>,
     /// The number of that shipment.
     pub shipment: Option<String>,
+    /// The number of the shipment that brought it, also of a bought-in lot of ours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub delivery: Option<String>,
     pub quantity: Quantity,
     /// What a count is compared with: `quantity` and what is left of `surplus_lots`.
     pub booked: Quantity,
@@ -185,9 +190,10 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
     let delivery = if_here(receipts::delivery_of(pending, &stock))?.flatten();
     Ok(StockOnHandRow {
         lot: stock.lot.to_string(),
-        number: number_of(&stock.lot),
+        number: carton_number(pending, &stock.lot)?,
         received_in: stock.received_in.as_ref().map(Subject::to_string),
         shipment: stock.received_in.as_ref().map(number_of),
+        delivery: delivery.as_ref().map(number_of),
         quantity: quantity(held),
         booked: quantity(surplus.iter().map(|(_, left)| *left).fold(held, i64::saturating_add)),
         surplus_lots: surplus.iter().map(|(lot, _)| lot.to_string()).collect(),
@@ -212,12 +218,17 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     let here = Totals::of(workspace, goods, &found)?;
     let held = found.iter().filter(|stock| stock.millionths > 0);
     let recalled = blocking::recalled_at(workspace, held.map(|stock| &stock.lot), workspace.clock.now())?;
-    let listed: Vec<&StockBalance> = found
+    let matches = |number: String| number.to_lowercase().contains(&search);
+    let mut listed = Vec::new();
+    // What another firm has packed can be neither taken nor counted while it is in transit.
+    for stock in found
         .iter()
-        // What another firm has packed can be neither taken nor counted while it is in transit.
         .filter(|stock| stock.received_in.is_none() || stock.in_transit == 0)
-        .filter(|stock| search.is_empty() || number_of(&stock.lot).to_lowercase().contains(&search))
-        .collect();
+    {
+        if matches(number_of(&stock.lot)) || matches(carton_number(&pending, &stock.lot)?) {
+            listed.push(stock);
+        }
+    }
     let page = listed.iter().skip(offset as usize).take(PAGE_SIZE as usize);
     let stocks = page.map(|stock| stock_row(&pending, stock, recalled.contains(&stock.lot)));
     Ok(StockOnHand {
@@ -249,6 +260,17 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     for (unit, millionths) in page.skipped {
         totals.add(-millionths, unit);
     }
+    let pending = PendingView::new(workspace);
+    let mut numbers = BTreeMap::new();
+    for subject in page
+        .rows
+        .iter()
+        .flat_map(|moved| [&moved.lot, &moved.source])
+        .collect::<BTreeSet<_>>()
+    {
+        numbers.insert(subject.clone(), carton_number(&pending, subject)?);
+    }
+    let number = |subject: &Subject| numbers.get(subject).cloned().unwrap_or_default();
     let rows = page.rows.into_iter().map(|moved| {
         let is_document = moved.source != moved.lot && moved.source.type_name() != "reservation";
         let is_on_hand = moved.place == StockPlace::OnHand;
@@ -256,8 +278,8 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
             day: moved.day.to_string(),
             kind: moved.kind,
             lot: moved.lot.to_string(),
-            number: number_of(&moved.lot),
-            document: is_document.then(|| (moved.source.to_string(), number_of(&moved.source))),
+            number: number(&moved.lot),
+            document: is_document.then(|| (moved.source.to_string(), number(&moved.source))),
             record: moved.record.map(|record| record.to_string()),
             change: Quantity::from_millionths(moved.millionths, moved.unit),
             place: (!is_on_hand).then_some(moved.place),

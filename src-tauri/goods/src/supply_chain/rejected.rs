@@ -5,6 +5,7 @@
 
 use super::booking::entry_order;
 use super::counts::{Stock, lot_state};
+use super::lot_identity::carton_number;
 use super::receipts;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
@@ -17,7 +18,6 @@ use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Details};
@@ -199,7 +199,7 @@ pub(super) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
         let usable = (balance - withheld.total()).max(0) + allowed;
         if amount > usable {
             let unit = lot_state(workspace, &stock.lot)?.unit;
-            let error = ErrorCode::StockWithheld.with("value", number_of(&stock.lot));
+            let error = ErrorCode::StockWithheld.with("value", carton_number(&pending, &stock.lot)?);
             return Ok(Some(error.with("left", Quantity::from_millionths(usable, unit))));
         }
     }

@@ -5,9 +5,10 @@ use crate::batch;
 use base::error::{ErrorCode, Result, UserError};
 use goods::serials::query::lots_of;
 use goods::supply_chain::counts::Stock;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Hash, Subject};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Content, CustodyStated, ShipmentPlanned};
 use systems::logistics::state::Stage;
@@ -47,7 +48,13 @@ fn by_lot(
             continue;
         };
         let mut wanted = i64::from(line.quantity) * PIECE;
-        contents.sort_by_key(|content| Some(number_of(&content.lot)) != line.lot);
+        let mut named = BTreeSet::new();
+        for content in &contents {
+            if line.lot == Some(carton_number(pending, &content.lot)?) || line.lot == Some(number_of(&content.lot)) {
+                named.insert(content.lot.clone());
+            }
+        }
+        contents.sort_by_key(|content| !named.contains(&content.lot));
         for content in contents
             .iter()
             .filter(|content| Some(&content.product) == sold.product.as_ref())

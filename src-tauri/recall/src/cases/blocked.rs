@@ -2,6 +2,7 @@
 
 use super::mail::{self, Notice};
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::lot_identity::same_lots;
 use goods::supply_chain::recall_cases::{self, Case};
 use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::suppliers::foreign_key;
@@ -26,13 +27,18 @@ impl Details for Released {
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
 }
 
+/// The goods of a notice with their other deliveries, and the lots that may hold them.
+fn suspected(workspace: &Workspace, notice: &Notice) -> Result<BTreeSet<Subject>> {
+    Ok(&same_lots(workspace, &notice.goods)? | &notice.possible)
+}
+
 /// The goods of a notice that nobody has released.
 pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<BTreeSet<Subject>> {
     let released = if_here(details::read::<Released>(
         workspace,
         &foreign_key(workspace, &notice.id)?,
     ))?;
-    Ok(&notice.goods - &released.flatten().unwrap_or_default().0)
+    Ok(&suspected(workspace, notice)? - &released.flatten().unwrap_or_default().0)
 }
 
 /// Releases the goods of a notice that we have not passed on, or blocks them again.
@@ -42,7 +48,11 @@ pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Res
     }
     let notice = mail::notices(workspace)?.into_iter().find(|notice| notice.id == id);
     let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
-    let goods = if is_released { notice.goods } else { BTreeSet::new() };
+    let goods = if is_released {
+        suspected(workspace, &notice)?
+    } else {
+        BTreeSet::new()
+    };
     if goods.iter().any(|one| one.owner() != Some(workspace.party())) {
         return Err(ErrorCode::RecallReleaseNotOurs.into());
     }

@@ -15,6 +15,7 @@ use base::i18n::{Language, translate};
 use goods::events::event::amount_in;
 use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::{articles, inbound, making};
 use goods::{labels, serials};
 use ledger::{Party, Subject};
@@ -200,7 +201,7 @@ impl<'a> Report<'a> {
         Ok(ImpactGoods {
             former: goods::supply_chain::lot_identity::all_numbers(&self.pending, subject)?.former,
             lot: subject.to_string(),
-            number: number_of(subject),
+            number: carton_number(&self.pending, subject)?,
             product: product.map(Subject::to_string).unwrap_or_default(),
             article: product.map(number_of).unwrap_or_default(),
             name,
@@ -501,18 +502,21 @@ pub(super) fn build(
     lots.sort_by_cached_key(|lot| (lot.tier, lot.goods.number.clone()));
     report.add_entered_serials(&lots)?;
     let holders = report.holders(apart)?;
-    let gaps = report.gaps.iter().map(|(code, subject)| ImpactGap {
-        code: *code,
-        subject: subject.to_string(),
-        number: number_of(subject),
+    let gaps = report.gaps.iter().map(|(code, subject)| {
+        Ok(ImpactGap {
+            code: *code,
+            subject: subject.to_string(),
+            number: carton_number(&report.pending, subject)?,
+        })
     });
+    let gaps = gaps.collect::<Result<_>>()?;
     Ok(RecallImpact {
         about: to_be_named(snapshot, faulty, reach),
         lots,
         balances: report.sums.into_balances(),
         holders,
         possible_holders: None,
-        gaps: gaps.collect(),
+        gaps,
         unconfirmed: snapshot.is_unconfirmed(),
     })
 }

@@ -7,6 +7,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::articles::stock_product;
 use goods::supply_chain::counts::{Stock, lot_state};
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::{inbound, receipts};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -52,7 +53,7 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     let product = product.map(|product| stock_product(pending, delivery, &stock.lot, product));
     Ok(Some(PurchasedStock {
         delivery: delivery.clone(),
-        number: number_of(&stock.lot),
+        number: carton_number(pending, &stock.lot)?,
         article: product.transpose()?.as_ref().map(number_of).unwrap_or_default(),
         rejected: Quantity::from_millionths(rejected, lot.unit),
         accepted: Quantity::from_millionths(held - rejected, lot.unit),
@@ -85,7 +86,10 @@ fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -
         .find(|decoded| matches!(&decoded.payload, Payload::ShipmentPlanned(plan) if plan.consignee == order.seller));
     let mut goods = Vec::new();
     for (lot, (millionths, unit)) in inbound::packed_lots(shipment, &records) {
-        goods.push((number_of(&lot), Quantity::from_millionths(millionths, unit)));
+        goods.push((
+            carton_number(pending, &lot)?,
+            Quantity::from_millionths(millionths, unit),
+        ));
     }
     Ok(plan.filter(|_| !goods.is_empty()).map(|plan| SupplierReturn {
         subject: shipment.to_string(),

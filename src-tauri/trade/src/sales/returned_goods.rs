@@ -11,6 +11,7 @@ use crate::packing::query::shipped_of;
 use crate::returns::shipment::{self, Return};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::Content;
@@ -56,7 +57,7 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<R
             if left > 0 {
                 found.push(ReturnableLot {
                     product: product.to_string(),
-                    number: number_of(lot),
+                    number: carton_number(&pending, lot)?,
                     is_delivered: sent.stage == Stage::Delivered,
                     goods: Content {
                         subject: lot.clone(),

@@ -15,7 +15,8 @@ import "./stock.css";
 
 export const STOCK_PAGE_SIZE = 20;
 
-export const stockName = ({ number, shipment }: StockOnHandRow) => (shipment ? `${number} (${shipment})` : number);
+export const stockName = ({ number, shipment, delivery }: StockOnHandRow) =>
+  (delivery ?? shipment) ? `${number} (${delivery ?? shipment})` : number;
 
 function MovementRow({ moved, withLot }: { moved: StockMovement; withLot: boolean }) {
   const { t, f } = useLocale();
