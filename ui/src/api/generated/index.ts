@@ -2419,7 +2419,24 @@ difference?: string,
 /**
  * Ids of attached files, at most 8.
  */
-attached: Array<string>, }
+attached: Array<string>, 
+/**
+ * Its expiry date.
+ */
+expires?: string, }
+| { "call": "review-processing", 
+/**
+ * The processing.
+ */
+processing: Processed, 
+/**
+ * By the number of an output.
+ */
+expires: { [key in string]: string }, 
+/**
+ * The record that this replaces.
+ */
+corrects?: Correcting, }
 | { "call": "review-lot-correction", 
 /**
  * One of our lots.
@@ -2443,6 +2460,10 @@ reason: AdjustmentReason,
  */
 lines: Array<StockEntryLine>, 
 /**
+ * A past day, with whose end a count is compared. Without it, now; of a replacement, the day of its original.
+ */
+day?: string, 
+/**
  * A remark that only our firm reads.
  */
 note?: string, 
@@ -2450,6 +2471,45 @@ note?: string,
  * The record that this replaces.
  */
 corrects?: Correcting, }
+| { "call": "review-count-settlement", 
+/**
+ * The subject of that entry.
+ */
+lot: string, 
+/**
+ * Its value of this name.
+ */
+received_in?: string, 
+/**
+ * True if the count included that paperwork; false if the books are right.
+ */
+count_holds: boolean, }
+| { "call": "stock-list", 
+/**
+ * At the end of this day; without it, now.
+ */
+day?: string, 
+/**
+ * Only this product or lot.
+ */
+subject?: string, 
+/**
+ * Also the lots of that product of which nothing is left.
+ */
+with_spent?: boolean, 
+/**
+ * Products to skip.
+ */
+offset?: number, }
+| { "call": "stock-list-export", 
+/**
+ * At the end of this day; without it, now.
+ */
+day?: string, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
 | { "call": "stock-on-hand", 
 /**
  * A product or lot.
@@ -2945,6 +3005,37 @@ revision?: string, }
  * All of it.
  */
 letterhead: LetterheadSettings, }
+| { "call": "supplier-returnable", 
+/**
+ * The purchase.
+ */
+order: string, }
+| { "call": "review-supplier-return", 
+/**
+ * The purchase.
+ */
+order: string, 
+/**
+ * What goes back; without it, all rejected goods.
+ */
+goods?: Array<SupplierReturnLine>, 
+/**
+ * The day on which they left; without it, today.
+ */
+day?: string, }
+| { "call": "review-rejected-scrap", 
+/**
+ * The purchase.
+ */
+order: string, 
+/**
+ * What is scrapped; without it, all rejected goods.
+ */
+goods?: Array<SupplierReturnLine>, 
+/**
+ * The day on which it was scrapped; without it, today.
+ */
+day?: string, }
 | { "call": "order-draft", 
 /**
  * What is being written.
@@ -3890,6 +3981,15 @@ shipment: string,
  * False blocks it again.
  */
 allowed: boolean, }
+| { "call": "recall-release", 
+/**
+ * The id of the notice.
+ */
+notice: string, 
+/**
+ * False blocks them again.
+ */
+released: boolean, }
 | { "call": "recall-impact", 
 /**
  * The faulty goods.
@@ -7796,6 +7896,10 @@ received?: ReceivedStock,
  */
 supplier_numbers?: Array<string>, 
 /**
+ * The expiry date of a lot.
+ */
+expires?: string, 
+/**
  * Its type-specific view.
  */
 view: View, 
@@ -10775,7 +10879,7 @@ passed_on: Quantity,
  */
 used: Quantity, 
 /**
- * Scrapped, or missing at a count.
+ * Scrapped, or missing at a count or receipt.
  */
 written_off?: Quantity, 
 /**
@@ -10813,7 +10917,7 @@ whole: boolean,
  */
 quantity: Quantity, 
 /**
- * With us, never sent out.
+ * With us, never sent out; rejected goods included.
  */
 stock: Quantity, 
 /**
@@ -10821,7 +10925,7 @@ stock: Quantity,
  */
 used: Quantity, 
 /**
- * Scrapped, or missing at a count.
+ * Scrapped, or missing at a count or receipt.
  */
 written_off?: Quantity, 
 /**
@@ -12070,6 +12174,24 @@ destination?: string,
  */
 rates: { [key in string]: Bps }, };
 
+export type LaterCount = { 
+/**
+ * The number of the lot.
+ */
+lot: string, 
+/**
+ * The day of the count.
+ */
+day: string, 
+/**
+ * What was counted.
+ */
+counted: Quantity, 
+/**
+ * What the books had then.
+ */
+booked: Quantity, };
+
 export type Leg = { 
 /**
  * Where it begins.
@@ -12450,6 +12572,28 @@ product: string,
  * The page.
  */
 page: Page, };
+
+export type ListedLot = { 
+/**
+ * With `received_in`, the stock that a count of the whole lot names.
+ */
+lot: string, received_in: string | null, 
+/**
+ * As on its cartons.
+ */
+number: string, 
+/**
+ * The earliest expiry date.
+ */
+expires: string | null, on_hand: Quantity, 
+/**
+ * Rejected at the goods receipt.
+ */
+blocked: Quantity, 
+/**
+ * Received, but not usable until the shipment is delivered.
+ */
+awaiting_delivery: Quantity, in_transit: Quantity, };
 
 export type ListingChanged = { 
 /**
@@ -12946,7 +13090,7 @@ export type LotMaterial = {
  */
 material?: string, 
 /**
- * The number of its lot.
+ * The number of its lot. Without it, lots of `material` are picked from stock.
  */
 number?: string, 
 /**
@@ -15134,7 +15278,11 @@ totals: Measures,
 /**
  * As the carrier takes it: pallets and loose cartons, with the pallets' mass and volume.
  */
-with_pallets: Measures, };
+with_pallets: Measures, 
+/**
+ * The expiry dates of the lots that have one.
+ */
+expiry_dates?: { [key in string]: string }, };
 
 export type PackingPreview = { 
 /**
@@ -15210,7 +15358,7 @@ pallet?: number | null,
  */
 container?: string | null, 
 /**
- * The number of the lot that its goods are from; none: the oldest lots.
+ * The number of the lot that its goods are from; none: those that expire first, then the oldest.
  */
 lot?: string | null, 
 /**
@@ -17702,6 +17850,12 @@ tariff?: string,
  */
 brought?: Provenance, };
 
+export type ProductStock = { product: string, number: string, name: LocalText, 
+/**
+ * The sum of its lots, once for each unit that cannot be converted.
+ */
+on_hand: Array<Quantity>, lots: Array<ListedLot>, };
+
 export type ProductView = { 
 /**
  * Subject.
@@ -17945,6 +18099,36 @@ time: string,
  */
 outdated: PassportChange | null, };
 
+export type PurchasedStock = { lot: string, 
+/**
+ * The delivery, if the lot was packed in it.
+ */
+received_in: string | null, 
+/**
+ * The shipment that brought it.
+ */
+delivery: string, 
+/**
+ * The number on its cartons.
+ */
+number: string, 
+/**
+ * Our article number; empty if the product is not disclosed.
+ */
+article: string, 
+/**
+ * Rejected at the goods receipt, and not yet sent back or scrapped.
+ */
+rejected: Quantity, 
+/**
+ * Accepted and not used.
+ */
+accepted: Quantity, 
+/**
+ * The rules do not let it leave until its shipment is delivered.
+ */
+awaits_delivery: boolean, };
+
 export type Purpose = "trade" | "finance" | "guarantee";
 
 export type Quantity = { 
@@ -18081,6 +18265,56 @@ taken_back?: Quantity, };
 
 export type RecallAnswer = "awaited" | "acknowledged" | "done";
 
+export type RecallBalance = { 
+/**
+ * The first of its lots.
+ */
+goods: ImpactGoods, 
+/**
+ * All of them: a bought-in lot has one for each delivery.
+ */
+lots: Array<string>, 
+/**
+ * What we have made or received, or is on its way to us.
+ */
+total: Quantity, 
+/**
+ * With us and accepted, customers' returns included.
+ */
+on_hand: Quantity, 
+/**
+ * With us, rejected at the goods receipt.
+ */
+blocked: Quantity, 
+/**
+ * Received from a member whose shipment is not yet delivered.
+ */
+awaiting_delivery: Quantity, 
+/**
+ * On the way to us.
+ */
+in_transit: Quantity, 
+/**
+ * With customers, on the way to them or packed for them.
+ */
+with_customers: Quantity, 
+/**
+ * Processed into other lots.
+ */
+processed: Quantity, 
+/**
+ * Sent back to the supplier.
+ */
+sent_back: Quantity, 
+/**
+ * Scrapped, or missing at a count or at a customer's receipt.
+ */
+written_off: Quantity, 
+/**
+ * What the supplier has sent and our receipts miss; not part of `total`.
+ */
+not_received: Quantity, };
+
 export type RecallClosing = { 
 /**
  * When.
@@ -18161,6 +18395,10 @@ export type RecallHoldings = {
  */
 lots: Array<ImpactLot>, 
 /**
+ * Where the goods of these lots are, by the number on their cartons.
+ */
+balances?: Array<RecallBalance>, 
+/**
  * Where the records leave doubt.
  */
 gaps: Array<ImpactGap>, 
@@ -18182,6 +18420,10 @@ about: Array<string>,
  * The faulty lots and all that were made from them, each once, by tier and number.
  */
 lots: Array<ImpactLot>, 
+/**
+ * Where the goods of these lots are, by the number on their cartons.
+ */
+balances?: Array<RecallBalance>, 
 /**
  * Who got them: we first, then the others by name.
  */
@@ -18331,7 +18573,11 @@ partner?: string,
 /**
  * Serial numbers that it recalls and that are no items here, so that their whole lots are affected.
  */
-unlocated?: Array<string>, };
+unlocated?: Array<string>, 
+/**
+ * We have released the goods in spite of its notice.
+ */
+released?: boolean, };
 
 export type RecallTemplate = { 
 /**
@@ -18914,8 +19160,12 @@ export type Replies = {
 "sighting-record": Done,
 "serials-mark": Done,
 "review-lot": Review,
+"review-processing": Review,
 "review-lot-correction": Review,
 "review-stock-entry": Review,
+"review-count-settlement": Review,
+"stock-list": StockList,
+"stock-list-export": GeneratedFile,
 "stock-on-hand": StockOnHand,
 "stock-movements": StockMovements,
 "stock-export": GeneratedFile,
@@ -18986,6 +19236,9 @@ export type Replies = {
 "paper-set": PaperSet,
 "letterhead": LetterheadSettings,
 "letterhead-save": SignResult,
+"supplier-returnable": SupplierReturnable,
+"review-supplier-return": Review,
+"review-rejected-scrap": Review,
 "order-draft": OrderDraft,
 "order-review": Review,
 "order-correction-review": Review,
@@ -19099,6 +19352,7 @@ export type Replies = {
 "recall-progress": SignResult,
 "recall-end": Review,
 "recall-allow": SignResult,
+"recall-release": SignResult,
 "recall-impact": RecallImpact,
 "parcel-page": ParcelPageStatus,
 "parcel-page-preview": string,
@@ -19582,7 +19836,11 @@ problems: Array<UserError>,
 /**
  * Of a correction: what follows from all its steps.
  */
-correction?: Array<SigningEffect>, };
+correction?: Array<SigningEffect>, 
+/**
+ * The stock counts that follow the date of this entry. Repeat the call with `in_count` to say whether they included it.
+ */
+later_counts?: Array<LaterCount>, };
 
 export type ReviewAnswered = { 
 /**
@@ -21947,7 +22205,21 @@ received_in?: string,
 /**
  * How much.
  */
-quantity: Quantity, };
+quantity: Quantity, 
+/**
+ * Whether a count covers all of the product that bears this lot's number, whichever delivery brought it.
+ */
+whole_lot?: boolean, };
+
+export type StockList = { day: string, 
+/**
+ * How many products have any.
+ */
+total: number, 
+/**
+ * A page of them, by number.
+ */
+products: Array<ProductStock>, };
 
 export type StockMovement = { day: string, 
 /**
@@ -22007,7 +22279,11 @@ export type StockOnHandRow = { lot: string, number: string, received_in: string 
 /**
  * The number of that shipment.
  */
-shipment: string | null, quantity: Quantity, 
+shipment: string | null, 
+/**
+ * The number of the shipment that brought it, also of a bought-in lot of ours.
+ */
+delivery?: string, quantity: Quantity, 
 /**
  * What a count is compared with: `quantity` and what is left of `surplus_lots`.
  */
@@ -22246,6 +22522,40 @@ total: number,
  * What is to be paid of all those, by currency.
  */
 open: Array<Money>, };
+
+export type SupplierReturn = { subject: string, number: string, 
+/**
+ * The record whose void takes it back.
+ */
+record: string, 
+/**
+ * Lot numbers with their quantities.
+ */
+goods: Array<[string, Quantity]>, };
+
+export type SupplierReturnLine = { lot: string, 
+/**
+ * As `supplier-returnable` gives it.
+ */
+received_in?: string | null, 
+/**
+ * Of the rejected goods.
+ */
+rejected?: Quantity, 
+/**
+ * Of the accepted goods.
+ */
+accepted?: Quantity, };
+
+export type SupplierReturnable = { 
+/**
+ * By delivery and lot.
+ */
+goods: Array<PurchasedStock>, 
+/**
+ * Those that are not void, oldest first.
+ */
+returns: Array<SupplierReturn>, };
 
 export type SuspectSerial = { 
 /**
@@ -22717,6 +23027,10 @@ date?: string,
  * True for a bought-in lot whose shipment is not yet delivered.
  */
 under_way?: boolean, 
+/**
+ * The expiry date of a lot.
+ */
+expires?: string, 
 /**
  * True for an order whose status is `received` although rejected goods leave it short.
  */
