@@ -79,6 +79,7 @@ route!(
     trade::returns::calls,
     trade::sales::calls,
     parcels::orders::calls,
+    parcels::unknown_lots::calls,
     shipping::bulk::calls,
     shipping::eta::calls,
     shipping::freight::calls,

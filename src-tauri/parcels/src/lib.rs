@@ -15,6 +15,7 @@ pub mod orders;
 pub mod page;
 pub mod papers;
 pub mod tracking;
+pub mod unknown_lots;
 
 use formats::shop_layouts::ShopLayout;
 use trade::consumers::types::Shop;

@@ -12,6 +12,7 @@ pub mod billing;
 pub mod buyers;
 pub mod consumers;
 pub mod contracts;
+pub mod dispatches;
 pub mod marketplace;
 pub mod packing;
 pub mod papers;

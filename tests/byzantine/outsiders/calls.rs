@@ -31,6 +31,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     count-scan count-change count-sign count-correct \
     temperature-save \
     colleague-invite colleague-save colleague-withdraw \
+    unknown-lots-settle \
     parcels-ship parcels-unship parcels-further parcels-rejoin parcels-numbers parcels-set-status parcel-remove-event \
     declarations-open declarations-remove declaration-decide mrn-save risk-model risk-train risk-model-remove \
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \
@@ -162,6 +163,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "recall-paper", "id": subject, "paper": "report" }),
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
         json!({ "call": "parcels-ship-preview", "orders": [subject] }),
+        json!({ "call": "unknown-lots", "product": subject }),
+        json!({ "call": "unknown-lots-total", "product": subject }),
         json!({ "call": "parcels-confirmation", "orders": [subject] }),
         json!({ "call": "parcels-print", "orders": [subject] }),
         json!({ "call": "epc", "id": subject }),

@@ -64,6 +64,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
     let sections = [
         sanctions::add_home_entries(workspace, home),
         eta::home::add_entries(workspace, now, home),
+        trade::dispatches::unknown::add_home_entry(workspace, home),
         parcels::orders::add_home_entries(workspace, home),
         billing::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),

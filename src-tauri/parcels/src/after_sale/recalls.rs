@@ -1,6 +1,5 @@
 //! Takes a recall to consumers: the notice on a parcel's page, and the mailing list.
 
-use super::returns;
 use super::types::ParcelRecall;
 use crate::batch::related::first_of;
 use crate::language_of;
@@ -11,11 +10,11 @@ use base::platform::file_name;
 use base::replies::GeneratedFile;
 use formats::decimal::Decimal;
 use formats::list_file::{self, Cell, Sheet};
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::{RecallStatus, RecallTerms};
 use ledger::Subject;
 use recall::cases::types::RecallPage;
-use recall::cases::untraced;
 use recall::cases::wording::Wording;
 use recall::impact::types::ImpactLine;
 use serde::Serialize;
@@ -23,11 +22,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::Hazard;
-use trade::consumers::roles::PARCEL_UNTRACED;
+use trade::consumers::roles::PARCEL_SENT_IN;
 use trade::consumers::{self, types::ConsumerOrder};
 use trade::papers::set::zip_files;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::query::parties::is_shop;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
 use workspace::records::private::find_record;
@@ -87,7 +87,12 @@ pub(super) fn recalled(workspace: &Workspace, goods: &[Subject]) -> Result<Vec<S
     if !terms_of(workspace, goods)?.is_empty() {
         for one in goods {
             if !terms_of(workspace, std::slice::from_ref(one))?.is_empty() {
-                numbers.push(names::number_of(one));
+                let is_lot = one.type_name() == "lot";
+                numbers.push(if is_lot {
+                    carton_number(&PendingView::new(workspace), one)?
+                } else {
+                    names::number_of(one)
+                });
             }
         }
     }
@@ -113,55 +118,51 @@ struct Recipient {
     goods: Vec<(Decimal, String, Option<String>)>,
 }
 
-/// The orders of an affected product that were shipped elsewhere. None is left out for its date, since stock is often
-/// entered long after it was made.
-fn untraced_recipients(pending: &PendingView<'_>, page: &RecallPage) -> Result<Vec<Recipient>> {
-    let (workspace, products) = (pending.workspace, untraced::products(page));
-    let (mut orders, mut found) = (BTreeSet::new(), Vec::new());
-    for product in products.keys() {
-        orders.extend(PARCEL_UNTRACED.subjects(workspace, product.as_str())?);
-    }
-    for order in orders {
-        let order = consumers::require(pending, &order)?;
-        let kept = returns::kept(pending, &order)?.into_iter();
-        let affected = kept.filter(|(product, line)| line.left > 0 && products.contains_key(product));
-        let goods = Vec::from_iter(affected.map(|(_, line)| (Decimal::from(line.left), line.title, None)));
-        if !goods.is_empty() {
-            let shop = names::row(workspace, &order.shop)?.name;
-            found.push(Recipient { shop, order, goods });
+/// The lines of a shop by order.
+fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeMap<Subject, Vec<&'a ImpactLine>>> {
+    let mut orders = BTreeMap::<_, Vec<_>>::new();
+    for line in lines.iter().filter(|line| line.quantity.value > 0) {
+        let Some(shipment) = &line.shipment else { continue };
+        for number in &shipment.orders {
+            let order = Subject::owned("order", &workspace.party(), number).map_err(UserError::bad_reply)?;
+            orders.entry(order).or_default().push(line);
+        }
+        if shipment.orders.is_empty()
+            && let Some(order) = PARCEL_SENT_IN.first(workspace, &shipment.subject)?
+        {
+            orders.entry(order).or_default().push(line);
         }
     }
-    Ok(found)
+    Ok(orders)
 }
 
 fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>> {
-    let (pending, mut found) = (PendingView::new(workspace), Vec::new());
-    for shop in page.holdings.customers.iter().filter(|holder| holder.is_shop.is_some()) {
-        let mut orders = BTreeMap::<&String, Vec<&ImpactLine>>::new();
-        for line in shop.lines.iter().filter(|line| line.quantity.value > 0) {
-            for number in line.shipment.iter().flat_map(|shipment| &shipment.orders) {
-                orders.entry(number).or_default().push(line);
-            }
-        }
-        for (number, lines) in orders {
-            let subject = Subject::owned("order", &workspace.party(), number).map_err(UserError::bad_reply)?;
+    let pending = PendingView::new(workspace);
+    let known = page.holdings.customers.iter().map(|holder| (&holder.id, &holder.lines));
+    let possible = page.holdings.possible_holders.iter().flatten();
+    let mut found = Vec::new();
+    for (id, lines) in known.chain(possible.map(|holder| (&holder.id, &holder.lines))) {
+        let Some(partner) = id.parse().ok().filter(is_shop) else {
+            continue;
+        };
+        let shop = names::row(workspace, &partner)?.name;
+        for (subject, lines) in by_order(workspace, lines)? {
             let Some(order) = consumers::read(&pending, &subject)? else {
                 continue;
             };
             let language = Wording(language_of(&order.sale.country)).language();
             let goods = lines.iter().map(|line| {
                 let count = Decimal::from_minor(line.quantity.value, line.quantity.scale.into());
-                (
-                    count,
-                    in_language(&line.goods.name, language).to_owned(),
-                    Some(line.goods.numbers()),
-                )
+                let lot = (!line.goods.lot.is_empty()).then(|| line.goods.numbers());
+                (count, in_language(&line.goods.name, language).to_owned(), lot)
             });
-            let (shop, goods) = (shop.name.clone(), goods.collect());
-            found.push(Recipient { shop, order, goods });
+            found.push(Recipient {
+                shop: shop.clone(),
+                goods: goods.collect(),
+                order,
+            });
         }
     }
-    found.extend(untraced_recipients(&pending, page)?);
     Ok(found)
 }
 

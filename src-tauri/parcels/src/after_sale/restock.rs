@@ -107,15 +107,19 @@ fn return_of(lots: BTreeMap<(Subject, Unit), Back>, parcel: &Subject, plan: Ship
 
 /// The stocks that can take goods of an unknown lot, by the lot's number: ours, and received ones that are on hand.
 pub(super) fn stocks_of(workspace: &Workspace, product: &Subject) -> Result<BTreeMap<String, Stock>> {
+    let pending = PendingView::new(workspace);
     let mut found = BTreeMap::new();
     for held in on_hand(workspace, [product])? {
-        found.insert(number_of(&held.lot), Stock::new(&held.lot, held.received_in.as_ref()));
+        found.insert(
+            carton_number(&pending, &held.lot)?,
+            Stock::new(&held.lot, held.received_in.as_ref()),
+        );
     }
     for lot in lots_of(workspace, product)? {
         if lot.owner() == Some(workspace.party())
             && matches!(workspace.pending_state(&lot)?.as_deref(), Some(State::Lot(state)) if !state.void)
         {
-            found.insert(number_of(&lot), Stock::new(&lot, None));
+            found.insert(carton_number(&pending, &lot)?, Stock::new(&lot, None));
         }
     }
     Ok(found)

@@ -6,18 +6,19 @@ use super::types::{
 use super::{find_order, recalls, restock};
 use crate::{batch, page, tracking};
 use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize;
 use serde_json::json;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::money::minor_digits;
 use systems::shared::void::Void;
-use trade::consumers::RETURN_FIELD;
-use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine, ShopLineCount};
+use trade::consumers::{RETURN_FIELD, elsewhere};
+use trade::dispatches::unknown;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details};
 use workspace::records::private::read_private_field;
@@ -45,25 +46,87 @@ fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, Parce
     Ok(found)
 }
 
-/// The lines with goods, each with its product and what is not back yet. Their lots are left out.
-pub(crate) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<(Subject, ParcelReturnable)>> {
-    let (booked, sold) = (booked(pending, &order.order)?, order.parcel_lines());
-    let lines = (0..).zip(sold.iter()).filter_map(|(line, sold)| {
-        let back = booked
-            .iter()
-            .flat_map(|(_, one)| &one.lines)
-            .filter(|back| back.line == line);
+/// The lines of which `sent` gives any pieces, each with its product and what is not back yet. Their lots are left out.
+fn lines_out(
+    order: &ConsumerOrder,
+    sent: impl Fn(&ShopLine, &ShopLineCount) -> u32,
+) -> Vec<(Subject, ParcelReturnable)> {
+    let lines = (0..).zip(order.sale.lines.iter().zip(order.line_counts()));
+    let lines = lines.filter_map(|(line, (sold, count))| {
+        let sent = sent(sold, &count);
         let open = ParcelReturnable {
             line,
             sku: sold.sku.clone(),
             title: if sold.title.is_empty() { &sold.sku } else { &sold.title }.clone(),
-            left: back.fold(sold.quantity, |left, back| left.saturating_sub(back.quantity)),
+            left: sent.saturating_sub(count.returned),
             lots: Vec::new(),
             recalled: Vec::new(),
         };
-        Some((sold.product.clone()?, open))
+        Some((count.product.filter(|_| sent > 0)?, open))
     });
-    Ok(lines.collect())
+    lines.collect()
+}
+
+/// What the consumer has not sent back of the parcel.
+pub(crate) fn kept(order: &ConsumerOrder) -> Vec<(Subject, ParcelReturnable)> {
+    lines_out(order, |sold, count| {
+        if sold.product.is_some() {
+            sold.quantity - count.split_off
+        } else {
+            0
+        }
+    })
+}
+
+/// A line that the shop has sent ahead comes back only if it is named.
+fn is_in_parcel(order: &ConsumerOrder, line: u32) -> bool {
+    order
+        .sale
+        .lines
+        .get(line as usize)
+        .is_some_and(|line| line.product.is_some())
+}
+
+/// The order with the shipment, if any, by which a line has left our stock.
+fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u32) -> Result<ConsumerOrder> {
+    let mut sent = order.clone();
+    if order.shipment.is_none() || !is_in_parcel(order, line) {
+        for sold in &mut sent.sale.lines {
+            sold.product = order.sale.product_ahead(sold).or(sold.product.as_ref()).cloned();
+        }
+        let booked = elsewhere::read(pending, &order.order)?;
+        let product = sent
+            .sale
+            .lines
+            .get(line as usize)
+            .and_then(|line| line.product.as_ref());
+        sent.shipment = product.and_then(|product| booked.shipment_of(product)).cloned();
+    }
+    Ok(sent)
+}
+
+/// Brings each line back from the shipment by which it left.
+fn bring_back(
+    pending: &PendingView<'_>,
+    steps: &mut Correction,
+    order: &ConsumerOrder,
+    entry: &ParcelReturn,
+) -> Result<Vec<Hash>> {
+    let mut by_shipment = BTreeMap::new();
+    for back in &entry.lines {
+        if order.is_lot_unknown() && is_in_parcel(order, back.line) {
+            return Err(ErrorCode::UnknownLotOpen.with("value", &order.sale.number));
+        }
+        let sent = as_sent(pending, order, back.line)?;
+        let (_, lines) = by_shipment.entry(sent.shipment.clone()).or_insert((sent, Vec::new()));
+        lines.push(back.clone());
+    }
+    let mut records = Vec::new();
+    for (sent, lines) in by_shipment.into_values() {
+        let part = ParcelReturn { lines, ..entry.clone() };
+        records.extend(restock::bring_back(pending.workspace, steps, &sent, &part)?);
+    }
+    Ok(records)
 }
 
 pub(super) fn is_recalled(open: &ParcelReturnable) -> bool {
@@ -71,21 +134,26 @@ pub(super) fn is_recalled(open: &ParcelReturnable) -> bool {
 }
 
 pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
-    if order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
-        return Ok(Vec::new());
-    }
-    let (contents, mut lines) = (batch::contents(pending, order)?, Vec::new());
-    for (product, mut open) in kept(pending, order)? {
+    let mut lines = Vec::new();
+    let in_parcel = batch::contents(pending, order)?;
+    for (product, mut open) in lines_out(order, |_, count| count.here + count.elsewhere) {
+        let sent = as_sent(pending, order, open.line)?;
+        let contents = if sent.shipment == order.shipment {
+            &in_parcel
+        } else {
+            &batch::contents(pending, &sent)?
+        };
         let packed = contents.iter().filter(|content| content.product == product);
         let mut lots = Vec::from_iter(BTreeSet::from_iter(packed.map(|content| content.lot.clone())));
-        if order.shipment.is_none() {
+        if sent.shipment.is_none() {
             lots.extend(
                 restock::stocks_of(pending.workspace, &product)?
                     .into_values()
                     .map(|stock| stock.lot),
             );
         }
-        open.lots = lots.iter().map(number_of).collect();
+        let numbers = lots.iter().map(|lot| carton_number(pending, lot));
+        open.lots = Vec::from_iter(numbers.collect::<Result<BTreeSet<_>>>()?);
         open.recalled = recalls::recalled(pending.workspace, &if lots.is_empty() { vec![product] } else { lots })?;
         lines.push(open);
     }
@@ -115,19 +183,22 @@ fn proposal(
     let reason = entry
         .reason
         .unwrap_or(if is_found { Reason::Undelivered } else { reason });
-    let lines = open.iter().filter_map(|one| {
-        let quantity = match request.as_ref().filter(|_| reason != Reason::Lost) {
-            Some(request) => request.lines.iter().find(|(line, _)| *line == one.line)?.1,
-            None if reason == Reason::Recall && open.iter().any(is_recalled) && !is_recalled(one) => 0,
-            None => one.left,
-        };
-        Some(ParcelReturnLine {
-            line: one.line,
-            quantity: quantity.min(one.left),
-            restock: None,
-            lot: None,
-        })
-    });
+    let lines = open
+        .iter()
+        .filter(|one| is_in_parcel(order, one.line))
+        .filter_map(|one| {
+            let quantity = match request.as_ref().filter(|_| reason != Reason::Lost) {
+                Some(request) => request.lines.iter().find(|(line, _)| *line == one.line)?.1,
+                None if reason == Reason::Recall && open.iter().any(is_recalled) && !is_recalled(one) => 0,
+                None => one.left,
+            };
+            Some(ParcelReturnLine {
+                line: one.line,
+                quantity: quantity.min(one.left),
+                restock: None,
+                lot: None,
+            })
+        });
     Ok((reason, lines.collect()))
 }
 
@@ -229,7 +300,14 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
         .unwrap_or(lines);
     lines.retain(|back| back.quantity > 0);
     for back in &mut lines {
-        complete(back, order, reason, &open);
+        // Scripts may name a lot by its number on the ledger.
+        if let Some(number) = &mut back.lot
+            && open.iter().all(|one| !one.lots.contains(number))
+            && let Ok(lot) = Subject::owned("lot", &pending.workspace.party(), number.as_str())
+        {
+            *number = carton_number(pending, &lot)?;
+        }
+        complete(back, &as_sent(pending, order, back.line)?, reason, &open);
     }
     let goods = value_of(order, &open, &lines)?;
     let is_back = |open: &ParcelReturnable| {
@@ -238,7 +316,8 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
                 .iter()
                 .any(|back| (back.line, back.quantity) == (open.line, open.left))
     };
-    let is_whole = !lines.is_empty() && open.iter().all(is_back);
+    let is_whole = lines.iter().any(|back| is_in_parcel(order, back.line))
+        && open.iter().filter(|one| is_in_parcel(order, one.line)).all(is_back);
     // Directive 2011/83/EU, Article 13: all payments, delivery included. Who keeps a part would have paid that anyway.
     let of_lines = sale.lines.iter().map(|line| paid_for(line, line.quantity));
     let delivery =
@@ -267,7 +346,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             is_whole: is_whole && !is_lost,
             records: Vec::new(),
         },
-        is_elsewhere: order.shipment.is_none() && order.sale.is_shipped_elsewhere,
+        is_elsewhere: order.shipment.is_none() && !unknown::of_order(pending, order)?.is_empty(),
         lines: open,
         booked,
         delivery: delivery.clamp(0, most),
@@ -297,7 +376,7 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
         return Err(ErrorCode::AfterSaleNothing.with("value", &order.sale.number));
     }
     let (dismissal, mut steps) = (page::dismissal(&pending, &order.order)?, Correction::begin(None)?);
-    next.records = restock::bring_back(workspace, &mut steps, &order, &next)?;
+    next.records = bring_back(&pending, &mut steps, &order, &next)?;
     let note = details::change(workspace, &order.order, &next)?;
     steps.add(workspace, dismissal.into_iter().chain([note]).collect())?;
     sign(workspace, steps, order.order)

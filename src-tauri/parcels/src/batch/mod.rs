@@ -6,16 +6,18 @@ mod further;
 pub mod missing_numbers;
 pub mod number_sheet;
 mod numbers;
+pub(crate) mod packing;
 pub(crate) mod related;
 pub(crate) mod run;
 mod ship;
 pub mod types;
-mod unship;
+pub(crate) mod unship;
 
 pub use ship::ship;
 pub use types::{ParcelContent, ShippedParcels};
 
 use base::error::Result;
+use goods::supply_chain::articles::shipped_product;
 use systems::Payload;
 use trade::consumers::types::ConsumerOrder;
 use workspace::query::pending::PendingView;
@@ -36,8 +38,9 @@ pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
                 .iter()
                 .flat_map(|state| state.links())
                 .find(|link| link.type_name() == "product");
+            let product = product.unwrap_or_else(|| content.subject.clone());
             contents.push(ParcelContent {
-                product: product.unwrap_or_else(|| content.subject.clone()),
+                product: shipped_product(pending, shipment, &content, &product)?,
                 lot: content.subject,
                 quantity: content.quantity,
                 received_in: content.received_in,

@@ -33,7 +33,7 @@ pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     } else if order.is_replaced() {
         Some(ParcelRole::Replaced)
     } else {
-        (order.sale.follows.is_some() || order.parcel_lines() != order.sale.lines).then_some(ParcelRole::Part)
+        (order.sale.follows.is_some() || order.parcel_lines() != order.valued_lines()).then_some(ParcelRole::Part)
     }
 }
 

@@ -99,15 +99,28 @@ impl<'a> Run<'a> {
 
     /// Returns the orders of which all records were accepted. The others become problems.
     pub(crate) fn submit(&mut self, orders: Vec<(&ConsumerOrder, Result<Signed>)>) -> Result<Vec<Subject>> {
+        let numbered = orders
+            .into_iter()
+            .map(|(order, signed)| (&order.order, order.sale.number.clone(), signed));
+        self.submit_numbered(numbered.collect())
+    }
+
+    /// Like [`Self::submit`], for any subjects with their numbers.
+    pub(crate) fn submit_numbered(&mut self, orders: Vec<(&Subject, String, Result<Signed>)>) -> Result<Vec<Subject>> {
+        let problem = |order: &Subject, number, reason| ParcelProblem {
+            order: order.clone(),
+            number,
+            reason,
+        };
         let (mut records, mut salted, mut ranges) = (Vec::new(), Vec::new(), Vec::new());
-        for (order, signed) in orders {
+        for (order, number, signed) in orders {
             match signed {
                 Ok((its_records, its_fields)) => {
-                    ranges.push((order, records.len()..records.len() + its_records.len()));
+                    ranges.push((order, number, records.len()..records.len() + its_records.len()));
                     records.extend(its_records);
                     salted.extend(its_fields);
                 }
-                Err(error) => self.problems.push(problem(order, self.reason(error)?)),
+                Err(error) => self.problems.push(problem(order, number, self.reason(error)?)),
             }
         }
         if records.is_empty() {
@@ -118,14 +131,14 @@ impl<'a> Run<'a> {
         private::discard_refused(self.workspace, &receipts)?;
         self.workspace.node.limit_views_lag(MAX_VIEWS_LAG);
         let mut done = Vec::new();
-        for (order, range) in ranges {
+        for (order, number, range) in ranges {
             let refusal = receipts[range].iter().find_map(|receipt| match &receipt.outcome {
                 Outcome::Refused(violation) => Some(UserError::from(violation.clone())),
                 Outcome::Confirmed { .. } | Outcome::Signed => None,
             });
             match refusal {
-                Some(error) => self.problems.push(problem(order, error.message(self.language))),
-                None => done.push(order.order.clone()),
+                Some(error) => self.problems.push(problem(order, number, error.message(self.language))),
+                None => done.push(order.clone()),
             }
         }
         Ok(done)

@@ -1,13 +1,14 @@
 //! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all.
 
+use super::packing;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::logistics::records::{Content, Leg, Package, Packed, ShipmentPlanned};
-use systems::shared::goods::{EventTime, Mode, PartyRef, Place, Quantity, Unit};
+use systems::logistics::records::{Content, Packed};
+use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::view::Stage;
 use systems::{Payload, State};
 use trade::consumers::country_place;
@@ -22,12 +23,8 @@ use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
 
-/// Lots that the rules allow in one package.
-const MAX_CONTENTS: usize = 30;
 /// Characters of an order's number that begin that of a further shipment, which may have 60.
 const NUMBER_PREFIX: usize = 55;
-/// Likewise for a mark, which may have 40.
-const MARK_PREFIX: usize = 36;
 
 /// Millionths of each product's unit.
 fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
@@ -277,46 +274,10 @@ impl Plan {
     ) -> Result<Vec<Change>> {
         let to = country_place(&order.sale.country);
         let (shipment, is_new) = next_shipment(workspace, composer, &order.order, &to)?;
-        let mode = if order.sale.country == self.home {
-            Mode::Truck
-        } else {
-            Mode::Air
-        };
-        let planned = Payload::ShipmentPlanned(ShipmentPlanned {
-            number: number_of(&shipment),
-            consignor: PartyRef::Party(workspace.party()),
-            consignee: PartyRef::Partner(order.shop.clone()),
-            legs: vec![Leg {
-                from: self.place(),
-                to,
-                mode,
-                departs: None,
-                arrives: None,
-            }],
-            orders: Some(vec![order.order.clone()]),
-            container: None,
-            tracking: None,
-            due: None,
-            more_containers: None,
-            bill_of_lading: None,
-            reference: None,
-            carrier: None,
-            conveyance: None,
-            eta: None,
-            cargo: None,
-        });
-        // Marks are searched, so that of a carton must not find every parcel.
-        let prefix: String = number_of(&shipment).chars().take(MARK_PREFIX).collect();
-        let package = |(mark, contents): (u32, &[Content])| Package {
-            mark: format!("{prefix}/{mark}"),
-            kind: "BX".to_owned(),
-            contents: contents.to_vec(),
-            gross_grams: None,
-            count: None,
-        };
+        let planned = Payload::ShipmentPlanned(packing::plan(workspace, &shipment, order, &self.home));
         let packed = Payload::Packed(Packed {
+            packages: packing::packages(&shipment, contents),
             shipment,
-            packages: (1..).zip(contents.chunks(MAX_CONTENTS)).map(package).collect(),
             place: self.place(),
             at: self.at.clone(),
             reserved: None,
@@ -327,7 +288,7 @@ impl Plan {
 }
 
 /// The shipment to pack, and whether it is yet to be planned. Every computer arrives at the same one, so the ledger
-/// refuses a colleague's second parcel. A plan whose packing was refused is used again.
+/// refuses a colleague's second parcel. A plan whose packing is void is used again.
 fn next_shipment(
     workspace: &Workspace,
     composer: &Composer<'_>,
@@ -367,7 +328,8 @@ pub(super) fn preview(workspace: &Workspace, orders: &[Subject], make_lots: bool
 pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
     let exclusive = workspace.extension::<Exclusive>();
     let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
-    let (plan, mut shipped) = (Plan::make(&mut run, orders, make_lots)?, Vec::new());
+    let mut plan = Plan::make(&mut run, orders, make_lots)?;
+    let mut shipped = Vec::new();
     for lots in plan.new_lots.chunks(CHUNK) {
         sign_changes(workspace, lots.to_vec())?;
     }
@@ -380,7 +342,24 @@ pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Resul
                 changes.and_then(|changes| sign(workspace, &mut composer, &changes)),
             ));
         }
-        shipped.extend(run.submit(signed)?);
+        let firsts = signed
+            .iter()
+            .filter_map(|(order, signed)| Some((*order, signed.as_ref().ok()?.0.first()?.id())));
+        let firsts = Vec::from_iter(firsts);
+        let accepted = run.submit(signed)?;
+        // A refusal of the packing alone has the same result whether it comes now or a second later.
+        for (order, first) in firsts.into_iter().filter(|(order, _)| !accepted.contains(&order.order)) {
+            if workspace.node.known_record(&first)?.is_some()
+                && trade::consumers::require(&PendingView::new(workspace), &order.order)?.is_lot_unknown()
+            {
+                run.problems.retain(|problem| problem.order != order.order);
+                plan.report
+                    .warnings
+                    .push(problem(order, run.text("unknown-lots.parcel", &[])));
+                shipped.push(order.order.clone());
+            }
+        }
+        shipped.extend(accepted);
     }
     workspace.node.wait_for_views();
     Ok(ShippedParcels {

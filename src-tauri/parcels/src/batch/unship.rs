@@ -10,7 +10,7 @@ use workspace::query::pending::PendingView;
 use workspace::records::subjects::creating_record;
 use workspace::signing::correction::Correction;
 
-fn void(workspace: &Workspace, shipment: &Subject) -> Result<Signed> {
+pub(crate) fn void(workspace: &Workspace, shipment: &Subject) -> Result<Signed> {
     let plan = creating_record(workspace, shipment)?;
     let plan = plan.ok_or_else(|| ErrorCode::UnknownSubject.with("value", shipment))?;
     let mut correction = Correction::begin(None)?;
@@ -19,7 +19,7 @@ fn void(workspace: &Workspace, shipment: &Subject) -> Result<Signed> {
 }
 
 /// The goods of such a parcel are not on the shelf, and a recall must still reach its consumer.
-fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+pub(crate) fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     let events = crate::tracking::events(pending, order)?;
     Ok(matches!(order.stage, ParcelStage::Delivered | ParcelStage::Returned)
         || events.iter().any(|event| event.status != ParcelStatus::Announced))

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use systems::State;
 use systems::shared::money::minor_digits;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
+use trade::consumers::types::{ConsumerOrder, Shop};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -84,7 +84,7 @@ impl ParcelReader {
                 number: Some(at),
                 origin,
                 gross: Some(kilograms(number(&grams).times(quantity))),
-                ..line(form, sale, &product, quantity)?
+                ..line(form, order, &product, quantity)?
             });
             products.push(product);
         }
@@ -149,14 +149,21 @@ fn kilograms(grams: Decimal) -> Decimal {
     grams.pro_rata(1.into(), 1000.into()).rounded(3)
 }
 
-fn line(form: &mut Form<'_>, sale: &ShopSale, product: &RetailProduct, quantity: Decimal) -> Result<DeclaredLine> {
+fn line(
+    form: &mut Form<'_>,
+    order: &ConsumerOrder,
+    product: &RetailProduct,
+    quantity: Decimal,
+) -> Result<DeclaredLine> {
+    let sale = &order.sale;
+    let lines = order.valued_lines();
     let (owner, view, digits) = (
         product_owner(product),
         &product.view,
         minor_digits(&sale.currency).into(),
     );
     let sold = || {
-        sale.lines
+        lines
             .iter()
             .filter(|line| line.product.as_ref() == Some(&product.subject))
     };

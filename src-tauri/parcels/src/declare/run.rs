@@ -145,6 +145,7 @@ impl Run<'_> {
         }
         let obstacles = [
             (order.shipment.is_none(), Cause::NotShipped),
+            (order.is_lot_unknown(), Cause::LotUnknown),
             (order.consumer.is_none(), Cause::Erased),
             (
                 order.sale.is_cancelled || order.paid_sale().is_cancelled,

@@ -79,6 +79,7 @@ pub enum ParcelCause {
     Rejected,
     Held,
     NotShipped,
+    LotUnknown,
     Cancelled,
     NoTracking,
     SharedTracking,

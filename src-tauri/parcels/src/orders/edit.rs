@@ -6,8 +6,9 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
-use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, ShopLine, ShopSale};
+use trade::consumers::{self, elsewhere};
+use trade::dispatches::unknown::{self, UnknownLotCause};
 use trade::sales::terms::check_text;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -26,7 +27,8 @@ fn version_of(order: &ConsumerOrder) -> String {
 }
 
 pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
-    let order = consumers::require(&PendingView::new(workspace), order)?;
+    let pending = PendingView::new(workspace);
+    let order = consumers::require(&pending, order)?;
     let products: BTreeSet<&Subject> = order
         .sale
         .lines
@@ -37,7 +39,14 @@ pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelShee
         .into_iter()
         .map(|product| names::row(workspace, product))
         .collect::<Result<_>>()?;
+    let seconds = order.parcels.iter().skip(1).map(|parcel| parcel.shipment.clone());
+    let shipments = seconds.chain(elsewhere::read(&pending, &order.order)?.shipments.into_keys());
+    let is_unpacked = order.parcels.iter().any(|parcel| parcel.is_lot_unknown);
+    let unknown = unknown::of_order(&pending, &order)?;
     Ok(ParcelSheet {
+        counts: Some(order.line_counts()),
+        is_lot_unknown: Some(is_unpacked || unknown.iter().any(|goods| goods.cause == UnknownLotCause::Elsewhere)),
+        shipments: Some(shipments.map(|one| (one.clone(), names::number_of(&one))).collect()),
         products,
         version: version_of(&order),
         order,
@@ -46,6 +55,11 @@ pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelShee
 
 fn shipped_error(order: &ConsumerOrder) -> UserError {
     ErrorCode::ConsumerShipped.with("number", &order.sale.number)
+}
+
+/// Whether an order that was shipped elsewhere has taken goods from a lot.
+fn is_booked_elsewhere(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    Ok(order.sale.is_shipped_elsewhere && !elsewhere::read(pending, &order.order)?.shipments.is_empty())
 }
 
 fn checked_address(mut person: Consumer) -> Result<Consumer> {
@@ -124,7 +138,7 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
     }
     sale.lines
         .retain(|line| line.is_added.is_none() || line.product.is_some());
-    if known.shipment.is_some() && sale != known.sale {
+    if sale != known.sale && (known.shipment.is_some() || is_booked_elsewhere(&pending, &known)?) {
         return Err(shipped_error(&known));
     }
     let person = edit.consumer.map(checked_address).transpose()?;
@@ -145,6 +159,9 @@ pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: Parcel
             let mut sale = known.sale.clone();
             match mark {
                 ParcelMark::Paid | ParcelMark::Unpaid => sale.is_paid = mark == ParcelMark::Paid,
+                ParcelMark::Reopened if is_booked_elsewhere(&pending, &known)? => {
+                    marked.refused.push(shipped_error(&known))
+                }
                 ParcelMark::Reopened => {
                     (sale.is_cancelled, sale.is_shipped_elsewhere, sale.is_on_hold) = (false, false, None)
                 }

@@ -6,7 +6,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::view::Row;
-use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage, ParcelStatus, Shop, ShopLine};
+use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage, ParcelStatus, Shop, ShopLine, ShopLineCount};
 use ts_rs::TS;
 use workspace::query::list_types::ListPeriod;
 
@@ -71,6 +71,15 @@ pub struct ParcelSheet {
     pub products: Vec<Row>,
     /// Changes with the sale and the address.
     pub version: String,
+    /// What became of each line.
+    #[ts(optional)]
+    pub counts: Option<Vec<ShopLineCount>>,
+    /// Whether any of its goods have left with their lot unknown.
+    #[ts(optional)]
+    pub is_lot_unknown: Option<bool>,
+    /// Further shipments with their numbers: a second parcel, and those that book goods sent elsewhere.
+    #[ts(optional, type = "Array<[string, string]>")]
+    pub shipments: Option<Vec<(Subject, String)>>,
 }
 
 /// Corrections of an order; what is absent stays.
@@ -85,7 +94,7 @@ pub struct ParcelEdit {
     pub lines: Option<Vec<ParcelLineEdit>>,
 }
 
-/// What is shipped for a line. Its amount stays what the shop has charged.
+/// What is shipped for a line. Its amount stays what the shop has charged; customs get the price of the pieces sent.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ParcelLineEdit {

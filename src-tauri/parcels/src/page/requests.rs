@@ -99,7 +99,7 @@ impl ReturnForm {
 
 /// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
 pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
-    let kept = crate::after_sale::kept(pending, order)?;
+    let kept = crate::after_sale::kept(order);
     let is_kept =
         |&(index, quantity): &(u32, u32)| kept.iter().any(|(_, open)| open.line == index && quantity <= open.left);
     let is_valid = |form: &ReturnForm| {

@@ -10,6 +10,7 @@ pub mod types;
 use crate::batch;
 use base::error::Result;
 use base::i18n::Language;
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use print::format::LocaleFormat;
 use printer::Printer;
@@ -28,8 +29,8 @@ type Products = BTreeMap<Subject, ProductView>;
 
 struct Parcel {
     order: ConsumerOrder,
-    /// Product, lot and quantity. Lots are chosen by shipping.
-    goods: Vec<(Subject, Option<Subject>, Quantity)>,
+    /// Product, lot number and quantity. Lots are chosen by shipping.
+    goods: Vec<(Subject, Option<String>, Quantity)>,
     is_replacement: bool,
     /// The goods in the order's other parcels.
     apart: String,
@@ -41,9 +42,12 @@ impl Parcel {
         let apart = batch::related::goods_text(&batch::related::other_parts(pending, &order)?);
         // The papers know only this parcel.
         (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
+        order.histories.clear();
         let goods = if order.shipment.is_some() {
             let packed = batch::contents(pending, &order)?.into_iter();
-            packed.map(|one| (one.product, Some(one.lot), one.quantity)).collect()
+            packed
+                .map(|one| Ok((one.product, Some(carton_number(pending, &one.lot)?), one.quantity)))
+                .collect::<Result<_>>()?
         } else {
             let ordered = consumers::ledger_lines(pending, &order.sale)?.into_iter();
             ordered.map(|line| (line.product, None, line.quantity)).collect()
@@ -83,6 +87,7 @@ fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
         ParcelStage::OnHold => Some("on-hold"),
         ParcelStage::Unpaid => Some("unpaid"),
         ParcelStage::ShippedElsewhere => Some("elsewhere"),
+        _ if order.is_lot_unknown() => Some("lot-unknown"),
         _ => order.consumer.is_none().then_some("erased"),
     }
 }

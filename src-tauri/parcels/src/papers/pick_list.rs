@@ -28,7 +28,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Pr
             vec![
                 Cell::new(Style::Strong, number),
                 products.get(product).map_or("", |view| f.localize(&view.name)).into(),
-                Cell::new(Style::Strong, lot.as_ref().map(number_of).unwrap_or_default()),
+                Cell::new(Style::Strong, lot.clone().unwrap_or_default()),
                 Cell::new(
                     Style::Strong,
                     format!("{quantity} {}", f.message(&format!("unit.{unit:?}"))),

@@ -12,6 +12,7 @@ pub(crate) use derive::is_concern;
 pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
 pub use history::events;
 pub use intake::{ParcelIntake, ParcelReport, take_in};
+pub(crate) use records::sign_movements;
 
 use trade::consumers::types::ParcelStatus;
 

@@ -45,7 +45,7 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
     let (Some(shipment), Some(event), ParcelStage::Shipped) = (order.shipment.clone(), event, order.stage) else {
         return Ok(Vec::new());
     };
-    let Some(found) = pending.find_with_outbox(&shipment)? else {
+    let Some(found) = pending.find_with_outbox(&shipment)?.filter(|_| !order.is_lot_unknown()) else {
         return Ok(Vec::new());
     };
     let leg = found
@@ -126,4 +126,17 @@ pub(super) fn sign(
         None => changes.push(consumers::annotate(&order.order, private)),
     }
     run::sign(workspace, composer, &changes)
+}
+
+/// The departure or delivery that the stored statuses call for, if any.
+pub(crate) fn sign_movements(
+    pending: &PendingView<'_>,
+    composer: &mut Composer<'_>,
+    order: &ConsumerOrder,
+) -> Result<Signed> {
+    let history = History::read(pending, order, false)?;
+    if movements(pending, order, &history.events())?.is_empty() {
+        return Ok(Signed::default());
+    }
+    sign(pending, composer, order, &history)
 }

@@ -56,6 +56,11 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
         |quantity: &Quantity| Cell::Number(quantity.to_string().split(' ').next().unwrap_or_default().to_owned());
     let day = |day: Option<&String>| day.and_then(|day| day.parse().ok()).map_or(Cell::Empty, Cell::Day);
     let (shipment, stage) = (line.shipment.as_ref(), json!(line.stage));
+    let lot = if line.goods.lot.is_empty() {
+        translate(language, "after-sale.list.lot-unknown", &[])
+    } else {
+        line.goods.numbers()
+    };
     let row = |(at, serials): (usize, &[String])| {
         let once = |cell: Cell| if at == 0 { cell } else { Cell::Empty };
         vec![
@@ -68,7 +73,7 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
             )),
             text(&line.goods.article),
             text(in_language(&line.goods.name, language)),
-            text(&line.goods.numbers()),
+            text(&lot),
             once(number(&line.quantity)),
             text(&translate(language, &format!("units.{:?}", line.quantity.unit), &[])),
             once(number(&line.returned)),
@@ -102,7 +107,7 @@ fn workbook(rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
 pub(crate) fn spreadsheet(workspace: &Workspace, scope: &RecallScope, language: &str) -> Result<GeneratedFile> {
     let (language, impact) = (parse_language(language)?, impact(workspace, scope)?);
     let mut all = Vec::new();
-    for holder in &impact.holders {
+    for holder in impact.holders.iter().chain(impact.possible_holders.iter().flatten()) {
         let who = (&holder.name, holder.country.as_deref().unwrap_or_default());
         all.extend(holder.lines.iter().flat_map(|line| rows(who, line, language)));
     }

@@ -145,6 +145,7 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
         gaps: impact.gaps,
         own: holding(workspace, own)?,
         customers,
+        possible_holders: impact.possible_holders,
     })
 }
 

@@ -224,6 +224,17 @@ impl RecallPapers<'_> {
         sheet.add_table(self.result_table(f));
         sheet.add_heading(f.message("recall.balance.title"));
         sheet.add_table(super::balance_table::table(f, &page.holdings.balances));
+        for holder in page.holdings.possible_holders.iter().flatten() {
+            let title = translate(language, "unknown-lots.possible-holders", &[]);
+            sheet.add_heading(format!("{} · {title}", f.localize(&holder.name)));
+            for total in &holder.totals {
+                let quantity = quantity_text(f, &total.quantity);
+                sheet.add_text(f.translate(
+                    "recall.total",
+                    &[("name", f.localize(&total.name)), ("quantity", &quantity)],
+                ));
+            }
+        }
         for holder in self.holders().filter(|holder| !holder.lines.is_empty()) {
             sheet.add_heading(format!("{} · {}", f.localize(&holder.name), f.country(&holder.country)));
             if holder.id != page.holdings.own.id {

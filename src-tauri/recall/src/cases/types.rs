@@ -1,6 +1,6 @@
 //! Types of the calls that start a recall, follow it and close it.
 
-use crate::impact::types::{ImpactGap, ImpactLine, ImpactLot, RecallBalance};
+use crate::impact::types::{ImpactGap, ImpactHolder, ImpactLine, ImpactLot, RecallBalance};
 use goods::supply_chain::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -97,6 +97,10 @@ pub struct RecallHoldings {
     pub own: RecallHolding,
     /// Our direct customers, by name.
     pub customers: Vec<RecallHolding>,
+    /// Who got goods of these products whose lot is unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub possible_holders: Option<Vec<ImpactHolder>>,
 }
 
 impl RecallHoldings {

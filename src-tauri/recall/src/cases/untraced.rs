@@ -1,4 +1,4 @@
-//! Finds what a recall says to consumers whose lot is unknown, because their orders were shipped elsewhere.
+//! Finds what a recall says to consumers whose lot is unknown.
 
 use super::types::RecallPage;
 use crate::impact::types::{ImpactGoods, ImpactLine, ImpactStage};
@@ -6,12 +6,11 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
-use trade::consumers::roles::PARCEL_UNTRACED;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
 /// The affected products, each with whether all its lots are, recorded or not.
-pub fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
+fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
     let (scope, lots) = (&page.scope, page.holdings.lots.iter());
     let mut all: BTreeMap<Subject, bool> = lots
         .filter_map(|lot| Some((lot.goods.product.parse().ok()?, false)))
@@ -51,7 +50,12 @@ fn line(goods: ImpactGoods) -> ImpactLine {
 pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<ImpactLine>> {
     let (holdings, mut lines) = (&page.holdings, Vec::new());
     for (product, is_whole) in products(page) {
-        if PARCEL_UNTRACED.first(workspace, product.as_str())?.is_none() {
+        let mut possible = holdings
+            .possible_holders
+            .iter()
+            .flatten()
+            .flat_map(|holder| &holder.totals);
+        if possible.all(|total| total.product != product.as_str()) {
             continue;
         }
         if is_whole {

@@ -5,6 +5,7 @@
 
 mod balance;
 pub mod calls;
+mod possible;
 mod reach;
 mod report;
 mod scope;
@@ -34,5 +35,7 @@ pub(crate) fn impact_keeping_apart(
     let faulty = scope::resolve(&snapshot, scope)?;
     let reach = reach::walk(&snapshot, &faulty)?;
     let balance = balance::count(&snapshot, &reach)?;
-    report::build(&snapshot, &faulty, &reach, &balance, apart)
+    let mut impact = report::build(&snapshot, &faulty, &reach, &balance, apart)?;
+    possible::add(workspace, &faulty.products, &mut impact)?;
+    Ok(impact)
 }

@@ -2,7 +2,7 @@
 
 use super::concurrent::{TRACKING, version};
 use super::query::order_number;
-use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, Shop, ShopSale};
+use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, SentAhead, Shop, ShopSale};
 use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
 use crate::sales::change::propose;
 use crate::sales::order::load_order;
@@ -88,6 +88,12 @@ fn was_erased(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
     Ok(false)
 }
 
+/// Says of lines without a product that the shop has not sent them, unless the sale says otherwise.
+fn explained(sale: &ShopSale) -> Option<Vec<SentAhead>> {
+    let leaves_out = sale.lines.iter().any(|line| line.product.is_none());
+    sale.sent_ahead.clone().or_else(|| leaves_out.then(Vec::new))
+}
+
 /// The record of a new order. If it is cancelled already, [`align`] it afterwards.
 pub fn enter(
     pending: &PendingView<'_>,
@@ -122,6 +128,7 @@ pub fn enter(
     let page_token = Hash(node::random()?).to_string().chars().take(32).collect();
     let sale = ShopSale {
         page_token,
+        sent_ahead: explained(sale),
         ..sale.clone()
     };
     let nobody = Consumer::default();
@@ -157,6 +164,12 @@ pub fn update(
     let sale = ShopSale {
         page_token: known.sale.page_token.clone(),
         refunded_here: known.sale.refunded_here,
+        // What an earlier version has left out stays in doubt.
+        sent_ahead: if explained(&known.sale) == known.sale.sent_ahead {
+            explained(sale)
+        } else {
+            sale.sent_ahead.clone()
+        },
         ..sale.clone()
     };
     let mut private = PrivateValues::new();

@@ -2,17 +2,16 @@
 
 use super::query::entry_of;
 use super::roles::{
-    CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_UNTRACED,
-    PARCEL_WORDS,
+    CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_WORDS,
 };
 use super::types::{ConsumerOrder, ParcelStage, ShopSale};
 use super::{read_found, tracking_key};
+use crate::dispatches::{excess, unknown};
 use base::error::Result;
 use chrono::{Datelike as _, NaiveDate};
 use ledger::Subject;
 use node::model::{MonthlySales, SalesEntry, month_number};
 use node::number_key;
-use std::collections::BTreeSet;
 use systems::shared::money::Money;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -95,11 +94,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     if !order.conflicts.is_empty() {
         derivation.add_task(HomeColumn::Now, home_entry("parcel-conflict", None, None, &[]));
     }
-    if sale.is_shipped_elsewhere && order.shipment.is_none() {
-        for product in BTreeSet::from_iter(sale.lines.iter().filter_map(|line| line.product.as_ref())) {
-            relate(PARCEL_UNTRACED, product.as_str(), rank);
-        }
-    }
+    unknown::derive_order(derivation, &order)?;
+    excess::derive_parcels(derivation, order.parcels.len())?;
     derivation.set_facts(facts_of(sale), None);
     if sale.is_paid && sale.follows.is_none() && order.stage != ParcelStage::Cancelled {
         add_sales(derivation, &order, day);
@@ -129,7 +125,10 @@ fn add_sales(derivation: &Derivation<'_>, order: &ConsumerOrder, day: NaiveDate)
         }
     };
     for line in &sale.lines {
-        post(line.product.clone(), share(line.net));
+        post(
+            line.product.as_ref().or(sale.product_ahead(line)).cloned(),
+            share(line.net),
+        );
     }
     post(None, share(sale.amounts.shipping));
 }

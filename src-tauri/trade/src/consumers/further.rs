@@ -63,9 +63,13 @@ impl ConsumerOrder {
 
     /// The sale's lines without what was split off. A line of which nothing is left has no product.
     pub fn parcel_lines(&self) -> Vec<ShopLine> {
-        let mut lines = self.sale.lines.clone();
-        deduct(&mut lines, self.taken(false));
+        let mut lines = self.valued_lines();
+        self.deduct_parts(&mut lines);
         lines
+    }
+
+    pub(super) fn deduct_parts(&self, lines: &mut [ShopLine]) {
+        deduct(lines, self.taken(false));
     }
 
     /// The parcel's share of the freight that the consumer paid, by the value of its goods. The parts add up to the

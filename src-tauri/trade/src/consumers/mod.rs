@@ -2,7 +2,9 @@
 
 mod changes;
 mod concurrent;
+mod counts;
 pub mod derive;
+pub mod elsewhere;
 mod further;
 mod query;
 pub mod roles;

@@ -1,12 +1,14 @@
 //! Reads and finds consumers' orders.
 
 use super::concurrent::merged;
+use super::counts::histories;
 use super::roles::{PARCEL_PAGE, PARCEL_TRACKING};
-use super::types::{ConsumerOrder, ParcelStage, Shop, ShopLine, ShopSale};
+use super::types::{ConsumerOrder, ParcelStage, SentParcel, Shop, ShopLine, ShopSale};
 use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
+use crate::dispatches;
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
-use ledger::{Subject, Time};
+use ledger::Subject;
 use serde::de::DeserializeOwned;
 use systems::shared::amendment::Lifecycle;
 use systems::shared::annotation::notes_subject;
@@ -56,6 +58,13 @@ impl ShopSale {
     /// Whether it is cancelled or wholly refunded.
     pub fn is_called_off(&self) -> bool {
         self.is_cancelled || self.refunded() >= self.amounts.total.max(1)
+    }
+}
+
+impl ConsumerOrder {
+    /// Whether its parcel has left without a packing on the ledger.
+    pub fn is_lot_unknown(&self) -> bool {
+        self.parcels.first().is_some_and(|parcel| parcel.is_lot_unknown)
     }
 }
 
@@ -155,6 +164,13 @@ impl<'a> Versions<'a> {
 struct ReturnTotals {
     refund: i64,
     is_whole: bool,
+    lines: Vec<ReturnedLine>,
+}
+
+#[derive(serde::Deserialize)]
+struct ReturnedLine {
+    line: usize,
+    quantity: u32,
 }
 
 /// All values that a private field of an order has had, except erased and void ones.
@@ -213,17 +229,30 @@ pub(super) fn read_alone(
         .flatten()
         .map(|one| one.refund)
         .fold(0, i64::saturating_add);
-    let parcel = parcel_of(pending, found, &state.buyer)?;
-    let stage = match &parcel {
+    let is_edited = versions.notes.iter().any(|note| has_field(note, SALE_FIELD));
+    let mut earlier = Vec::<ShopSale>::new();
+    if is_edited {
+        earlier = versions
+            .of(SALE_FIELD)
+            .filter_map(Result::transpose)
+            .collect::<Result<_>>()?;
+    }
+    let mut histories = histories(&sale, &earlier);
+    for back in returns.iter().flatten().flat_map(|one| &one.lines) {
+        if let Some(history) = histories.get_mut(back.line) {
+            history.returned = history.returned.saturating_add(back.quantity);
+        }
+    }
+    let parcels = parcels_of(pending, found, &state.buyer)?;
+    let stage = match parcels.first() {
         _ if returns.iter().flatten().any(|one| one.is_whole) => ParcelStage::Returned,
-        Some((.., stage)) => *stage,
+        Some(parcel) => parcel.stage,
         None if sale.is_called_off() => ParcelStage::Cancelled,
         None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,
         None if sale.is_paid && sale.is_on_hold.is_some() && sale.follows.is_none() => ParcelStage::OnHold,
         None if sale.is_paid => ParcelStage::ToShip,
         None => ParcelStage::Unpaid,
     };
-    let (shipment, shipped_at) = parcel.map(|(shipment, at, _)| (shipment, at)).unzip();
     let has_others = sale.follows.is_some() || versions.notes.iter().any(|note| has_field(note, FURTHER_FIELD));
     let order = ConsumerOrder {
         order: order.clone(),
@@ -232,39 +261,59 @@ pub(super) fn read_alone(
         consumer: merged(versions.of(CONSUMER_FIELD), &mut conflicts)?,
         numbers: merged(versions.of(NUMBERS_FIELD), &mut conflicts)?.unwrap_or_default(),
         conflicts,
-        shipment,
-        shipped_at,
+        shipment: parcels.first().map(|parcel| parcel.shipment.clone()),
+        shipped_at: parcels.first().map(|parcel| parcel.at),
         first_sale: None,
         further: Vec::new(),
         stage,
+        parcels,
+        histories,
+        entered_at: days::signed_at(&versions.entered.stored),
     };
     Ok(Some((order, has_others)))
 }
 
-/// The newest packed shipment to the buyer, when it was planned, and how far it is.
-fn parcel_of(
-    pending: &PendingView<'_>,
-    order: &PendingSubject,
-    buyer: &PartyRef,
-) -> Result<Option<(Subject, Time, ParcelStage)>> {
+/// A parcel is planned only together with its packing. In an alliance the plan may stand alone, because a colleague
+/// took the same goods.
+fn has_lost_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
+    Ok(pending.workspace.is_alliance()
+        && (pending
+            .find_with_outbox(shipment)?
+            .is_some_and(|found| !found.has_voids)
+            || dispatches::open(pending, shipment)?.is_some()))
+}
+
+/// The shipments that have left for the buyer: the packed ones first, and of those the newest.
+fn parcels_of(pending: &PendingView<'_>, order: &PendingSubject, buyer: &PartyRef) -> Result<Vec<SentParcel>> {
+    let mut parcels = Vec::<SentParcel>::new();
     for decoded in order.records.iter().rev() {
         if let Payload::ShipmentPlanned(plan) = &decoded.payload
             && plan.consignee == *buyer
             && let Ok(subject) = Subject::owned("shipment", decoded.stored.record.party(), &plan.number)
+            && parcels.iter().all(|known| known.shipment != subject)
             && let Some(state) = pending.signed_state(&subject)?
             && state
                 .version()
                 .is_none_or(|version| version.lifecycle != Lifecycle::Cancelled)
         {
-            let stage = match &*state {
-                _ if state.shipment().is_some_and(|facts| facts.delivered) => ParcelStage::Delivered,
-                State::Shipment(shipment) if shipment.packages > 0 => ParcelStage::Shipped,
-                _ => continue,
-            };
-            return Ok(Some((subject, days::signed_at(&decoded.stored), stage)));
+            let is_packed = matches!(&*state, State::Shipment(shipment) if shipment.packages > 0);
+            let is_delivered = state.shipment().is_some_and(|facts| facts.delivered);
+            if is_delivered || is_packed || has_lost_packing(pending, &subject)? {
+                parcels.push(SentParcel {
+                    shipment: subject,
+                    at: days::signed_at(&decoded.stored),
+                    stage: if is_delivered {
+                        ParcelStage::Delivered
+                    } else {
+                        ParcelStage::Shipped
+                    },
+                    is_lot_unknown: !is_packed,
+                });
+            }
         }
     }
-    Ok(None)
+    parcels.sort_by_key(|parcel| parcel.is_lot_unknown);
+    Ok(parcels)
 }
 
 /// A tracking number in upper case and without spaces.

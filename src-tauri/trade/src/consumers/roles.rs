@@ -9,8 +9,8 @@ pub const PARCEL_SHOP: Role = Role::new("parcel-shop", &["order"]);
 pub const PARCEL_SHIPPED_ON: Role = Role::new("parcel-shipped-on", &["order"]);
 /// By the [`tracking_key`](super::tracking_key) of both its numbers.
 pub const PARCEL_TRACKING: Role = Role::new("parcel-tracking", &["order"]);
-/// By its products, if it was shipped elsewhere and so names no lots.
-pub const PARCEL_UNTRACED: Role = Role::new("parcel-untraced", &["order"]);
+/// By the shipments that book what was sent elsewhere.
+pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &["order"]);
 /// By the token of its page.
 pub const PARCEL_PAGE: Role = Role::new("parcel-page", &["order"]);
 /// By one text of all that a search finds it by.

@@ -75,6 +75,62 @@ pub struct ShopSale {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub follows: Option<ParcelFollows>,
+    /// Which of the lines without a product the shop has sent itself. Earlier versions did not store this.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub sent_ahead: Option<Vec<SentAhead>>,
+}
+
+/// The product of a line that the shop has sent. It is not on the line, where earlier versions would ship it again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct SentAhead {
+    pub sku: String,
+    pub title: String,
+    #[ts(type = "string")]
+    pub product: Subject,
+}
+
+/// What became of a line's pieces; derived, never stored. `sold` is the sum of the seven counts after it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct ShopLineCount {
+    #[ts(type = "string | null")]
+    pub product: Option<Subject>,
+    pub sold: u32,
+    /// Yet to be shipped.
+    pub open: u32,
+    /// In this order's parcel.
+    pub here: u32,
+    /// In further parcels, which count for themselves.
+    pub split_off: u32,
+    /// Sent by the shop or its warehouse, or collected.
+    pub elsewhere: u32,
+    /// Refunded or cancelled before they were sent.
+    pub refunded: u32,
+    /// Not to be shipped, such as a gift card.
+    pub left_out: u32,
+    /// Left out by an earlier version, perhaps because the shop had sent them.
+    pub unexplained: u32,
+    /// Of those that were sent.
+    pub returned: u32,
+}
+
+/// What an order's earlier versions and returns say of a line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LineHistory {
+    /// The quantity that its amount was paid for.
+    pub sold: u32,
+    pub returned: u32,
+    pub former_product: Option<Subject>,
+}
+
+/// A shipment that has left for an order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SentParcel {
+    pub shipment: Subject,
+    pub at: Time,
+    pub stage: ParcelStage,
+    /// The ledger has no packing of it.
+    pub is_lot_unknown: bool,
 }
 
 /// What a further parcel comes from.
@@ -222,7 +278,7 @@ pub struct ConsumerOrder {
     pub numbers: ParcelNumbers,
     /// It is not shipped until somebody has checked these.
     pub conflicts: Vec<ParcelConflict>,
-    /// Its packed shipment.
+    /// The shipment of its parcel.
     #[ts(type = "string | null")]
     pub shipment: Option<Subject>,
     #[ts(type = "string | null")]
@@ -232,6 +288,17 @@ pub struct ConsumerOrder {
     /// All further parcels of the sale.
     pub further: Vec<FurtherParcel>,
     pub stage: ParcelStage,
+    /// That of `shipment` first. There are several if it was shipped twice.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub parcels: Vec<SentParcel>,
+    /// One for each line.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub histories: Vec<LineHistory>,
+    #[serde(skip)]
+    #[ts(skip)]
+    pub entered_at: Time,
 }
 
 /// An order that an action on a selection has passed over.

@@ -4,6 +4,7 @@
 use super::unbilled::awaits_invoice;
 use crate::billing::query::book::OrderBook;
 use crate::consumers::roles::{BUSINESS, ORDER_KIND};
+use crate::dispatches::excess;
 use crate::packing::query::shipped_of;
 use crate::{buyers, consumers, sales};
 use base::error::Result;
@@ -66,6 +67,9 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
     remind_of_invoice(derivation, view)?;
+    if view.seller == us {
+        excess::derive_order(derivation, view)?;
+    }
     if view.seller == us && derivation.row.status == "agreed" && is_delivered_as_packed(derivation, view)? {
         derivation.add_task(HomeColumn::Now, home_entry("order-to-close", None, None, &[]));
     }

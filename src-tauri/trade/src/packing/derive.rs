@@ -1,5 +1,6 @@
 //! Lists our shipments by consignee, so that a packing continues from the last one without a search.
 
+use crate::dispatches::unknown;
 use base::error::Result;
 use systems::State;
 use systems::shared::goods::PartyRef;
@@ -29,6 +30,7 @@ impl BusinessSystem for Packings {
         {
             derivation.relate(SHIPPED_TO, subject_of(shipment.consignee).as_str());
             derivation.relate(SHIPPED_TO, ANYBODY);
+            unknown::derive_shipment(derivation)?;
         }
         Ok(())
     }

@@ -22,6 +22,7 @@ pub use derive::Packings;
 pub use draft::next_number;
 pub use stock::{Stock, is_made_for};
 
+use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
@@ -66,6 +67,9 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
 
 fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let (target, packing) = read(workspace, input)?;
+    for order in target.orders.iter().filter(|_| target.existing.is_none()) {
+        dispatches::require_settled(&PendingView::new(workspace), order)?;
+    }
     match packing.problems.first() {
         Some(problem) => Err(problem.clone()),
         None => Ok((target, packing)),

@@ -7,6 +7,7 @@ use super::catalogue::Catalogue;
 use super::details::{PackingDetails, read_packing};
 use super::orders_of;
 use super::ranges::first_numbers;
+use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
@@ -94,9 +95,12 @@ impl<'a> Shares<'a> {
     }
 
     fn divide(&mut self, asked: &OrderView, shipment: &Subject) -> Result<()> {
-        let Some(View::Shipment(view)) = self.pending.view_with_outbox(shipment)? else {
+        let Some(View::Shipment(mut view)) = self.pending.view_with_outbox(shipment)? else {
             return Ok(());
         };
+        if let Some(dispatch) = if_here(dispatches::open(&self.pending, shipment))?.flatten() {
+            view.packages.extend(dispatch.packages);
+        }
         let (subjects, mut orders) = (orders_of(self.pending.workspace, shipment)?, Vec::new());
         for subject in &subjects {
             if subjects.len() == 1 {

@@ -1,0 +1,58 @@
+//! The plan and the packages of a parcel.
+
+use ledger::Subject;
+use systems::logistics::records::{Content, Leg, Package, ShipmentPlanned};
+use systems::shared::goods::{Mode, PartyRef};
+use trade::consumers::country_place;
+use trade::consumers::types::ConsumerOrder;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+
+/// Lots that the rules allow in one package.
+const MAX_CONTENTS: usize = 30;
+/// Characters of a shipment's number that begin a mark, which may have 40.
+const MARK_PREFIX: usize = 36;
+
+/// `home` is our country.
+pub(crate) fn plan(workspace: &Workspace, shipment: &Subject, order: &ConsumerOrder, home: &str) -> ShipmentPlanned {
+    ShipmentPlanned {
+        number: number_of(shipment),
+        consignor: PartyRef::Party(workspace.party()),
+        consignee: PartyRef::Partner(order.shop.clone()),
+        legs: vec![Leg {
+            from: country_place(home),
+            to: country_place(&order.sale.country),
+            mode: if order.sale.country == home {
+                Mode::Truck
+            } else {
+                Mode::Air
+            },
+            departs: None,
+            arrives: None,
+        }],
+        orders: Some(vec![order.order.clone()]),
+        container: None,
+        tracking: None,
+        due: None,
+        more_containers: None,
+        bill_of_lading: None,
+        reference: None,
+        carrier: None,
+        conveyance: None,
+        eta: None,
+        cargo: None,
+    }
+}
+
+pub(crate) fn packages(shipment: &Subject, contents: &[Content]) -> Vec<Package> {
+    // Marks are searched, so that of a carton must not find every parcel.
+    let prefix: String = number_of(shipment).chars().take(MARK_PREFIX).collect();
+    let package = |(mark, contents): (u32, &[Content])| Package {
+        mark: format!("{prefix}/{mark}"),
+        kind: "BX".to_owned(),
+        contents: contents.to_vec(),
+        gross_grams: None,
+        count: None,
+    };
+    (1..).zip(contents.chunks(MAX_CONTENTS)).map(package).collect()
+}

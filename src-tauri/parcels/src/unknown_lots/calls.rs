@@ -1,0 +1,54 @@
+//! The calls of `unknown_lots`.
+
+use super::types::{NamedLot, UnknownLotAnswer, UnknownLots, UnknownLotsSettled};
+use base::error::Result;
+use ledger::Subject;
+use systems::shared::goods::Quantity;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// What was shipped with its lot unknown, and the lots that can be named.
+    fn unknown_lots(
+        workspace: &Workspace,
+        /// Only this product, and what was packed with it.
+        #[ts(optional, type = "string")]
+        product: Option<Subject>,
+    ) -> Result<UnknownLots> {
+        super::list::list(workspace, product)
+    }
+
+    /// How much of a product has left with its lot unknown, and is still included in the stock of its lots.
+    fn unknown_lots_total(
+        workspace: &Workspace,
+        /// The product.
+        #[ts(type = "string")]
+        product: Subject,
+    ) -> Result<Quantity> {
+        super::list::total(workspace, &product)
+    }
+
+    /// Name the lots of such goods, or say that they did not leave or are deducted already.
+    fn unknown_lots_settle(
+        workspace: &Workspace,
+        /// Shipments and orders, as `unknown-lots` lists them.
+        #[ts(type = "Array<string>")]
+        subjects: Vec<Subject>,
+        /// What is known of them.
+        answer: UnknownLotAnswer,
+        /// Several of one product are used up in this order. A product without any keeps the lots of the pick list.
+        #[ts(optional)]
+        lots: Option<Vec<NamedLot>>,
+        /// Of goods sent elsewhere, only these products.
+        #[ts(optional, type = "Array<string>")]
+        products: Option<Vec<Subject>>,
+    ) -> Result<UnknownLotsSettled> {
+        super::settle::settle(
+            workspace,
+            &subjects,
+            answer,
+            &lots.unwrap_or_default(),
+            products.as_deref(),
+        )
+    }
+);

@@ -1,0 +1,111 @@
+//! Lists the goods whose lot is unknown, and tells which of them the stock still includes.
+
+use super::shelf::{Held, stocks_of, unit_of};
+use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
+use base::error::Result;
+use goods::supply_chain::lot_identity::carton_number;
+use ledger::{Subject, Time};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::Quantity;
+use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
+
+/// The stock does not include what left before its first lot, or before a count of all that is on hand. `None` if the
+/// product never had any.
+fn included_since(stocks: &[Held]) -> Option<Time> {
+    let counted = |held: &Held| held.counts.last().map(|(time, _)| *time);
+    let newest_count = stocks.iter().filter_map(counted).max();
+    let on_hand = stocks.iter().filter(|held| held.left > 0);
+    let all_counted = on_hand
+        .map(|held| held.made.max(counted(held)))
+        .fold(newest_count, Ord::min);
+    stocks.iter().filter_map(|held| held.made).min().max(all_counted)
+}
+
+fn is_in_stock(goods: &UnknownGoods, since: Option<Time>) -> bool {
+    !goods.is_deducted && goods.cause != UnknownLotCause::Unexplained && since.is_some_and(|since| goods.at >= since)
+}
+
+pub(super) fn total(workspace: &Workspace, product: &Subject) -> Result<Quantity> {
+    let pending = PendingView::new(workspace);
+    let unit = unit_of(&pending, product)?;
+    let all = unknown::of_products(workspace, [product])?;
+    let since = if all.is_empty() {
+        None
+    } else {
+        included_since(&stocks_of(&pending, product)?)
+    };
+    let included = all.iter().filter(|goods| is_in_stock(goods, since));
+    let amounts = included.map(|goods| goods.quantity(goods.sent, unit).millionths_in(unit));
+    Ok(Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit))
+}
+
+fn describe_product(pending: &PendingView<'_>, product: &Subject, stocks: &[Held]) -> Result<UnknownLotProduct> {
+    let unit = unit_of(pending, product)?;
+    let mut sums = BTreeMap::<String, i64>::new();
+    for held in stocks.iter().filter(|held| held.can_be_named()) {
+        let sum = sums.entry(carton_number(pending, &held.stock.lot)?).or_default();
+        *sum = sum.saturating_add(Quantity::from_millionths(held.left, held.unit).millionths_in(unit));
+    }
+    let row = names::row(pending.workspace, product)?;
+    Ok(UnknownLotProduct {
+        product: product.clone(),
+        number: row.number,
+        name: row.name,
+        lots: Vec::from_iter(
+            sums.into_iter()
+                .map(|(number, sum)| (number, Quantity::from_millionths(sum, unit))),
+        ),
+    })
+}
+
+pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<UnknownLots> {
+    let pending = PendingView::new(workspace);
+    let products = match only {
+        Some(product) => unit_of(&pending, &product).map(|_| BTreeSet::from([product]))?,
+        None => unknown::products(workspace)?,
+    };
+    let mut all = unknown::of_products(workspace, &products)?;
+    // A shipment is packed whole.
+    let rejected = all.iter().filter(|goods| goods.cause == UnknownLotCause::Rejected);
+    for shipment in BTreeSet::from_iter(rejected.map(|goods| goods.subject.clone())) {
+        let packed = unknown::of_shipment(&pending, &shipment)?.into_iter();
+        all.extend(packed.filter(|goods| !products.contains(&goods.product)));
+    }
+    all.sort_by(|one, other| (one.at, &one.subject).cmp(&(other.at, &other.subject)));
+    let mut reply = UnknownLots::default();
+    let mut known = BTreeMap::new();
+    for product in BTreeSet::from_iter(all.iter().map(|goods| &goods.product)) {
+        // The SKU of an unexplained line may be that of a gift card.
+        if pending.try_state(product)?.is_some() {
+            let stocks = stocks_of(&pending, product)?;
+            known.insert(product, (unit_of(&pending, product)?, included_since(&stocks)));
+            reply.products.push(describe_product(&pending, product, &stocks)?);
+        }
+    }
+    let mut customers = BTreeMap::new();
+    for holder in BTreeSet::from_iter(all.iter().map(|goods| &goods.holder)) {
+        customers.insert(holder, names::display_name(workspace, holder)?);
+    }
+    for goods in &all {
+        let Some(&(unit, since)) = known.get(&goods.product) else {
+            continue;
+        };
+        let picked = goods.picked.iter().filter(|one| one.type_name() == "lot");
+        reply.rows.push(UnknownLotRow {
+            subject: goods.subject.clone(),
+            number: names::number_of(&goods.subject),
+            customer: customers.get(&goods.holder).cloned().unwrap_or_default(),
+            day: days::day_of(goods.at).to_string(),
+            cause: goods.cause,
+            product: goods.product.clone(),
+            quantity: goods.quantity(goods.sent, unit),
+            picked: picked.map(|lot| carton_number(&pending, lot)).collect::<Result<_>>()?,
+            is_in_stock: is_in_stock(goods, since),
+            is_deducted: goods.is_deducted,
+        });
+    }
+    Ok(reply)
+}

@@ -1,0 +1,228 @@
+//! Builds the records that book goods which have left on their lots.
+
+use super::shelf::{Shelf, Taken, unit_of};
+use crate::batch::packing::{packages, plan};
+use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::articles::PackedAs;
+use goods::supply_chain::blocking::{CarriesRecalled, recalled_at};
+use goods::supply_chain::lot_identity::carton_number;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::logistics::records::{Arrived, Content, Delivered, Packed};
+use systems::logistics::state::Stage;
+use systems::shared::goods::EventTime;
+use systems::{Payload, State};
+use trade::consumers::elsewhere::Booked;
+use trade::consumers::{self, country_place};
+use trade::dispatches::unknown::UnknownGoods;
+use trade::dispatches::{self, Dispatch};
+use workspace::query::days::{day_of, start_of};
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Change};
+
+/// How much younger than an order or packing its lot may be. Orders wait for goods, and lots are entered late.
+const LEEWAY_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+/// Characters of an order's number that begin that of its shipment.
+const STEM_CHARS: usize = 54;
+
+/// The records for one shipment or order.
+pub(super) struct Naming {
+    pub(super) changes: Vec<Change>,
+    /// A later count of its lots must be entered again.
+    pub(super) is_counted_since: bool,
+}
+
+fn public(payload: Payload) -> Change {
+    (payload, PrivateValues::new())
+}
+
+/// When the goods left, or else as soon as their lots existed.
+fn packed_at(pending: &PendingView<'_>, taken: &Taken, leeway: i64) -> Result<EventTime> {
+    let mut time = taken.left_at;
+    if let Some((made, lot)) = &taken.youngest {
+        if *made > time.plus_millis(leeway) {
+            return Err(ErrorCode::UnknownLotYounger
+                .at("lots")
+                .with("value", carton_number(pending, lot)?));
+        }
+        time = time.max(*made);
+    }
+    Ok(EventTime {
+        time,
+        zone: start_of(day_of(time))?.zone,
+    })
+}
+
+fn home_country(pending: &PendingView<'_>) -> Result<String> {
+    let us = Subject::party(&pending.workspace.party());
+    Ok(names::row(pending.workspace, &us)?.country.unwrap_or_default())
+}
+
+fn take_all(
+    pending: &PendingView<'_>,
+    shelf: &mut Shelf,
+    all: &[UnknownGoods],
+    taken: &mut Taken,
+) -> Result<Vec<Content>> {
+    let mut contents = Vec::new();
+    for goods in all {
+        let quantity = goods.quantity(goods.sent, unit_of(pending, &goods.product)?);
+        contents.extend(shelf.take(&goods.product, &quantity, None, taken)?);
+    }
+    Ok(contents)
+}
+
+/// A packing and its movements. A recall must learn where its goods have gone, so it does not block these records.
+fn journey(pending: &PendingView<'_>, packed: Packed, movements: Vec<Payload>, taken: &Taken) -> Result<Vec<Change>> {
+    let workspace = pending.workspace;
+    let shipment = packed.shipment.clone();
+    let mut changes = Vec::from_iter([Payload::Packed(packed)].into_iter().chain(movements).map(public));
+    // Only the steps of a correction are checked for recalls.
+    if taken.is_counted_since && !recalled_at(workspace, taken.products.keys(), workspace.clock.now())?.is_empty() {
+        changes.insert(0, details::change(workspace, &shipment, &CarriesRecalled(true))?);
+        changes.push(details::change(workspace, &shipment, &CarriesRecalled(false))?);
+    }
+    Ok(changes)
+}
+
+/// Tells the consignee as which products other firms' lots were sold.
+fn packed_as(pending: &PendingView<'_>, shipment: &Subject, taken: &Taken) -> Result<Option<Change>> {
+    let mut foreign = taken.products.clone();
+    foreign.retain(|lot, product| lot.owner() != product.owner());
+    if foreign.is_empty() || consumers::is_shop_subject(pending, shipment)? {
+        return Ok(None);
+    }
+    let stated: PackedAs = details::read(pending.workspace, shipment)?.unwrap_or_default();
+    foreign.extend(stated.0);
+    details::change(pending.workspace, shipment, &PackedAs(Vec::from_iter(foreign))).map(Some)
+}
+
+fn repack(
+    pending: &PendingView<'_>,
+    shelf: &mut Shelf,
+    shipment: &Subject,
+    dispatch: Dispatch,
+    taken: &mut Taken,
+) -> Result<Vec<Change>> {
+    let mut packages = Vec::new();
+    for range in &dispatch.packages {
+        packages.extend(shelf.refill(range, &dispatch.products, taken)?);
+    }
+    let leeway = if dispatch.movements.is_empty() {
+        LEEWAY_MILLIS
+    } else {
+        0
+    };
+    let packed = Packed {
+        shipment: shipment.clone(),
+        packages,
+        place: dispatch.place,
+        at: EventTime {
+            time: packed_at(pending, taken, leeway)?.time,
+            ..dispatch.at
+        },
+        reserved: None,
+    };
+    let mut changes = journey(pending, packed, dispatch.movements, taken)?;
+    changes.extend(packed_as(pending, shipment, taken)?);
+    Ok(changes)
+}
+
+fn pack_parcel(
+    pending: &PendingView<'_>,
+    shelf: &mut Shelf,
+    shipment: &Subject,
+    goods: &[UnknownGoods],
+    taken: &mut Taken,
+) -> Result<Packed> {
+    let contents = take_all(pending, shelf, goods, taken)?;
+    Ok(Packed {
+        shipment: shipment.clone(),
+        packages: packages(shipment, &contents),
+        place: country_place(&home_country(pending)?),
+        at: packed_at(pending, taken, LEEWAY_MILLIS)?,
+        reserved: None,
+    })
+}
+
+/// The shipment for goods sent elsewhere, and whether it is yet to be planned. Two computers choose the same one, so
+/// only one of them books the goods.
+fn next_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<(Subject, bool)> {
+    let stem = String::from_iter(number_of(order).chars().take(STEM_CHARS));
+    let mut suffix = 0_u32;
+    loop {
+        suffix += 1;
+        let shipment = Subject::owned("shipment", &pending.workspace.party(), &format!("{stem}-E{suffix}"));
+        let shipment = shipment.map_err(UserError::bad_reply)?;
+        match pending.signed_state(&shipment)?.as_deref() {
+            None => return Ok((shipment, true)),
+            Some(State::Shipment(state)) if state.stage == Stage::Planned => return Ok((shipment, false)),
+            Some(_) => {}
+        }
+    }
+}
+
+fn book_elsewhere(
+    pending: &PendingView<'_>,
+    shelf: &mut Shelf,
+    order: &Subject,
+    goods: &[UnknownGoods],
+    taken: &mut Taken,
+) -> Result<Vec<Change>> {
+    let order = consumers::require(pending, order)?;
+    let (shipment, is_new) = next_shipment(pending, &order.order)?;
+    let packed = pack_parcel(pending, shelf, &shipment, goods, taken)?;
+    let mut planned = plan(pending.workspace, &shipment, &order, &home_country(pending)?);
+    planned.orders = None;
+    let mut movements = Vec::new();
+    for leg in &planned.legs {
+        movements.push(Payload::Arrived(Arrived {
+            shipment: shipment.clone(),
+            place: leg.to.clone(),
+            at: packed.at.clone(),
+            mode: leg.mode,
+            reported: Some(true),
+        }));
+    }
+    movements.push(Payload::Delivered(Delivered {
+        shipment: shipment.clone(),
+        place: country_place(&order.sale.country),
+        at: packed.at.clone(),
+        packages: packed.packages.iter().map(|package| package.count()).sum(),
+    }));
+    let amounts = BTreeMap::from_iter(goods.iter().map(|one| (one.product.clone(), one.sent)));
+    let booked = Booked {
+        shipments: [(shipment, amounts)].into(),
+        ..Booked::default()
+    };
+    // The note comes first, and counts only with the packing.
+    let mut changes = vec![booked.change(&order.order)];
+    changes.extend(is_new.then(|| public(Payload::ShipmentPlanned(planned))));
+    changes.extend(journey(pending, packed, movements, taken)?);
+    Ok(changes)
+}
+
+/// The records for the goods of one shipment or order. After an error the shelf is as before.
+pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[UnknownGoods]) -> Result<Naming> {
+    let first = goods.first().ok_or(ErrorCode::UnknownLotSettled)?;
+    let subject = &first.subject;
+    let mut taken = Taken::at(first.at);
+    let mut left = shelf.part(goods.iter().map(|one| &one.product));
+    let changes = if subject.type_name() == "order" {
+        let named = Vec::from_iter(goods.iter().filter(|one| left.is_named(&one.product)).cloned());
+        let chosen = if named.is_empty() { goods } else { &named };
+        book_elsewhere(pending, &mut left, subject, chosen, &mut taken)?
+    } else if let Some(dispatch) = dispatches::open(pending, subject)? {
+        repack(pending, &mut left, subject, dispatch, &mut taken)?
+    } else {
+        let packed = pack_parcel(pending, &mut left, subject, goods, &mut taken)?;
+        journey(pending, packed, Vec::new(), &taken)?
+    };
+    shelf.update(left);
+    Ok(Naming {
+        changes,
+        is_counted_since: taken.is_counted_since,
+    })
+}

@@ -1,0 +1,228 @@
+//! Signs what a person says of goods whose lot is unknown. A shipment or order that fails leaves the others alone.
+
+use super::naming;
+use super::shelf::Shelf;
+use super::types::{NamedLot, UnknownLotAnswer, UnknownLotsSettled};
+use crate::batch::run::{CHUNK, Exclusive, Run, Signed, sign};
+use crate::batch::unship;
+use crate::tracking;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use trade::consumers::elsewhere::{self, Booked};
+use trade::consumers::types::ConsumerOrder;
+use trade::dispatches::unknown::{self, UnknownGoods};
+use trade::{consumers, dispatches};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::Composer;
+use workspace::records::details::Change;
+use workspace::signing::correction::Correction;
+use workspace::signing::late_entry;
+
+/// Shipments in one correction of later counts. Each step is checked on top of all before it.
+const CORRECTION_SIZE: usize = 20;
+
+/// A shipment or order with its goods, of which there are some.
+type Entry = (Subject, Vec<UnknownGoods>);
+
+fn goods_of(pending: &PendingView<'_>, subject: &Subject, products: Option<&[Subject]>) -> Result<Vec<UnknownGoods>> {
+    let goods = if subject.type_name() == "shipment" {
+        unknown::of_shipment(pending, subject)?
+    } else {
+        let mut goods = unknown::of_order(pending, &consumers::require(pending, subject)?)?;
+        goods.retain(|one| products.is_none_or(|products| products.contains(&one.product)));
+        goods
+    };
+    if goods.is_empty() {
+        return Err(ErrorCode::UnknownLotSettled.into());
+    }
+    Ok(goods)
+}
+
+/// The consumer's order of a parcel.
+fn parcel_order(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Option<ConsumerOrder>> {
+    let order = goods.iter().flat_map(|one| &one.orders).find(|order| *order != subject);
+    order.map_or(Ok(None), |order| consumers::read(pending, order))
+}
+
+fn submit(run: &mut Run<'_>, signed: Vec<(&Subject, Result<Signed>)>) -> Result<usize> {
+    let named = signed
+        .into_iter()
+        .map(|(subject, signed)| (subject, number_of(subject), signed));
+    Ok(run.submit_numbered(named.collect())?.len())
+}
+
+/// The goods had left when their lots were counted, so the counts stand and the stock stays.
+fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) -> Result<usize> {
+    let workspace = run.workspace;
+    let signed = late_entry::answering(late_entry::answer().or(Some(true)), || {
+        let mut correction = Correction::begin(None)?;
+        for change in namings.iter().flat_map(|(_, changes)| changes) {
+            correction.add(workspace, vec![change.clone()])?;
+        }
+        correction.into_records(workspace)
+    });
+    if signed.is_err() && namings.len() > 1 {
+        return namings.chunks(1).map(|one| sign_before_counts(run, one)).sum();
+    }
+    let first = namings.first().map(|(subject, _)| (*subject, signed));
+    Ok(submit(run, Vec::from_iter(first))? * namings.len())
+}
+
+fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<usize> {
+    let workspace = run.workspace;
+    let pending = PendingView::new(workspace);
+    let mut composer = Composer::new(workspace);
+    let mut signed = Vec::new();
+    let mut counted = Vec::new();
+    for (subject, goods) in entries {
+        match naming::name(&pending, shelf, goods) {
+            Ok(naming) if naming.is_counted_since => counted.push((subject, naming.changes)),
+            naming => signed.push((
+                subject,
+                naming.and_then(|one| sign(workspace, &mut composer, &one.changes)),
+            )),
+        }
+    }
+    let mut settled = submit(run, signed)?;
+    for namings in counted.chunks(CORRECTION_SIZE) {
+        settled += sign_before_counts(run, namings)?;
+    }
+    follow_tracking(run, entries)?;
+    Ok(settled)
+}
+
+/// An empty shipment could not depart, whatever the carrier reported.
+fn follow_tracking(run: &mut Run<'_>, entries: &[Entry]) -> Result<()> {
+    let pending = PendingView::new(run.workspace);
+    let mut composer = Composer::new(run.workspace);
+    let mut signed = Vec::new();
+    for entry in entries {
+        if let Some(order) = parcel_order(&pending, entry)? {
+            signed.push((&entry.0, tracking::sign_movements(&pending, &mut composer, &order)));
+        }
+    }
+    submit(run, signed).map(drop)
+}
+
+/// Makes the goods of an order ours to ship again.
+fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Change>> {
+    let order = consumers::require(pending, subject)?;
+    let is_meant = |product: &Subject| goods.iter().any(|one| one.product == *product);
+    let mut sale = order.sale.clone();
+    let mut products = sale.lines.iter().filter_map(|line| line.product.as_ref());
+    if sale.is_shipped_elsewhere && products.any(is_meant) {
+        if !elsewhere::read(pending, subject)?.shipments.is_empty() {
+            return Err(ErrorCode::ConsumerShipped.with("number", &sale.number));
+        }
+        sale.is_shipped_elsewhere = false;
+    }
+    let is_open = order.shipment.is_none() && !sale.is_shipped_elsewhere;
+    for line in sale.lines.iter_mut().filter(|_| is_open) {
+        if let Some(product) = order.sale.product_ahead(line).filter(|product| is_meant(product)) {
+            line.product = Some(product.clone());
+        }
+    }
+    sale.sent_ahead
+        .get_or_insert_default()
+        .retain(|ahead| !is_meant(&ahead.product));
+    consumers::update(pending, &order, &sale, None)
+}
+
+fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
+    let pending = PendingView::new(workspace);
+    let subject = &entry.0;
+    if let Some(order) = parcel_order(&pending, entry)? {
+        if order.shipment.as_ref() == Some(subject) && unship::has_left(&pending, &order)? {
+            return Err(ErrorCode::UnknownLotTracked.into());
+        }
+        return unship::void(workspace, subject);
+    }
+    let changes = if subject.type_name() == "order" {
+        reopen(&pending, entry)?
+    } else {
+        vec![dispatches::change(workspace, subject, None)?]
+    };
+    sign(workspace, &mut Composer::new(workspace), &changes)
+}
+
+fn take_all_back(run: &mut Run<'_>, entries: &[Entry]) -> Result<usize> {
+    let workspace = run.workspace;
+    let signed = entries.iter().map(|entry| (&entry.0, take_back(workspace, entry)));
+    let settled = submit(run, signed.collect())?;
+    let orders = entries
+        .iter()
+        .flat_map(|(_, goods)| goods)
+        .flat_map(|one| one.orders.clone());
+    consumers::align(workspace, &Vec::from_iter(BTreeSet::from_iter(orders)))?;
+    Ok(settled)
+}
+
+fn mark_deducted(run: &mut Run<'_>, entries: &[Entry], is_deducted: bool) -> Result<usize> {
+    let mut composer = Composer::new(run.workspace);
+    let mut signed = Vec::new();
+    for (subject, goods) in entries {
+        if subject.type_name() != "order" {
+            signed.push((
+                subject,
+                Err(ErrorCode::UnknownLotOpen.with("value", number_of(subject))),
+            ));
+            continue;
+        }
+        let deducted = goods.iter().map(|one| (one.product.clone(), is_deducted)).collect();
+        let change = Booked {
+            deducted,
+            ..Booked::default()
+        }
+        .change(subject);
+        signed.push((subject, sign(run.workspace, &mut composer, &[change])));
+    }
+    submit(run, signed)
+}
+
+pub(super) fn settle(
+    workspace: &Workspace,
+    subjects: &[Subject],
+    answer: UnknownLotAnswer,
+    lots: &[NamedLot],
+    products: Option<&[Subject]>,
+) -> Result<UnknownLotsSettled> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
+    let pending = PendingView::new(workspace);
+    let mut entries = Vec::<Entry>::new();
+    let mut unread = Vec::new();
+    for subject in BTreeSet::from_iter(subjects) {
+        match goods_of(&pending, subject, products) {
+            Ok(goods) => entries.push((subject.clone(), goods)),
+            Err(error) => unread.push((subject, Err(error))),
+        }
+    }
+    submit(&mut run, unread)?;
+    entries.sort_by_key(|(_, goods)| goods.first().map(|one| one.at));
+    let mut shelf = Shelf::default();
+    if answer == UnknownLotAnswer::Named {
+        let shipped = entries.iter().flat_map(|(_, goods)| goods).map(|one| &one.product);
+        for product in shipped.chain(lots.iter().map(|named| &named.product)) {
+            shelf.add_product(&pending, product, lots)?;
+        }
+    }
+    let mut settled = 0;
+    for entries in entries.chunks(CHUNK) {
+        settled += match answer {
+            UnknownLotAnswer::Named => name_lots(&mut run, &mut shelf, entries)?,
+            UnknownLotAnswer::Stayed => take_all_back(&mut run, entries)?,
+            UnknownLotAnswer::Deducted => mark_deducted(&mut run, entries, true)?,
+            UnknownLotAnswer::NotDeducted => mark_deducted(&mut run, entries, false)?,
+        };
+    }
+    workspace.node.wait_for_views();
+    Ok(UnknownLotsSettled {
+        settled: saturating_u32(settled as u64),
+        problems: run.problems,
+    })
+}

@@ -1,0 +1,248 @@
+//! Takes goods that have left from the lots that a person names. Recalled and expired lots can be named too.
+
+use super::types::NamedLot;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::counts::Stock;
+use goods::supply_chain::lot_identity::has_number;
+use ledger::{Subject, Time};
+use std::collections::BTreeMap;
+use systems::State;
+use systems::logistics::records::{Content, Package};
+use systems::shared::goods::{Quantity, Unit};
+use trade::packing::query::catalogue::plus;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+
+/// A stock of ours. Amounts are in millionths of its unit.
+#[derive(Clone)]
+pub(super) struct Held {
+    pub(super) stock: Stock,
+    pub(super) unit: Unit,
+    pub(super) left: i64,
+    pub(super) made: Option<Time>,
+    /// When it was counted, and what was missing then; oldest first.
+    pub(super) counts: Vec<(Time, i64)>,
+}
+
+impl Held {
+    /// What a later count has missed may be the very goods that left at this time.
+    fn available(&self, at: Time) -> i64 {
+        let later = self.counts.iter().filter(|(time, _)| *time > at);
+        later
+            .map(|(_, missing)| (*missing).max(0))
+            .fold(self.left, i64::saturating_add)
+    }
+
+    pub(super) fn can_be_named(&self) -> bool {
+        self.left > 0 || self.counts.iter().any(|(_, missing)| *missing > 0)
+    }
+}
+
+pub(super) fn unit_of(pending: &PendingView<'_>, product: &Subject) -> Result<Unit> {
+    let unit = pending
+        .try_state(product)?
+        .and_then(|state| Some(state.product()?.unit));
+    unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))
+}
+
+/// All stocks of a product, spent ones included.
+pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<Vec<Held>> {
+    let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;
+    let mut all = Vec::new();
+    for balance in model.stock_balances(&our_product(pending, product)?, true)? {
+        let stock = Stock::new(&balance.lot, balance.received_in.as_ref());
+        let made = match pending.try_state(&stock.lot)?.as_deref() {
+            Some(State::Lot(lot)) => Some(lot.at),
+            _ => None,
+        };
+        let entries = stock.entries(pending)?.into_iter();
+        let counts = entries.filter(|(_, entry)| entry.counted.is_some());
+        all.push(Held {
+            counts: counts.map(|(_, entry)| (entry.at.time, entry.taken())).collect(),
+            stock,
+            unit: balance.unit,
+            left: balance.millionths,
+            made,
+        });
+    }
+    all.sort_by_key(|held| held.made);
+    Ok(all)
+}
+
+/// The stocks of one product.
+#[derive(Clone)]
+struct Choice {
+    /// If so, they are only those of the named lots.
+    is_named: bool,
+    stocks: Vec<Held>,
+}
+
+/// What is left to take.
+#[derive(Default)]
+pub(super) struct Shelf(BTreeMap<Subject, Choice>);
+
+/// What the lots of one packing mean for its records.
+pub(super) struct Taken {
+    pub(super) left_at: Time,
+    /// The youngest lot, and when it was made.
+    pub(super) youngest: Option<(Time, Subject)>,
+    pub(super) is_counted_since: bool,
+    /// The product of each lot.
+    pub(super) products: BTreeMap<Subject, Subject>,
+}
+
+impl Taken {
+    pub(super) const fn at(left_at: Time) -> Self {
+        Self {
+            left_at,
+            youngest: None,
+            is_counted_since: false,
+            products: BTreeMap::new(),
+        }
+    }
+}
+
+impl Shelf {
+    pub(super) fn add_product(
+        &mut self,
+        pending: &PendingView<'_>,
+        product: &Subject,
+        lots: &[NamedLot],
+    ) -> Result<()> {
+        if self.0.contains_key(product) {
+            return Ok(());
+        }
+        let mut all = stocks_of(pending, product)?;
+        all.retain(Held::can_be_named);
+        let mut stocks = Vec::<Held>::new();
+        for named in lots.iter().filter(|named| named.product == *product) {
+            let mut is_found = false;
+            for held in &all {
+                if has_number(pending, &held.stock.lot, &named.lot)? {
+                    is_found = true;
+                    if stocks.iter().all(|known| known.stock != held.stock) {
+                        stocks.push(held.clone());
+                    }
+                }
+            }
+            if !is_found {
+                let error = ErrorCode::UnknownLotNotHeld.at("lots").with("value", &named.lot);
+                return Err(error.with("product", number_of(product)));
+            }
+        }
+        let is_named = !stocks.is_empty();
+        let stocks = if is_named { stocks } else { all };
+        self.0.insert(product.clone(), Choice { is_named, stocks });
+        Ok(())
+    }
+
+    /// A copy of these products' stocks, to try a packing on.
+    pub(super) fn part<'a>(&self, products: impl Iterator<Item = &'a Subject>) -> Self {
+        Self(
+            products
+                .filter_map(|product| Some((product.clone(), self.0.get(product)?.clone())))
+                .collect(),
+        )
+    }
+
+    pub(super) fn update(&mut self, part: Self) {
+        self.0.extend(part.0);
+    }
+
+    pub(super) fn is_named(&self, product: &Subject) -> bool {
+        self.0.get(product).is_some_and(|choice| choice.is_named)
+    }
+
+    /// Takes from the named lots, or else from the one that was picked.
+    pub(super) fn take(
+        &mut self,
+        product: &Subject,
+        quantity: &Quantity,
+        picked: Option<&Subject>,
+        taken: &mut Taken,
+    ) -> Result<Vec<Content>> {
+        let is_named = self.is_named(product);
+        let stocks = self
+            .0
+            .get_mut(product)
+            .into_iter()
+            .flat_map(|choice| &mut choice.stocks);
+        let mut needed = quantity.clone();
+        let mut contents = Vec::new();
+        for held in stocks.filter(|held| is_named || picked == Some(&held.stock.lot)) {
+            let wanted = needed.millionths_in(held.unit);
+            let share = wanted.min(held.available(taken.left_at));
+            if share <= 0 {
+                continue;
+            }
+            needed = Quantity::from_millionths(wanted - share, held.unit);
+            if let Some((_, missing)) = held.counts.iter_mut().find(|(time, _)| *time > taken.left_at) {
+                *missing -= share;
+                taken.is_counted_since = true;
+            } else {
+                held.left -= share;
+            }
+            let lot = held.stock.lot.clone();
+            taken.youngest = taken.youngest.take().max(held.made.map(|made| (made, lot.clone())));
+            taken.products.insert(lot.clone(), product.clone());
+            contents.push(Content {
+                subject: lot,
+                quantity: Quantity::from_millionths(share, held.unit),
+                received_in: held.stock.received_in.clone(),
+            });
+        }
+        if needed.value > 0 {
+            let code = if is_named {
+                ErrorCode::UnknownLotShort
+            } else {
+                ErrorCode::UnknownLotUnnamed
+            };
+            return Err(code.at("lots").with("product", number_of(product)));
+        }
+        Ok(contents)
+    }
+
+    /// The same cartons with the named lots. A range is split where a lot runs out.
+    pub(super) fn refill(
+        &mut self,
+        range: &Package,
+        products: &BTreeMap<Subject, Subject>,
+        taken: &mut Taken,
+    ) -> Result<Vec<Package>> {
+        let mut packages = Vec::<Package>::new();
+        for mark in range.marks() {
+            let mut contents = Vec::new();
+            for picked in &range.contents {
+                let product = products.get(&picked.subject).unwrap_or(&picked.subject);
+                if picked.subject.type_name() == "lot" || self.is_named(product) {
+                    let found = self.take(product, &picked.quantity, Some(&picked.subject), taken)?;
+                    found
+                        .into_iter()
+                        .for_each(|content| add_content(&mut contents, content));
+                } else {
+                    contents.push(picked.clone());
+                }
+            }
+            match packages.last_mut().filter(|last| last.contents == contents) {
+                Some(last) => last.count = Some(last.count() + 1),
+                None => packages.push(Package {
+                    mark,
+                    contents,
+                    count: None,
+                    ..range.clone()
+                }),
+            }
+        }
+        Ok(packages)
+    }
+}
+
+fn add_content(contents: &mut Vec<Content>, new: Content) {
+    let is_same = |known: &&mut Content| known.subject == new.subject && known.received_in == new.received_in;
+    match contents.iter_mut().find(is_same) {
+        Some(known) => known.quantity = plus(&known.quantity, &new.quantity),
+        None => contents.push(new),
+    }
+}

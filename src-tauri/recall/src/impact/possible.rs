@@ -1,0 +1,127 @@
+//! Adds those who may hold recalled goods: they got the product, and its lot is unknown.
+
+use super::types::{
+    GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactShipment, ImpactStage, ImpactTotal,
+    RecallImpact,
+};
+use base::convert::in_language;
+use base::error::Result;
+use base::i18n::{Language, translate};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::{LocalText, PartyRef, Unit};
+use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use trade::packing::query::catalogue::plus;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of;
+use workspace::query::names::{self, number_of};
+use workspace::query::parties::is_shop;
+use workspace::query::pending::PendingView;
+
+fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit: Unit) -> ImpactLine {
+    ImpactLine {
+        goods: goods.clone(),
+        stage: match unknown.cause {
+            UnknownLotCause::Rejected => ImpactStage::InTransit,
+            UnknownLotCause::Elsewhere | UnknownLotCause::Unexplained => ImpactStage::Delivered,
+        },
+        shipment: Some(ImpactShipment {
+            subject: unknown.subject.to_string(),
+            number: number_of(&unknown.subject),
+            consignor: workspace.party().to_string(),
+            reference: None,
+            orders: unknown.orders.iter().map(number_of).collect(),
+            containers: None,
+            destination: LocalText::default(),
+            day: Some(day_of(unknown.at).to_string()),
+            delivered: None,
+        }),
+        is_return: false,
+        received: unknown.quantity(unknown.sent, unit),
+        returned: unknown.quantity(unknown.returned, unit),
+        passed_on: unknown.quantity(0, unit),
+        used: unknown.quantity(0, unit),
+        written_off: None,
+        quantity: unknown.quantity(unknown.sent - unknown.returned, unit),
+        serials: Vec::new(),
+    }
+}
+
+fn holder(workspace: &Workspace, who: &PartyRef, lines: Vec<ImpactLine>) -> Result<ImpactHolder> {
+    let mut totals = BTreeMap::<&String, ImpactTotal>::new();
+    for ImpactLine { goods, quantity, .. } in &lines {
+        totals
+            .entry(&goods.product)
+            .and_modify(|total| total.quantity = plus(&total.quantity, quantity))
+            .or_insert_with(|| ImpactTotal {
+                product: goods.product.clone(),
+                article: goods.article.clone(),
+                name: goods.name.clone(),
+                quantity: quantity.clone(),
+            });
+    }
+    Ok(ImpactHolder {
+        id: names::id_of(who),
+        name: names::display_name(workspace, who)?,
+        country: names::row(workspace, &names::subject_of(who))?.country,
+        role: HolderRole::Customer,
+        totals: totals.into_values().collect(),
+        lines,
+    })
+}
+
+/// A shop holds nothing; its partner stands for its customers.
+fn name_consumers(holder: &mut ImpactHolder) {
+    if holder.id.parse().is_ok_and(|partner| is_shop(&partner)) {
+        let name = |language| {
+            let shop = in_language(&holder.name, language);
+            Some(translate(language, "unknown-lots.consumers-of", &[("shop", shop)]))
+        };
+        holder.name = LocalText {
+            en: name(Language::En),
+            zh: name(Language::Zh),
+            de: name(Language::De),
+        };
+    }
+}
+
+/// Nobody is left out for the date, since stock is often entered long after it was made. `whole` are the products that
+/// are recalled with or without lots.
+pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut RecallImpact) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let mut products = whole.clone();
+    products.extend(
+        impact
+            .lots
+            .iter()
+            .filter_map(|lot| lot.goods.product.parse::<Subject>().ok()),
+    );
+    let mut all = unknown::of_products(workspace, &products)?;
+    all.retain(|unknown| unknown.sent > unknown.returned);
+    let mut by_holder = BTreeMap::<&PartyRef, Vec<ImpactLine>>::new();
+    for product in BTreeSet::from_iter(all.iter().map(|unknown| &unknown.product)) {
+        let unit = pending
+            .try_state(product)?
+            .and_then(|state| Some(state.product()?.unit));
+        let goods = ImpactGoods {
+            product: product.to_string(),
+            article: number_of(product),
+            name: names::row(workspace, product)?.name,
+            ..ImpactGoods::default()
+        };
+        for unknown in all.iter().filter(|unknown| unknown.product == *product) {
+            let line = line(workspace, unknown, &goods, unit.unwrap_or(Unit::H87));
+            by_holder.entry(&unknown.holder).or_default().push(line);
+        }
+        impact.gaps.push(ImpactGap {
+            code: GapCode::LotUnknown,
+            subject: goods.product,
+            number: goods.article,
+        });
+    }
+    let holders = by_holder.into_iter().map(|(who, lines)| holder(workspace, who, lines));
+    let mut holders = holders.collect::<Result<Vec<_>>>()?;
+    holders.iter_mut().chain(&mut impact.holders).for_each(name_consumers);
+    impact.possible_holders = Some(holders).filter(|holders| !holders.is_empty());
+    Ok(())
+}
