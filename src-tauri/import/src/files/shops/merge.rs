@@ -78,6 +78,7 @@ impl<'a> Merge<'a> {
         self.merge_status(file)?;
         if file.has_goods {
             self.merge_goods(&file.sale)?;
+            self.merge_sent_ahead(&file.sale);
         }
         let (consumer, numbers) = (self.merge_consumer()?, self.merge_numbers()?);
         if self.differences.iter().all(|difference| !difference.applied) {
@@ -207,6 +208,19 @@ impl<'a> Merge<'a> {
                 (lines, new.amounts.clone(), new.currency.clone());
         }
         Ok(())
+    }
+
+    /// Notes that the shop has sent a line which is in no parcel of ours.
+    fn merge_sent_ahead(&mut self, new: &ShopSale) {
+        let language = self.reader.context.language;
+        for ahead in new.sent_ahead.iter().flatten() {
+            let mut lines = self.sale.lines.iter();
+            if lines.any(|line| ahead.is_of(line) && self.sale.product_ahead(line).is_none()) {
+                let sent = format!("{}: {}", ahead.title, status_text(Status::Shipped, language));
+                self.takes("product", [ahead.title.clone(), sent], false);
+                self.sale.sent_ahead.get_or_insert_default().push(ahead.clone());
+            }
+        }
     }
 
     /// An erased person stays erased, and a masked or missing address replaces none.

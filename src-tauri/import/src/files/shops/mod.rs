@@ -28,6 +28,7 @@ use formats::fields::SheetKind;
 use formats::shop_layouts::ShopLayout;
 use formats::table::{Mapping, Table};
 use head::{Head, Status};
+use ledger::Subject;
 use merge::Merge;
 use sale::SaleReader;
 use sheet::{Export, OrderRows};
@@ -36,6 +37,7 @@ use std::sync::Arc;
 use summary::Summary;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ShopLine, ShopSale};
+use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
@@ -190,6 +192,9 @@ fn read_order(
     };
     let mut file = reader.read(&shop.details);
     vat::deduct_unstated(rows, &shop.details, packs, &mut file.sale);
+    if known.is_none() && file.sale.country.is_empty() && file.sale.is_shipped_elsewhere {
+        assume_collected(context, rows, &mut file.sale)?;
+    }
     if rows.has_errors() || (known.is_none() && !can_enter(rows, head, &file.sale)) {
         return Ok(None);
     }
@@ -237,7 +242,17 @@ fn leave_struck(rows: &OrderRows<'_>, known: Option<&ConsumerOrder>) {
     }
 }
 
-/// Downloads and sales over the counter are left out.
+/// Goods without a destination were handed over in our own country. A recall must reach their buyers too.
+fn assume_collected(context: &Context<'_>, rows: &OrderRows<'_>, sale: &mut ShopSale) -> Result<()> {
+    if sale.lines.iter().any(|line| line.product.is_some()) {
+        let us = Subject::party(&context.workspace.party());
+        sale.country = names::row(context.workspace, &us)?.country.unwrap_or_default();
+        rows.warn("", &sale.country, "import.shop.collected");
+    }
+    Ok(())
+}
+
+/// Downloads are left out, and so is what has no destination and is unpaid or cancelled.
 fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
     let status = Status::of(sale);
     if sale.lines.iter().all(|line| line.product.is_none()) || (sale.country.is_empty() && status != Status::Paid) {

@@ -14,7 +14,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Unit};
 use systems::supply_chain::records::ProductDefined;
-use trade::consumers::types::{ConsumerOrder, Shop, ShopLine, ShopSale};
+use trade::consumers::types::{ConsumerOrder, SentAhead, Shop, ShopLine, ShopSale};
 
 /// Offered for an export that names no currency. An order without amounts gets the first.
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
@@ -48,32 +48,30 @@ impl SaleReader<'_> {
         let is_emptied = rows.export.layout.has_trait("net-total") && total == Some(0);
         let is_repaid = total > Some(0) && rows.refunded(&currency) >= total;
         let has_none_left = !lines.is_empty() && lines.iter().all(|line| line.sold.quantity == 0);
-        let status = self.status(head.is_refunded || is_repaid || is_emptied || has_none_left);
+        let mut status = self.status(head.is_refunded || is_repaid || is_emptied || has_none_left);
         if has_none_left {
             // It is entered all the same, or an older export would make work of it.
             lines.iter_mut().for_each(|line| line.sold.quantity = 1);
         }
         lines.retain(|line| line.sold.quantity > 0);
+        if status == Status::Paid && self.has_sent_all(&lines) {
+            status = Status::Shipped;
+            lines.iter_mut().for_each(|line| line.is_sent = false);
+        }
         let amounts = rows.reconcile(&mut lines, &currency);
         let needs_prices = self.known.is_none_or(|known| known.sale.amounts.total == 0);
         if needs_prices && status == Status::Paid && amounts.is_none() {
             rows.refuse(rows.first, "price", "", "import.shop.no-prices");
         }
-        // No open question about a product holds back a cancellation.
-        let needs_products = self
-            .known
-            .is_none_or(|known| known.shipment.is_none() && status < Status::Shipped);
-        let lines = lines.into_iter().flat_map(|line| {
-            let goods = (line.is_physical && needs_products).then(|| self.goods(&line));
-            goods.flatten().unwrap_or_else(|| vec![line.sold])
-        });
+        let (lines, sent_ahead) = self.with_products(lines, status);
         let mut sale = ShopSale {
             number: rows.number.clone(),
             platform_id: head.platform_id.clone().filter(|id| *id != rows.number),
             ordered_on: head.day.clone().unwrap_or_else(|| self.context.today.to_string()),
             country: head.country.clone().unwrap_or_default(),
             currency,
-            lines: lines.collect(),
+            lines,
+            sent_ahead: Some(sent_ahead).filter(|ahead| !ahead.is_empty()),
             amounts: amounts.clone().unwrap_or_default(),
             ioss: head.ioss.clone(),
             ..ShopSale::default()
@@ -98,6 +96,34 @@ impl SaleReader<'_> {
             has_goods,
             states_refunds: refunded.is_some(),
         }
+    }
+
+    /// Whether the shop has sent all goods itself, and keeps the order open for something else, such as a gift card.
+    fn has_sent_all(&self, lines: &[Line]) -> bool {
+        let mut goods = lines.iter().filter(|line| line.is_physical).peekable();
+        self.known
+            .is_none_or(|known| known.shipment.is_none() && known.further.is_empty())
+            && goods.peek().is_some()
+            && goods.all(|line| line.is_sent)
+    }
+
+    /// The lines with the products to ship, and the products of those that the shop has sent.
+    fn with_products(&self, lines: Vec<Line>, status: Status) -> (Vec<ShopLine>, Vec<SentAhead>) {
+        // No open question about a product holds back a cancellation.
+        let needs_products = self
+            .known
+            .is_none_or(|known| known.shipment.is_none() && status < Status::Shipped);
+        let mut all = Vec::new();
+        let mut sent_ahead = Vec::new();
+        for line in lines {
+            let goods = (line.is_physical && (needs_products || line.is_sent)).then(|| self.goods(&line));
+            let mut goods = goods.flatten().unwrap_or_else(|| vec![line.sold]);
+            if line.is_sent {
+                sent_ahead.extend(goods.iter_mut().filter_map(SentAhead::take));
+            }
+            all.extend(goods);
+        }
+        (all, sent_ahead)
     }
 
     /// Customs need to know what is in each parcel.
@@ -201,17 +227,12 @@ impl SaleReader<'_> {
     /// What is shipped for a line: found by its SKU, or by its title if it has none.
     fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
         let (rows, sold) = (self.rows, &line.sold);
-        if line.is_sent || rows.struck.contains(&line.row) {
-            rows.warn(
-                "",
-                &sold.title,
-                if line.is_sent {
-                    "import.shop.line-sent"
-                } else {
-                    "import.shop.line-struck"
-                },
-            );
+        if rows.struck.contains(&line.row) {
+            rows.warn("", &sold.title, "import.shop.line-struck");
             return None;
+        }
+        if line.is_sent {
+            rows.warn("", &sold.title, "import.shop.line-sent");
         }
         let text = if sold.sku.is_empty() { &sold.title } else { &sold.sku };
         // Punctuation is ignored in a search, but `CUP*2` is not `CUP-2`.
@@ -225,7 +246,7 @@ impl SaleReader<'_> {
                 ..sold.clone()
             }]
         };
-        if text.is_empty() {
+        if text.is_empty() && !line.is_sent {
             rows.refuse(line.row, "product", "", "import.missing");
             return None;
         }
@@ -243,6 +264,11 @@ impl SaleReader<'_> {
             if let Some(stored) = stored.find(|stored| stored.sku == sold.sku && stored.title == sold.title) {
                 return Some(whole(stored.product.clone()));
             }
+        }
+        // The rest of the order does not wait for a line that needs no shipping.
+        if line.is_sent && !rows.export.answers.has_answer(&question_id(PRODUCT_TOPIC, text)) {
+            rows.warn("", text, "import.shop.line-sent-unknown");
+            return None;
         }
         let choices: &[&str] = if sold.sku.is_empty() {
             &[NOT_SHIPPED]
