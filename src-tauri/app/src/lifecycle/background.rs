@@ -3,6 +3,7 @@
 
 use super::{disclosed_goods, firm_sync, offline_evidence};
 use crate::concurrent_edits;
+use crate::sign_again::unattended;
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
@@ -83,6 +84,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             last_news = Some(news);
             let caught_up = sealed::catch_up(&workspace).and(mail::catch_up(&workspace));
             let caught_up = caught_up.and(concurrent_edits::catch_up(&workspace));
+            let caught_up = caught_up.and(unattended::catch_up(&workspace));
             let caught_up = caught_up.and(partner_files::members::catch_up(&workspace));
             let caught_up = caught_up.and(super::restored_main::report(&workspace));
             if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {

@@ -3,13 +3,16 @@
 pub(crate) mod calls;
 mod copy;
 mod dates;
+mod dispatched;
 mod newer;
 mod numbers;
 mod original;
 mod plan;
 mod proof;
 pub(crate) mod references;
+mod shop_copies;
 pub mod types;
+pub(crate) mod unattended;
 
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
@@ -35,7 +38,7 @@ const MAX_WAIT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The choices of the call `sign-again`.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
     pub(crate) overwrite: bool,
     pub(crate) renumber: bool,
@@ -50,6 +53,9 @@ struct Replacing(Mutex<()>);
 pub(crate) fn sign(workspace: &Workspace, ids: Option<Vec<String>>, options: Options) -> Result<SignedAgain> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
+    }
+    if ids.is_none() && !options.dry_run {
+        warn_on_error("settle rejected packings and copies", unattended::catch_up(workspace));
     }
     let replacing = workspace.extension::<Replacing>();
     let _guard = replacing.0.lock();
@@ -112,6 +118,14 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
                 .iter()
                 .filter_map(|original| Some((original.id(), successors.numbers.orphan_error(original)?))),
         );
+    }
+    for original in &originals {
+        if let Some(subject) = &original.copy_of {
+            problems.insert(
+                original.id(),
+                ErrorCode::RejectedShopOrder.with("value", names::number_of(subject)),
+            );
+        }
     }
     // What builds on a record that is not chosen must wait for it.
     let others = originals.iter().filter(|original| !is_chosen(original));

@@ -1,6 +1,6 @@
 //! Keeps rejected work off the subject that has taken its number: it moves to a new number, or is held back.
 
-use super::original::Original;
+use super::original::{Original, shop_copy};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use node::RejectedRecord;
@@ -54,7 +54,12 @@ fn number_of(subject: &Subject) -> String {
 /// Notes the subjects that a record which is about to be discarded will never create.
 pub(crate) fn note_discarded(workspace: &Workspace, rejected: &RejectedRecord) -> Result<()> {
     let record = &rejected.record;
-    let created = created_subjects(&Payload::parse(record.kind(), record.body_json())?, record.party());
+    let payload = Payload::parse(record.kind(), record.body_json())?;
+    let created = created_subjects(&payload, record.party());
+    // Its namesake is the same order.
+    if shop_copy(workspace, &payload, &created)?.is_some() {
+        return Ok(());
+    }
     let lost = created.into_iter().map(|subject| LostNumber {
         subject,
         rejected_at: rejected.at,
@@ -93,7 +98,8 @@ impl Numbers {
         originals: impl Iterator<Item = &'a Original>,
     ) -> Result<()> {
         let (pending, mut newest) = (PendingView::new(workspace), BTreeMap::<(&str, String), String>::new());
-        for original in originals {
+        // The shop numbers its orders.
+        for original in originals.filter(|original| original.shop_subject().is_none()) {
             let Some(subject) = original
                 .creates
                 .iter()

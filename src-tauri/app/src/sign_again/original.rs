@@ -4,8 +4,11 @@ use base::error::Result;
 use ledger::{Hash, Opening, Record, Subject};
 use node::RejectedRecord;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::marketplace::records::OrderEntered;
+use systems::shared::goods::PartyRef;
 use systems::{Access, Payload};
 use workspace::open_ledger::Workspace;
+use workspace::query::parties::is_shop;
 use workspace::records::compose::SaltedFields;
 use workspace::records::edits::Target;
 
@@ -22,6 +25,28 @@ pub(super) struct Original {
     pub(super) names: Vec<Subject>,
     /// The rejected records that it builds on.
     pub(super) needs: Vec<Hash>,
+    /// The shop, or shop's order, that it enters although the ledger has it.
+    pub(super) copy_of: Option<Subject>,
+}
+
+/// The shop, or shop's order, that a record enters.
+fn shop_subject<'a>(payload: &Payload, creates: &'a [Subject]) -> Option<&'a Subject> {
+    match payload {
+        Payload::OrderEntered(OrderEntered {
+            buyer: PartyRef::Partner(buyer),
+            ..
+        }) if is_shop(buyer) => creates.first(),
+        _ => creates.iter().find(|subject| is_shop(subject)),
+    }
+}
+
+/// Like [`shop_subject`], if the ledger has it already.
+pub(super) fn shop_copy(workspace: &Workspace, payload: &Payload, creates: &[Subject]) -> Result<Option<Subject>> {
+    let Some(subject) = shop_subject(payload, creates) else {
+        return Ok(None);
+    };
+    let exists = workspace.try_state(subject)?.is_some_and(|state| !state.is_vacant());
+    Ok(exists.then(|| subject.clone()))
 }
 
 impl Original {
@@ -59,7 +84,9 @@ impl Original {
         }
         names.extend(payload.annotation().map(|annotation| annotation.about.clone()));
         names.push(Subject::party(record.party()));
+        let copy_of = shop_copy(workspace, &payload, &creates)?;
         Ok(Self {
+            copy_of,
             rejected,
             payload,
             fields,
@@ -77,6 +104,18 @@ impl Original {
 
     pub(super) fn id(&self) -> Hash {
         self.record().id()
+    }
+
+    pub(super) fn shop_subject(&self) -> Option<&Subject> {
+        shop_subject(&self.payload, &self.creates)
+    }
+
+    /// Removes it with its private fields, which may name a consumer.
+    pub(super) fn discard(&self, workspace: &Workspace) -> Result<()> {
+        if workspace.node.dismiss_rejected(self.id())? && workspace.node.known_record(&self.id())?.is_none() {
+            workspace.private.withdraw(&self.id())?;
+        }
+        Ok(())
     }
 
     /// Whether no private field is missing or damaged.
@@ -105,14 +144,14 @@ pub(super) fn load_all(workspace: &Workspace) -> Result<Vec<Original>> {
 fn find_needs(originals: &mut [Original]) {
     let ids: BTreeSet<Hash> = originals.iter().map(Original::id).collect();
     let (mut creators, mut turns) = (BTreeMap::new(), BTreeMap::new());
-    for original in originals.iter().rev() {
+    for original in originals.iter().rev().filter(|original| original.copy_of.is_none()) {
         creators.extend(original.creates.iter().map(|subject| (subject.clone(), original.id())));
         for (subject, turn) in original.record().seen() {
             turns.insert((subject.clone(), turn.saturating_add(1)), original.id());
         }
     }
     let mut amendments = BTreeMap::new();
-    for original in originals {
+    for original in originals.iter_mut().filter(|original| original.copy_of.is_none()) {
         // Of two records that create the same subject, the later work builds on the later one.
         creators.extend(original.creates.iter().map(|subject| (subject.clone(), original.id())));
         let record = &original.rejected.record;
