@@ -153,7 +153,7 @@ fn proposal_follows_a_recall_and_a_loss() {
     );
 }
 
-fn start_recall(firm: &ShopFixture, goods: &Subject) -> Value {
+pub(super) fn start_recall(firm: &ShopFixture, goods: &Subject) -> Value {
     let terms = firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take();
     let mut recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [goods] }, "terms": terms }));
     firm.call(json!({ "call": "sign", "review": recall["review"]["review"] }));

@@ -111,6 +111,9 @@ fn validators_never_learn_the_consumer_and_both_computers_forget_them() {
     store.call(json!({ "call": "parcels-numbers", "entries": [{ "order": order, "tracking": "YT7700123456" }] }));
 
     wait_for_stage(&office, "shipped");
+    office.wait_until(&json!({ "call": "parcel", "order": order }), "the packing", |page| {
+        page["is_lot_unknown"] == false
+    });
     wait_for_text(&office, order, "YT7700123456");
     declare_and_deliver(&office, &orders);
 

@@ -121,6 +121,25 @@ fn the_parts_of_an_order_share_its_freight() {
     );
 }
 
+#[test]
+fn refunded_pieces_are_not_declared() {
+    let shop = ShopFixture::new();
+    let orders = [shop.order("#1", &[("LAMP", 9)])];
+    for quantity in [4, 2] {
+        let changes = json!({ "lines": [{ "line": 1, "product": "LAMP", "quantity": quantity }] });
+        shop.call(json!({ "call": "parcel-edit", "order": orders[0], "changes": changes }));
+    }
+    shop.call(json!({ "call": "parcels-ship", "orders": orders }));
+    track(&shop, &orders, "YT");
+    fill_gaps(&shop);
+    let reply = write(&shop, &orders, "new");
+    assert_eq!(reply["imports"], 1, "{}", reply["exceptions"]);
+    let sold = files(&reply, "CEB303").concat();
+    assert!(sold.contains("goodsValue>40"), "{sold}");
+    let counts = shop.call(json!({ "call": "parcel", "order": orders[0] }))["counts"][0].take();
+    assert_eq!([&counts["sold"], &counts["here"], &counts["refunded"]], [9, 2, 7]);
+}
+
 fn choose_h1(shop: &ShopFixture) {
     set(shop, &Subject::party(&shop.workspace().party()), "above-limit", "h1");
     fill_gaps(shop);

@@ -1,0 +1,156 @@
+//! Tests goods that the shop has sent itself: in stock, in recalls, and once their lot is named.
+
+use super::after_sale::start_recall;
+use super::fixtures::ShopFixture;
+use crate::lifecycle::app::App;
+use crate::testing::read_model::assert_equals_rebuilt;
+use crate::testing::trade::{DAY_MILLIS, pieces};
+use crate::testing::{call_error_code, call_ok};
+use crate::tests::import::files::preview::import_with;
+use ledger::Subject;
+use serde_json::{Value, json};
+use trade::consumers::{self, SALE_FIELD};
+use workspace::query::days::day_of;
+
+const HEADER: &str = "Name,Financial Status,Fulfillment Status,Created at,Currency,Subtotal,Shipping,Taxes,Total,\
+    Lineitem quantity,Lineitem name,Lineitem price,Lineitem sku,Lineitem fulfillment status,Email,Shipping Name,\
+    Shipping Address1,Shipping City,Shipping Zip,Shipping Country";
+const AHEAD: &str = "#1,paid,partial,DAY,EUR,54,0,9,54,2,Lamp,24,LAMP,fulfilled,a@example.org,Ada Ahead,Weg 1,Ulm,89073,DE\n\
+    #1,,,,,,,,,1,Cable,6,CABLE,pending,,,,,,";
+const COLLECTED: &str = "#2,paid,fulfilled,DAY,EUR,72,0,12,72,3,Lamp,24,LAMP,fulfilled,c@example.org,,,,,";
+
+/// Imports these rows of a shop's export, ordered so many days ago.
+pub(super) fn import_orders(app: &App, rows: &str, days_ago: i64) {
+    let day = day_of(app.workspace().unwrap().clock.now().plus_millis(-days_ago * DAY_MILLIS));
+    let sheet = format!("{HEADER}\n{}", rows.replace("DAY", &day.to_string()));
+    assert_eq!(
+        import_with(app, sheet, json!({ "as": "orders" }))["report"]["refused"],
+        json!([])
+    );
+}
+
+pub(super) fn order(app: &App, number: &str) -> Subject {
+    consumers::by_number(&app.workspace().unwrap(), number)
+        .unwrap()
+        .remove(0)
+}
+
+fn lamp(app: &App) -> Subject {
+    Subject::owned("product", &app.workspace().unwrap().party(), "LAMP").unwrap()
+}
+
+/// The lamps in the lots, those of them that have left, and those that possible holders have.
+pub(super) fn lamps(app: &App) -> Value {
+    let stock = call_ok(app, json!({ "call": "stock-on-hand", "subject": lamp(app) }));
+    let unknown = call_ok(app, json!({ "call": "unknown-lots-total", "product": lamp(app) }));
+    let impact = call_ok(
+        app,
+        json!({ "call": "recall-impact", "scope": { "subjects": [lamp(app)] } }),
+    );
+    json!([
+        stock["totals"][0]["value"],
+        unknown["value"],
+        impact["possible_holders"][0]["totals"][0]["quantity"]["value"]
+    ])
+}
+
+pub(super) fn settling(app: &App, subjects: &Value, answer: &str, lots: &[&str]) -> Value {
+    let lots = Vec::from_iter(lots.iter().map(|lot| json!({ "product": lamp(app), "lot": lot })));
+    json!({ "call": "unknown-lots-settle", "subjects": subjects, "answer": answer, "lots": lots })
+}
+
+#[track_caller]
+pub(super) fn settle(app: &App, subjects: &Value, answer: &str, lots: &[&str]) {
+    let expected = json!({ "settled": subjects.as_array().unwrap().len(), "problems": [] });
+    assert_eq!(call_ok(app, settling(app, subjects, answer, lots)), expected);
+}
+
+#[test]
+fn lines_sent_ahead_and_collected_orders_are_recalled_and_booked_on_their_lot() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    import_orders(app, &format!("{AHEAD}\n{COLLECTED}"), 1);
+    let orders = json!([order(app, "#1"), order(app, "#2")]);
+    firm.call(json!({ "call": "parcels-ship", "orders": orders }));
+    assert_eq!(lamps(app), json!([100, 5, 5]));
+    let recall = start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    let reached = || {
+        let reply = firm.call(json!({ "call": "parcels-recall", "id": recall }));
+        json!([reply["orders"], reply["untraced"]])
+    };
+    assert_eq!(reached(), json!([2, 2]));
+
+    assert_eq!(
+        call_error_code(app, settling(app, &orders, "named", &["CABLE-1"])),
+        "unknown-lots.not-held"
+    );
+    settle(app, &orders, "named", &["LAMP-1"]);
+    assert_eq!(firm.call(settling(app, &orders, "named", &["LAMP-1"]))["settled"], 0);
+    import_orders(app, &format!("{AHEAD}\n{COLLECTED}"), 1);
+    assert_eq!(lamps(app), json!([95, 0, null]));
+    assert_eq!(reached(), json!([2, 0]));
+
+    let entry = json!({ "lines": [{ "line": 0, "quantity": 1 }] });
+    firm.call(json!({ "call": "parcel-return", "order": "#1", "entry": entry, "booked": 0 }));
+    let counts = firm.call(json!({ "call": "parcel", "order": orders[0] }))["counts"].take();
+    assert_eq!(
+        [&counts[0]["elsewhere"], &counts[0]["returned"], &counts[1]["here"]],
+        [2, 1, 1]
+    );
+    let holder = firm.call(json!({ "call": "recall-case", "id": recall }))["holdings"]["customers"][0].take();
+    assert_eq!(holder["name"]["en"], "Consumers of Luma Home");
+    assert_eq!(
+        [
+            &holder["amounts"][0]["affected"]["value"],
+            &holder["amounts"][0]["recovered"]["value"]
+        ],
+        [5, 1]
+    );
+    assert_equals_rebuilt(app);
+}
+
+#[test]
+fn what_a_later_lot_or_count_reflects_is_not_deducted_again() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    let old = COLLECTED.replace("#2", "#9").replace("DAY", "2025-03-01");
+    import_orders(app, &format!("{AHEAD}\n{COLLECTED}\n{old}"), 2);
+    assert_eq!(lamps(app), json!([100, 5, 8]));
+    assert_eq!(
+        firm.call(settling(app, &json!([order(app, "#9")]), "named", &["LAMP-1"]))["settled"],
+        0
+    );
+    let orders = json!([order(app, "#1"), order(app, "#2")]);
+    settle(app, &orders, "deducted", &[]);
+    assert_eq!(lamps(app), json!([100, 0, 8]));
+    settle(app, &orders, "not-deducted", &[]);
+    assert_eq!(lamps(app), json!([100, 5, 8]));
+
+    let lines = json!([{ "lot": firm.subject("lot", "LAMP-1"), "quantity": pieces(95) }]);
+    let review = firm.call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    assert_eq!(lamps(app), json!([95, 0, 8]));
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    settle(app, &orders, "named", &["LAMP-1"]);
+    assert_eq!(lamps(app), json!([95, 0, 3]));
+}
+
+#[test]
+fn a_line_that_an_earlier_version_left_out_may_have_been_sent() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    import_orders(app, AHEAD, 1);
+    let subject = order(app, "#1");
+    let mut stored = firm.read(&subject).sale;
+    stored.sent_ahead = None;
+    firm.sign(vec![consumers::annotate(
+        &subject,
+        [(SALE_FIELD.to_owned(), json!(stored))].into(),
+    )]);
+    assert_eq!(lamps(app), json!([100, 0, 2]));
+    import_orders(app, AHEAD, 1);
+    assert_eq!(lamps(app), json!([100, 2, 2]));
+    settle(app, &json!([subject]), "stayed", &[]);
+    firm.call(json!({ "call": "parcels-ship", "orders": [subject] }));
+    assert_eq!(lamps(app), json!([98, 0, null]));
+}
