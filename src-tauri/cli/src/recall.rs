@@ -256,6 +256,10 @@ fn print_impact(context: &CliContext, impact: &RecallImpact) {
         context.print("impact.lot-line", &values);
     }
     impact.holders.iter().for_each(|holder| print_holder(context, holder));
+    if let Some(holders) = &impact.possible_holders {
+        outln!("\n{}", context.translate("unknown-lots.possible-holders", &[]));
+        holders.iter().for_each(|holder| print_holder(context, holder));
+    }
     for gap in &impact.gaps {
         outln!(
             "\n{}",

@@ -144,7 +144,7 @@ fn append(reply: &mut Value, other: &Value, list: &str) {
 }
 
 /// Prints a reply with its summary, and returns the exit code. `hint` names the flag that resolves problems.
-fn report(
+pub(super) fn report(
     context: &CliContext,
     reply: &Value,
     as_json: bool,

@@ -3,6 +3,7 @@
 mod after_sale;
 mod batch;
 mod declare;
+mod lots;
 mod orders;
 mod page;
 mod papers;
@@ -47,6 +48,8 @@ pub(super) enum ParcelsCommand {
     Ship(batch::ShipArgs),
     /// Take back parcels that have not left, which puts their goods back into stock.
     Unship(batch::UnshipArgs),
+    /// List what was shipped with its lot unknown, to consumers or firms, or name the lot.
+    Lots(lots::LotsArgs),
     /// Move some goods of an unshipped order into a parcel of their own.
     #[command(mut_arg("line", |flag| flag.required(true)))]
     Split(batch::FurtherArgs),
@@ -104,6 +107,7 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::Pages(args) => page::pages(context, args),
         ParcelsCommand::Print(args) => papers::print(context, args),
         ParcelsCommand::Declare(args) => declare::run(context, args),
+        ParcelsCommand::Lots(args) => lots::run(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
         ParcelsCommand::Status(args) => import(context, args),
         ParcelsCommand::Track(args) => tracking::track(context, args),
