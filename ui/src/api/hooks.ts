@@ -60,6 +60,8 @@ const LEDGER_CALLS = [
   "shops",
   "parcel",
   "parcels-list",
+  "unknown-lots",
+  "unknown-lots-total",
   "price-lists",
   "record",
   "consequences",

@@ -7,11 +7,13 @@ import { routeUrl } from "../../shared/route";
 
 const ParcelsPage = lazyComponent(async () => (await import("./orders/Page")).ParcelsPage);
 const ShopsPage = lazyComponent(async () => (await import("./orders/Shops")).ShopsPage);
+const UnknownLotsPage = lazyComponent(async () => (await import("./unknown-lots/Page")).UnknownLotsPage);
 export const ParcelDetail = lazyComponent(async () => (await import("./orders/Detail")).ParcelDetail);
 
 export const parcels = {
   pages: {
     parcels: () => createElement(ParcelsPage),
+    "parcels/lots": () => createElement(UnknownLotsPage),
     "parcels/shops": () => createElement(ShopsPage),
   },
   nav: { name: "parcels", path: ["parcels"], icon: IconPackage },

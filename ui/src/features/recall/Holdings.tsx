@@ -14,6 +14,7 @@ import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
+import { PossibleHolders } from "./PossibleHolders";
 import { type IncludeLots, isUncertainLot, UncertainLots } from "./UncertainLots";
 import "./recall.css";
 
@@ -143,7 +144,8 @@ export function Holders({
   const { own, customers, gaps, lots } = holdings;
   const uncertain = <UncertainLots gaps={gaps} onInclude={onInclude} />;
   if (lots.length === 0 && gaps.some(isUncertainLot)) return uncertain;
-  if (lots.length === 0) return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
+  if (lots.length === 0 && !holdings.possible_holders)
+    return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
   const figures = ["recall.affected", "recall.recovered"];
   const labels = [
     "recall.held-by",
@@ -159,7 +161,8 @@ export function Holders({
         .map(({ code, subject, number }) => (
           <Warning key={code + subject}>{t(`impact.gap.${code}`, { number })}</Warning>
         ))}
-      {customers.length === 0 && <Hint>{t("recall.no-customer")}</Hint>}
+      <PossibleHolders holders={holdings.possible_holders} />
+      {customers.length === 0 && !holdings.possible_holders && <Hint>{t("recall.no-customer")}</Hint>}
       {holders.length > 0 && (
         <table className="sr-recall-table" data-testid="recall-holders">
           <Head labels={labels} figures={figures} />

@@ -76,7 +76,9 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
   const { t } = useLocale();
   const { id, review, holdings } = props.prepared;
   const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
-  const hasConsumers = holdings.customers.some((holder) => holder.is_shop);
+  const hasConsumers =
+    holdings.customers.some((holder) => holder.is_shop) ||
+    Boolean(holdings.possible_holders?.some(({ id }) => id.includes(":webshop.")));
   const [savesMailing, setSavesMailing] = useState(hasConsumers);
   const query = savesMailing ? { save: "mailing" } : undefined;
   const summary = (

@@ -24,6 +24,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "move-stopped": routeUrl(["network", "move"]),
   "move-waits": routeUrl(["network", "move"]),
   incomplete: routeUrl(["settings"]),
+  "lot-unknown": routeUrl(["parcels", "lots"]),
   "parcels-stuck": routeUrl(["parcels"], { status: "stuck" }),
   "parcels-exception": routeUrl(["parcels"], { status: "exception" }),
   "parcels-unwanted": routeUrl(["parcels"], { status: "unwanted" }),

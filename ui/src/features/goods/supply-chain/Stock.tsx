@@ -11,6 +11,7 @@ import { Pager } from "../../../shared/Pager";
 import { navigate, recordUrl, routeUrl, subjectUrl } from "../../../shared/route";
 import { saveFile } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
+import { UnknownLots } from "./UnknownLots";
 import "./stock.css";
 
 export const STOCK_PAGE_SIZE = 20;
@@ -109,6 +110,7 @@ export function StockSection({ subject }: { subject: string }) {
   return (
     <Section title={t("stock.title")} id="stock">
       <OnHand subject={subject} />
+      {withLot && <UnknownLots product={subject} />}
       <ButtonRow>
         {(locked ? [] : isEmpty ? ["count"] : ["count", "scrap"]).map((reason) => (
           <SecondaryButton key={reason} onClick={() => enter(reason)} data-testid={`stock-${reason}`}>

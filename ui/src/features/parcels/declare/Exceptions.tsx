@@ -5,10 +5,11 @@ import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
 import type { ParcelCause, ParcelException } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
+import { Banner, Link, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { routeUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { extension as batch } from "../batch/extension";
 import { EditNumbers, Numbers } from "../batch/Numbers";
@@ -136,8 +137,9 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
               {t("parcel-customs.correct")}
             </SecondaryButton>
           )}
+          {cause === "lot-unknown" && <Link href={routeUrl(["parcels", "lots"])}>{t("unknown-lots.open")}</Link>}
           {cause === "above-limit" && <FullButton />}
-          {isBlocking && cause !== "not-shipped" && (
+          {isBlocking && cause !== "not-shipped" && cause !== "lot-unknown" && (
             // The broker's sheet needs the details too.
             <LeaveButton {...{ orders, border }} disabled={orders.some((order) => lacking.has(order))} />
           )}

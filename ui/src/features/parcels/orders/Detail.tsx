@@ -1,7 +1,7 @@
 // The page of a consumer's order: recipient, goods and amounts, and the sections of the other folders.
 
 import { useState } from "react";
-import type { ConsumerOrder, ParcelMark, ShopSale } from "../../../api/generated";
+import type { ConsumerOrder, ParcelMark, ParcelSheet, ShopLineCount, ShopSale } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import {
   Banner,
@@ -15,11 +15,12 @@ import {
   Section,
   StateRow,
   Subline,
+  Warning,
 } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
-import { subjectUrl } from "../../../shared/route";
+import { routeUrl, subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../../shared/Unlock";
@@ -35,7 +36,36 @@ const marksOf = ({ sale, shipment, stage }: ConsumerOrder): Record<ParcelMark, b
   reopened: sale.is_on_hold || sale.is_cancelled || sale.is_shipped_elsewhere,
 });
 
-function Amounts({ sale }: { sale: ShopSale }) {
+const FATES = ["open", "here", "split_off", "elsewhere", "refunded", "returned"] as const;
+
+/** What became of a line's pieces, unless they simply go into the parcel. */
+function Fates({ count }: { count: ShopLineCount | undefined }) {
+  const { t } = useLocale();
+  if (!count || (count.open + count.here === count.sold && count.returned === 0)) return null;
+  const fates = FATES.map((fate) => count[fate] > 0 && t(`parcels.line.${fate}`, { number: count[fate] }));
+  return <Subline>{joinParts(...fates)}</Subline>;
+}
+
+function OtherShipments({ sheet, number }: { sheet: ParcelSheet; number: string }) {
+  const { t } = useLocale();
+  return (
+    <>
+      {sheet.is_lot_unknown && (
+        <Warning>
+          {t("unknown-lots.parcel")}{" "}
+          <Link href={routeUrl(["parcels", "lots"], { number })}>{t("unknown-lots.open")}</Link>
+        </Warning>
+      )}
+      {sheet.shipments?.map(([shipment, number]) => (
+        <Subline key={shipment}>
+          <Link href={subjectUrl(shipment)}>{t("parcels.order.other-shipment", { number })}</Link>
+        </Subline>
+      ))}
+    </>
+  );
+}
+
+function Amounts({ sale, counts = [] }: { sale: ShopSale; counts?: ShopLineCount[] }) {
   const { t, f } = useLocale();
   const money = (amount: number) => f.money({ amount, currency: sale.currency });
   const sums = { ...sale.amounts, refunded: Math.max(sale.refunded_here, sale.refunded_in_shop) };
@@ -48,9 +78,10 @@ function Amounts({ sale }: { sale: ShopSale }) {
         {sale.lines.map(({ product, quantity, sku, title, net }, at) => (
           <tr key={at}>
             <th scope="row">
-              {quantity} ×{" "}
+              {counts[at]?.sold ?? quantity} ×{" "}
               {product ? <Link href={subjectUrl(product)}>{joinParts(sku, title)}</Link> : joinParts(sku, title)}
-              {!product && <Subline>{t("parcels.order.not-shipped")}</Subline>}
+              {!product && !counts[at]?.elsewhere && <Subline>{t("parcels.order.not-shipped")}</Subline>}
+              <Fates count={counts[at]} />
             </th>
             <td>{money(net)}</td>
           </tr>
@@ -130,9 +161,10 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
         )}
         <Conflicts order={order} />
         <OrderFacts order={order} />
+        <OtherShipments sheet={sheet.data} number={row.number} />
       </DetailTop>
       <Section title={t("parcels.field.goods")}>
-        <Amounts sale={order.sale} />
+        <Amounts sale={order.sale} counts={sheet.data.counts} />
       </Section>
       {EXTENSIONS.map(({ rank, OrderSection }) => OrderSection && <OrderSection key={rank} order={row.subject} />)}
       {edited === row.subject && <EditDialog sheet={sheet.data} onClose={() => setEdited(undefined)} />}

@@ -1,0 +1,19 @@
+// Says how much of a product's stock has left with its lot unknown.
+
+import { useCall } from "../../../api/hooks";
+import { Link, Warning } from "../../../components/Blocks";
+import { QueryError } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { routeUrl } from "../../../shared/route";
+
+export function UnknownLots({ product }: { product: string }) {
+  const { t, f } = useLocale();
+  const asked = useCall({ call: "unknown-lots-total", product });
+  if (!asked.data?.value) return <QueryError query={asked} />;
+  return (
+    <Warning>
+      {t("unknown-lots.in-stock", { quantity: f.quantity(asked.data) })}{" "}
+      <Link href={routeUrl(["parcels", "lots"], { product })}>{t("unknown-lots.open")}</Link>
+    </Warning>
+  );
+}
