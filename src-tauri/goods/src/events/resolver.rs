@@ -120,7 +120,7 @@ impl<'a> Resolver<'a> {
             Some(index) => index,
             closed => closed.insert(LotIndex::open(self.pending.workspace)?),
         };
-        for lot in index.own_lots(&name.number)? {
+        for lot in index.own_lots(&name.number, None)? {
             let links = self
                 .pending
                 .try_state(&lot)?

@@ -1,7 +1,6 @@
 //! Lets several products have a lot of the same number.
 //!
-//! The rules know a lot by its firm and number, so a later one is stored as `261214 (PC-200)`. Wherever its product is
-//! named beside it, as on labels and packing lists, it goes by `261214`.
+//! The rules know a lot by its firm and number, so a later one is stored as `261214 (PC-200)`. It goes by `261214`.
 
 use crate::serials::query::product_of;
 use base::error::Result;
@@ -21,11 +20,6 @@ pub fn plain_number(lot: &Subject, product: &str) -> String {
         .strip_suffix(&qualified_number("", product))
         .unwrap_or(&number)
         .to_owned()
-}
-
-/// Whether a lot of `product` has this number, in either form.
-pub fn has_number(lot: &Subject, product: &Subject, number: &str) -> bool {
-    number_of(lot) == number || plain_number(lot, &number_of(product)) == number
 }
 
 /// The product of our lot with this stored number, unless there is none or it is void.

@@ -4,7 +4,7 @@ mod from_stock;
 
 use super::counts::Stock;
 use super::expiry;
-use super::lot_numbers::stored_number;
+use super::lot_identity::entered_lot;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
@@ -73,10 +73,8 @@ pub(crate) fn review_lot(
     attached: Vec<String>,
     expires: Option<&str>,
 ) -> Result<Review> {
-    let lot = &LotMade {
-        number: stored_number(workspace, &lot.product, &lot.number, false)?,
-        ..lot.clone()
-    };
+    let (number, numbering) = entered_lot(workspace, lot)?;
+    let lot = &LotMade { number, ..lot.clone() };
     let mut batch = Batch {
         workspace,
         lot,
@@ -115,6 +113,7 @@ pub(crate) fn review_lot(
             "difference": difference });
         batch.add("supply-chain.processed.1", body)?;
     }
+    batch.changes.extend(numbering);
     if let Some(typed) = expires {
         let subject = batch.own("lot", &lot.number)?;
         batch

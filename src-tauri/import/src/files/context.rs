@@ -18,6 +18,7 @@ use formats::spelling::spelling_key;
 use formats::units::Measure;
 use formats::values::Decimal;
 use formats::{countries, places, table};
+use goods::supply_chain::lot_identity::LotIndex;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
@@ -86,6 +87,8 @@ pub(super) struct Context<'a> {
     pub(super) namesakes: BTreeSet<(&'static str, String)>,
     /// The products that the file has so far given a lot of each number.
     pub(super) lots: BTreeMap<String, BTreeSet<Subject>>,
+    /// Opened for the first row of a lot.
+    pub(super) lot_index: Option<LotIndex<'a>>,
     pub(super) packed: SignedFigures,
     products: Vec<Product>,
     /// Positions in `products` by rank and key; see [`product_keys`].
@@ -147,6 +150,7 @@ impl<'a> Context<'a> {
             may_amend_partners: completion::may_amend(workspace)?,
             namesakes: BTreeSet::new(),
             lots: BTreeMap::new(),
+            lot_index: None,
             packed: SignedFigures::default(),
             products,
             product_index,

@@ -16,6 +16,7 @@ use formats::answers::Question;
 use formats::cell_value::{self, ImportValue};
 use formats::{dates, zones};
 use goods::supply_chain::expiry;
+use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::lot_numbers::stored_number;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
@@ -24,6 +25,7 @@ use systems::parties::records::Role;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::LotView;
+use trade::packing::query::catalogue::plus;
 use workspace::notes::note_change;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -52,7 +54,10 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         return Ok(None);
     };
     let number = choose_number(context, group.first(), &written, &product, &quantity)?;
-    let stored = stored_lot(context, &number)?;
+    let stored = match stored_deliveries(context, &written, &product, &quantity)? {
+        None => stored_lot(context, &number)?,
+        found => found,
+    };
     let maker = read_maker(context, group.stating("maker"), origin.as_deref(), stored.as_ref())?;
     let best_before = read_best_before(group.stating("best_before"));
     if group.has_errors() {
@@ -60,9 +65,9 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     }
     if let Some(stored) = stored {
         let row = group.first();
-        let differences = other_goods(context, row.line, &number, &stored, &product, &quantity)?;
+        let differences = other_goods(context, row.line, &written, &stored, &product, &quantity)?;
         if !differences.is_empty() {
-            context.report_differences(row, &number, differences);
+            context.report_differences(row, &written, differences);
             return Ok(None);
         }
         let kept = other_values(context, &stored, day, place, origin, maker);
@@ -99,6 +104,33 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         build: Some(build(context, lot, best_before)),
         ..Document::default()
     }))
+}
+
+/// The lot that has this carton number: the delivery of this quantity, or else the first with the quantity of all.
+fn stored_deliveries(
+    context: &mut Context<'_>,
+    written: &str,
+    product: &Product,
+    quantity: &Quantity,
+) -> Result<Option<LotView>> {
+    let index = match &mut context.lot_index {
+        Some(index) => index,
+        closed => closed.insert(LotIndex::open(context.workspace)?),
+    };
+    let mut joined: Option<LotView> = None;
+    for lot in index.own_lots(written, Some(&product.subject))? {
+        let Some(delivery) = stored_lot(context, &names::number_of(&lot))? else {
+            continue;
+        };
+        if delivery.made.millionths_in(quantity.unit) == quantity.millionths_in(quantity.unit) {
+            return Ok(Some(delivery));
+        }
+        match &mut joined {
+            Some(first) => first.made = plus(&first.made, &delivery.made),
+            None => joined = Some(delivery),
+        }
+    }
+    Ok(joined)
 }
 
 fn row_values(of_lot: &FieldValues, parts: &[Option<Quantity>]) -> Vec<FieldValues> {

@@ -183,6 +183,31 @@ fn each_product_has_its_lot_of_a_number_and_bins_are_added_up() {
 }
 
 #[test]
+fn a_renumbered_lot_is_imported_once_and_packed_by_its_new_number() {
+    let folder = TestFolder::new();
+    let app = with_goods(&folder);
+    let file =
+        |number: &str| format!("Lot number,Item code,Quantity,Production date\n{number},DV-100,500,2024-12-14\n");
+    assert_accepted(&run(&app, "lots", &file("TYPO"), json!({})), 1);
+    let correction =
+        json!({ "call": "review-lot-correction", "lot": own(&app, "lot", "TYPO"), "details": { "number": "L-7" } });
+    let review = call_ok(&app, correction);
+    call_ok(
+        &app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    for number in ["TYPO", "L-7"] {
+        assert_repeat_changes_nothing(&app, "lots", &file(number), &json!({}));
+    }
+    let orders = "Order No,Customer,SKU,Qty,Incoterm\nA,Weber,DV-100,10,FOB Ningbo\n";
+    assert_accepted(&run(&app, "orders", orders, json!({})), 1);
+    let packing = "Order No,SKU,Cartons,Qty,Lot,Destination\nA,DV-100,1,10,L-7,Hamburg\n";
+    assert_accepted(&run(&app, "packing", packing, json!({})), 1);
+    assert_repeat_changes_nothing(&app, "packing", packing, &json!({}));
+    assert_eq!(view(&app, "lot", "TYPO")["left"]["value"], 490);
+}
+
+#[test]
 fn products_without_units_are_pieces_unless_they_are_stored() {
     let folder = TestFolder::new();
     let app = with_goods(&folder);

@@ -14,7 +14,7 @@ use systems::supply_chain::records::Corrected;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
-use workspace::query::names::{display_name, number_of};
+use workspace::query::names::display_name;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
 use workspace::signing::correction::Correction;
@@ -158,7 +158,8 @@ fn recall_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec
         .flat_map(goods_of)
     {
         if !direct_recalls(workspace, &goods)?.is_empty() {
-            warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number_of(&goods)));
+            let number = carton_number(&PendingView::new(workspace), &goods)?;
+            warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number));
         }
     }
     Ok(warnings)

@@ -1,8 +1,7 @@
 //! Finds the lots that a person means by a number.
 
 use super::index::{LotIndex, SEARCH_INDEX};
-use super::numbers::{NewDelivery, carton_number, has_number, new_delivery};
-use super::replaced::is_void;
+use super::numbers::{carton_number, has_number, new_delivery};
 use crate::supply_chain::lot_numbers::stored_number;
 use crate::supply_chain::lot_records::LotRecords;
 use base::convert::parse_subject;
@@ -10,6 +9,7 @@ use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
+use systems::State;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::Row;
@@ -17,17 +17,22 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
+use workspace::records::details::Change;
 
 impl LotIndex<'_> {
-    /// Our lots that go by this number now, the one that is stored under it first.
-    pub fn own_lots(&self, number: &str) -> Result<Vec<Subject>> {
+    /// Our lots, of one product or any, that go by this number now, the one that is stored under it first.
+    pub fn own_lots(&self, number: &str, product: Option<&Subject>) -> Result<Vec<Subject>> {
         let pending = &self.pending;
         let us = pending.workspace.party();
         let stored = Subject::owned("lot", &us, number).ok();
         let mut found = Vec::new();
         for lot in stored.into_iter().chain(self.numbered(number)?) {
-            let stands = lot.owner() == Some(us) && pending.signed_state(&lot)?.is_some() && !is_void(pending, &lot)?;
-            if stands && has_number(pending, &lot, number)? {
+            let state = pending.signed_state(&lot)?;
+            let Some(State::Lot(state)) = state.as_deref() else {
+                continue;
+            };
+            let is_of_product = product.is_none_or(|product| state.links.contains(product));
+            if lot.owner() == Some(us) && !state.void && is_of_product && has_number(pending, &lot, number)? {
                 found.push(lot);
             }
         }
@@ -41,32 +46,33 @@ pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subjec
     if text.parse::<Subject>().is_ok() {
         return Ok(stored);
     }
-    Ok(LotIndex::open(workspace)?.own_lots(text)?.into_iter().next().or(stored))
+    Ok(LotIndex::open(workspace)?
+        .own_lots(text, None)?
+        .into_iter()
+        .next()
+        .or(stored))
 }
 
-/// Where a lot that a person enters is stored, if other goods of its product have the subject: a lot that has been
-/// renumbered, or another supplier's. The same lot gets none, so that the rules refuse a double entry.
-pub fn beside_namesake(workspace: &Workspace, lot: &LotMade) -> Result<Option<NewDelivery>> {
-    let pending = PendingView::new(workspace);
-    let stored = stored_number(workspace, &lot.product, &lot.number, false)?;
-    let Ok(holder) = Subject::owned("lot", &workspace.party(), &stored) else {
-        return Ok(None);
-    };
-    if pending.signed_state(&holder)?.is_none() || is_void(&pending, &holder)? {
-        return Ok(None);
-    }
+/// The stored number for a lot that a person enters, and the records to sign after its making. If that lot exists, the
+/// number is its own, so that the rules refuse the double entry. Another supplier's, or a renumbered one, is another lot.
+pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(String, Vec<Change>)> {
+    let index = LotIndex::open(workspace)?;
     let resolve = |maker: Option<PartyRef>| maker.map(|maker| names::resolve(workspace, &maker)).transpose();
     let maker = resolve(lot.maker.clone())?;
-    for other in LotIndex::open(workspace)?.own_lots(&lot.number)? {
-        let is_same_product = pending
-            .signed_state(&other)?
-            .is_some_and(|state| state.links().contains(&lot.product));
-        let known = resolve(LotRecords::read(&pending, &other)?.and_then(|records| records.maker))?;
-        if is_same_product && (known == maker || known.is_none() || maker.is_none()) {
-            return Ok(None);
+    for other in index.own_lots(&lot.number, Some(&lot.product))? {
+        let known = resolve(LotRecords::read(&index.pending, &other)?.and_then(|records| records.maker))?;
+        if known == maker || known.is_none() || maker.is_none() {
+            return Ok((names::number_of(&other), Vec::new()));
         }
     }
-    new_delivery(workspace, &lot.product, &lot.number, &mut BTreeSet::new()).map(Some)
+    let stored = stored_number(workspace, &lot.product, &lot.number, false)?;
+    if let Ok(holder) = Subject::owned("lot", &workspace.party(), &stored)
+        && workspace.pending_state(&holder)?.is_some()
+    {
+        let delivery = new_delivery(workspace, &lot.product, &lot.number, &mut BTreeSet::new())?;
+        return Ok((delivery.number, delivery.changes));
+    }
+    Ok((stored, Vec::new()))
 }
 
 /// Lets a query of lots that has a text or numbers find carton numbers too, present and former.
