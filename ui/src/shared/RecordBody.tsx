@@ -19,6 +19,7 @@ import type {
 import { useCall } from "../api/hooks";
 import { Digits, Facts, Link, Mono, Subline } from "../components/Blocks";
 import { cartonMembers } from "./cartonNumbers";
+import { noteText } from "./findings";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
@@ -155,6 +156,7 @@ function TextValue({
 }) {
   const { t, i18n } = useTranslation();
   const { f } = useLocale();
+  if ((name === "note" || name === "remark") && noteText(t, text) !== text) return <>{noteText(t, text)}</>;
   if (name === "key" || name === "node") return <Mono>{text}</Mono>;
   // Show the full key, since a user who votes on or links a company must compare all of it.
   if (name === "party" && text.startsWith("did:key:"))

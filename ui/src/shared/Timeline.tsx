@@ -8,6 +8,7 @@ import { AmendmentChanges } from "./AmendmentChanges";
 import { clockGap } from "./clock";
 import { CorrectEntry } from "./correction/CorrectButton";
 import { SubjectConflicts } from "./EditConflict";
+import { noteText } from "./findings";
 import { joinParts, shortId, type useFormats, useLocale } from "./format";
 import { placeOfTime, useTimeZone } from "./LocalTime";
 import { NotesSection } from "./Notes";
@@ -45,7 +46,7 @@ function summariseEntry(entry: TimelineEntry, f: ReturnType<typeof useFormats>, 
     entry.payload.kind === "supply-chain.adjusted.1" && f.quantity(entry.payload.body.change),
     quantity && f.quantity(quantity),
     money && f.money(money),
-    typeof note === "string" ? note : null,
+    typeof note === "string" ? noteText(t, note) : null,
   );
 }
 

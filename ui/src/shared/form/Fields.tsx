@@ -7,6 +7,7 @@ import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
 import { FieldError, RemoveButton } from "../controls";
+import { noteText } from "../findings";
 import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, buildPayload } from "../payload";
@@ -124,7 +125,7 @@ function RecordField({
   }
   const data = candidates.map((r) => ({
     value: r.id,
-    label: joinParts(t(`kinds.${r.kind}`, r.kind), r.note),
+    label: joinParts(t(`kinds.${r.kind}`, r.kind), r.note && noteText(t, r.note)),
   }));
   return (
     <SearchSelect

@@ -4,6 +4,7 @@ import { Button } from "@mantine/core";
 import type { HomeEntry, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EditConflict } from "../../../shared/EditConflict";
+import { noteText } from "../../../shared/findings";
 import { formPageUrl } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
 import { ResetButton } from "../../../shared/ResetDamaged";
@@ -99,6 +100,7 @@ export function useEntryText(): (entry: HomeEntry) => string {
     return t([`home.entries.${code}`, "home.entries.other"], {
       number: entry.row?.number ?? "",
       ...values,
+      ...(values.note && { note: noteText(t, values.note) }),
       // Plural selection needs the count as a number, not as text.
       ...(values.count && { count: Number(values.count) }),
       ...(code === "conformity-ending" && { day: f.date(values.day) }),

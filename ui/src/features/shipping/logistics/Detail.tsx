@@ -22,6 +22,7 @@ import { ConformityWarning } from "../../../shared/Conformity";
 import { ConversationSection } from "../../../shared/Conversation";
 import { ProofLink } from "../../../shared/controls";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
+import { noteText } from "../../../shared/findings";
 import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { useTimeZone } from "../../../shared/LocalTime";
 import { FilingWarning } from "../../../shared/OutdatedFiling";
@@ -70,11 +71,12 @@ function ExceptionBanner({ exception, place }: { exception: ExceptionView; place
   const { t, f } = useLocale();
   const zone = useTimeZone(place);
   const marks = exception.packages.length > 0 && t("shipments.marked", { marks: exception.packages.join(", ") });
+  const note = noteText(t, exception.note);
   // "Other" says less than the note, as for surplus packages.
   const isUnnamed = exception.code === "other" && exception.note !== "";
   return (
-    <Banner tone="late" id="exception-banner" title={isUnnamed ? exception.note : t(`values.code.${exception.code}`)}>
-      {!isUnnamed && exception.note}
+    <Banner tone="late" id="exception-banner" title={isUnnamed ? note : t(`values.code.${exception.code}`)}>
+      {!isUnnamed && note}
       <div>
         {joinParts(marks, place && f.town(place), f.when(exception.at, zone))} <ProofLink record={exception.record} />{" "}
         <CorrectOwn {...exception} />
