@@ -40,10 +40,14 @@ const LAST_CURRENCY_KEY = "sealroad-currency";
 /** An importer buys in one currency and sells in another. */
 const PURCHASE_CURRENCY_KEY = `${LAST_CURRENCY_KEY}.purchase`;
 
+/** The currency in which firms of one country trade with each other. */
+export const nationalCurrency = (country: string | undefined): string | undefined =>
+  CURRENCY_BY_COUNTRY.get(country ?? "");
+
 /** The currency last used on this machine, otherwise that of the company's country. */
 export function preferredCurrency(country: string | undefined, buys = false): string {
   const last = (buys && localStorage.getItem(PURCHASE_CURRENCY_KEY)) || localStorage.getItem(LAST_CURRENCY_KEY);
-  return last && CURRENCIES.includes(last) ? last : (CURRENCY_BY_COUNTRY.get(country ?? "") ?? "USD");
+  return last && CURRENCIES.includes(last) ? last : (nationalCurrency(country) ?? "USD");
 }
 export const rememberCurrency = (currency: string, buys = false): void =>
   localStorage.setItem(buys ? PURCHASE_CURRENCY_KEY : LAST_CURRENCY_KEY, currency);

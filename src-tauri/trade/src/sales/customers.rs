@@ -58,7 +58,9 @@ pub(crate) fn order_draft(
     let survivor = party
         .map(|party| met::successor(workspace, party, is_sale(purpose)))
         .transpose()?;
+    let supplier = party.filter(|_| !is_sale(purpose));
     Ok(OrderDraft {
+        is_domestic_supplier: supplier.map(|firm| is_domestic(workspace, firm)).transpose()?,
         survivor: survivor.filter(|survivor| Some(survivor) != party),
         number: numbering::next_number(workspace, "order", number_prefix(purpose))?,
         price_list,

@@ -447,6 +447,10 @@ pub struct ListPrice {
 /// What prefills a new quotation or order.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct OrderDraft {
+    /// Of a purchase: whether the supplier is in our country.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_domestic_supplier: Option<bool>,
     /// Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -80,7 +80,9 @@ function valuesFromOrder(from: FormContext): FormValues {
   const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
   const { place, incoterm = "" } = view.delivery ?? {};
   const namesOrigin = ["EXW", "FCA", "FAS", "FOB"].includes(incoterm);
-  const mode = ["FAS", "FOB", "CFR", "CIF"].includes(incoterm) ? "vessel" : "rail";
+  const countryOf = (firm: string) => (firm === from.me ? from.country : from.detail?.names[firm]?.country);
+  const overland = countryOf(buyer) && countryOf(buyer) === countryOf(seller) ? "truck" : "rail";
+  const mode = ["FAS", "FOB", "CFR", "CIF"].includes(incoterm) ? "vessel" : overland;
   return {
     orders: [view.subject],
     consignor: isReturn ? buyer : seller,

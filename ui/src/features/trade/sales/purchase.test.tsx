@@ -150,3 +150,10 @@ it.each([
   const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
   expect(plan?.start?.({ detail, me: ME } as never).legs).toEqual(legs);
 });
+
+it("proposes a truck for a domestic purchase", () => {
+  const detail = M.orderDetail(PURCHASE);
+  detail.names = { ...detail.names, [`partner:${ME}:S`]: { ...detail.row, country: "CN" } };
+  const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
+  expect(plan?.start?.({ detail, me: ME, country: "CN" } as never).legs).toMatchObject([{}, { mode: "truck" }]);
+});

@@ -9,7 +9,7 @@ import type { StoredDraft } from "../../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../../shared/form/spec";
 import { useCallForm } from "../../../../shared/form/useCallForm";
 import { idOf, useLocale } from "../../../../shared/format";
-import { rememberCurrency } from "../../../../shared/money";
+import { nationalCurrency, rememberCurrency } from "../../../../shared/money";
 import { useSession } from "../../../../shared/session";
 import { sanctionsWarnings } from "../../../../shared/signing";
 import { orderOf } from "../prefill";
@@ -94,13 +94,14 @@ function useUsualTerms(
 ) {
   const request = { call: "order-draft", purpose, party: party ? partyRef(party) : undefined } as const;
   const query = useCall(request);
+  const national = nationalCurrency(useSession().party_view?.profile.country);
   const draft = query.isFetching ? undefined : query.data;
   // A draft and a change keep what they have.
   const appliedFor = useRef(props.savedDraft || purpose === "change" ? (party ?? "") : null);
   useEffect(() => {
     if (!draft || appliedFor.current === (party ?? "")) return;
     appliedFor.current = party ?? "";
-    apply(usualValues(draft.usual, purpose, props.currency));
+    apply(usualValues(draft.usual, purpose, (draft.is_domestic_supplier && national) || props.currency));
   });
   return query.data;
 }
@@ -193,7 +194,7 @@ export function useOrderForm(props: OrderFormProps) {
         ? call({ call: "order-correction-review", input })
         : call({ call: "order-review", input }));
       if (reviewed.problems.length > 0) return reviewed.problems;
-      if (purpose !== "enquiry") rememberCurrency(values.currency, side === "seller");
+      if (purpose !== "enquiry" && !usual?.is_domestic_supplier) rememberCurrency(values.currency, side === "seller");
       if (sign && sanctionsWarnings(reviewed).length === 0) await sign(reviewed);
       else setReview(reviewed);
       return [];
