@@ -12,6 +12,7 @@ use workspace::hooks::system::BusinessSystem;
 pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parties::Parties,
     &supply_chain::SupplyChain,
+    &trade::purchases::GoodsReceipts,
     &supply_chain::corrections::GoodsCorrections,
     &supply_chain::late_entries::LateEntries,
     &trade::packing::Packings,
@@ -41,7 +42,6 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &alliance::Alliance,
     &parcels::page::derive::ParcelPages,
     &crate::export::partner_file::Advices,
-    &partner_files::receipt_lots::ReceiptLots,
     &partner_files::renumbering::Renumbering,
     &partner_files::members::derive::Twins,
     &partner_files::payables::Payables,

@@ -77,6 +77,7 @@ route!(
     trade::packing::calls,
     trade::papers::calls,
     trade::returns::calls,
+    trade::purchases::calls,
     trade::sales::calls,
     parcels::orders::calls,
     parcels::unknown_lots::calls,

@@ -1,15 +1,11 @@
 //! The calls of `exchange`.
 
-use super::receipt_lots::ReceiptStock;
 use super::types::{PartnerFileChoices, PartnerFileReport, Posting, SupplierInvoiceInput, SupplierInvoicePage};
 use base::convert::decode_base64;
 use base::error::Result;
-use serde_json::Value;
-use std::collections::BTreeMap;
-use systems::marketplace::records::Received;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::signing::types::{Review, SignResult};
+use workspace::signing::types::SignResult;
 
 calls!(
     /// Verify the file of a firm on another ledger, and say what it would change.
@@ -134,29 +130,5 @@ calls!(
     /// The code by which partners confirm that a file is from our firm.
     fn sender_code(workspace: &Workspace) -> Result<String> {
         Ok(super::file::sender_code(&workspace.node.network(), &workspace.party()))
-    }
-
-    /// Review a purchase's goods receipt. It delivers the supplier's shipment; one that came by file only if it is complete.
-    fn review_purchase_receipt(
-        workspace: &Workspace,
-        /// The body of `marketplace.received.1`.
-        receipt: Received,
-        /// Its private fields: name → value.
-        #[ts(optional, type = "Record<string, unknown>")]
-        private: Option<BTreeMap<String, Value>>,
-        /// How many packages came, if the shipment does not say.
-        #[ts(optional)]
-        packages: Option<u32>,
-        /// Books the accepted goods as new lots, unless the shipment has lots.
-        #[ts(optional)]
-        stock: Option<ReceiptStock>,
-    ) -> Result<Review> {
-        super::arrival::review(
-            workspace,
-            &receipt,
-            private.unwrap_or_default(),
-            packages,
-            stock.as_ref(),
-        )
     }
 );

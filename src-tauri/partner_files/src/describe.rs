@@ -134,7 +134,7 @@ fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEve
 }
 
 fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
-    let mut goods = super::contents::advised_goods(workspace, &Links::read(workspace, shipment)?)?;
+    let mut goods = super::contents::advised_goods(workspace, shipment)?;
     goods.push(shipment.clone());
     let open = recalls::collect_recalls(workspace, &goods)?;
     let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();

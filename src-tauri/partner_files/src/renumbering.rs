@@ -1,6 +1,5 @@
 //! Moves the links of a lot or shipment to the one that replaces it under a new number.
 
-use super::contents::advised_lots;
 use super::links::{Links, Target};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -8,6 +7,7 @@ use goods::supply_chain::inbound::ArrivesIn;
 use goods::supply_chain::suppliers::{Deliveries, foreign_key, own_subject};
 use ledger::{Hash, Subject};
 use systems::Payload;
+use trade::purchases::expected::advised_lots;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change};
@@ -88,7 +88,7 @@ fn move_shipment(workspace: &Workspace, old: &Subject, new: &Subject, mut links:
             &Target(new.clone()),
         )?);
     }
-    for lot in advised_lots(workspace, &links)? {
+    for lot in advised_lots(workspace, old)? {
         if details::read::<ArrivesIn>(workspace, &lot)?.is_some() {
             changes.push(details::change(workspace, &lot, &ArrivesIn(new.clone()))?);
         }

@@ -1,6 +1,5 @@
 //! Finds our lots by the serial numbers that suppliers' files state for them.
 
-use super::contents::advised_lots;
 use super::links::Links;
 use base::error::{Result, UserError};
 use formats::serial_ranges::run_contains;
@@ -8,6 +7,7 @@ use goods::serials::search::stem;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeMap;
+use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
@@ -16,9 +16,9 @@ const ADVISED_SERIALS: Role = Role::new("advised-serials", &["shipment"]);
 
 type Runs = Vec<(String, u32)>;
 
-/// Lists the serial numbers of the shipment with these links in the read model.
-pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
-    for lot in advised_lots(derivation.workspace, links)? {
+/// Lists the serial numbers of a shipment in the read model.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    for lot in advised_lots(derivation.workspace, derivation.subject)? {
         let (stated, mut by_stem) = (
             Links::read(derivation.workspace, &lot)?,
             BTreeMap::<String, Runs>::new(),

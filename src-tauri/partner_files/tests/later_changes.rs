@@ -242,7 +242,7 @@ fn a_full_receipt_on_the_purchase_delivers_its_shipment_once() {
         let receipt = json!({ "order": purchase, "shipment": inbound, "lines": lines, "at": at });
         buyer.call(json!({ "call": "review-purchase-receipt", "receipt": receipt, "private": { "note": "Gate 2" } }))
     };
-    assert!(review(90).to_string().contains("consequence.purchase-undelivered"));
+    assert!(review(90).to_string().contains("consequence.purchase-booked"));
     sign(buyer, &review(100));
     assert_eq!(sale.stock(), json!([100, null]));
     let delivery = open(buyer, inbound)["view"]["movements"]

@@ -1,6 +1,7 @@
 //! Firms on solo ledgers that trade by file.
 
 mod entered_invoices;
+mod goods_receipts;
 mod later_changes;
 mod meeting;
 mod purchases;

@@ -82,9 +82,11 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
     assert_eq!(purchase.stock(), 58);
     sign(buyer, &buyer.call(purchase.void(60)));
     assert_eq!(purchase.stock(), 4);
-    let review = buyer.call(purchase.void(6));
-    assert_eq!(review["correction"][0]["code"], "consequence.purchase-stays-delivered");
-    sign(buyer, &review);
+    sign(buyer, &buyer.call(purchase.void(6)));
+    assert_eq!(
+        open(buyer, &json!(buyer.subject("shipment", "IN-1")))["view"]["stage"],
+        "packed"
+    );
     assert_eq!(purchase.stock(), 0);
 
     sign(buyer, &purchase.review("IN-1", 62, None, &lots));
@@ -127,7 +129,7 @@ fn the_list_names_rejections_until_they_are_replaced() {
 }
 
 #[test]
-fn goods_that_only_a_recount_accepts_get_a_lot() {
+fn rejected_goods_have_a_lot_that_a_recount_adds_to() {
     let purchase = Purchase::new();
     let buyer = &purchase.buyer;
     sign(buyer, &purchase.review("IN-1", 2, None, &purchase.new_lots()));
@@ -135,7 +137,7 @@ fn goods_that_only_a_recount_accepts_get_a_lot() {
     sign(buyer, &purchase.review("IN-1", 20, Some(2), &Value::Null));
     assert_eq!(purchase.stock(), 18);
     assert_eq!(
-        open(buyer, &json!(buyer.subject("lot", "IN-1")))["view"]["origin"],
+        open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"]["origin"],
         "VN"
     );
 

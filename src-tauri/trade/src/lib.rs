@@ -17,5 +17,6 @@ pub mod marketplace;
 pub mod packing;
 pub mod papers;
 pub mod pricing;
+pub mod purchases;
 pub mod returns;
 pub mod sales;

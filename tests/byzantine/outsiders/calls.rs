@@ -41,7 +41,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     supplier-posting-add supplier-posting-remove \
     import-answers import-answer-forget feed-file \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
-    partner-mail-answer review-purchase-receipt \
+    partner-mail-answer review-purchase-receipt review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
     review-count-settlement review-processing \
@@ -253,6 +253,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "parcels-declare-preview", "orders": [subject], "mode": "again" }),
             json!({ "call": "paper-options", "subject": subject }),
             json!({ "call": "parcel", "order": subject }),
+            json!({ "call": "goods-receipt-draft", "order": subject }),
+            json!({ "call": "goods-receipts", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "supplier-invoices", "order": subject, "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "supplier-returnable", "order": subject }),

@@ -74,7 +74,7 @@ impl Details for ReceivedWith {
 }
 
 /// Every standing version of our details about a subject, oldest first.
-pub(super) fn versions<T: Details>(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<T>> {
+pub fn versions<T: Details>(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<T>> {
     let workspace = pending.workspace;
     let notes = notes_subject(&workspace.party(), about, false);
     let has_field = |record: &Record| record.commits().iter().any(|field| field.name == T::NAME);

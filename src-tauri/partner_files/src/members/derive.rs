@@ -1,6 +1,6 @@
 //! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
 
-use crate::contents::{advised_goods, fill_advised_quantities};
+use crate::contents::advised_goods;
 use crate::links::{Links, Target};
 use crate::serial_search;
 use base::error::{ErrorCode, Result};
@@ -14,7 +14,6 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::{FLAGGED, RECALLED};
-use workspace::query::view_types::View;
 use workspace::query::{names, parties, recalls, twins};
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
@@ -79,8 +78,8 @@ fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-fn holds_recalled(workspace: &Workspace, links: &Links) -> Result<bool> {
-    let ours = advised_goods(workspace, links)?;
+fn holds_recalled(workspace: &Workspace, shipment: &Subject, links: &Links) -> Result<bool> {
+    let ours = advised_goods(workspace, shipment)?;
     let is_stated = links.by.values().any(|link| link.recalled.is_some());
     Ok(is_stated || !recalls::collect_recalls(workspace, &ours)?.is_empty())
 }
@@ -96,10 +95,12 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
     let mut firms = sides(pending.try_state(subject)?.as_deref());
     if row.r#type == "shipment" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
-        if !row.recalled && if_here(holds_recalled(workspace, &links))? == Some(true) {
-            derivation.relate(FLAGGED, RECALLED);
+        if !links.by.is_empty() {
+            if !row.recalled && if_here(holds_recalled(workspace, subject, &links))? == Some(true) {
+                derivation.relate(FLAGGED, RECALLED);
+            }
+            if_here(serial_search::derive(derivation))?;
         }
-        if_here(serial_search::derive(derivation, &links))?;
         firms.extend(
             links
                 .by
@@ -137,10 +138,6 @@ impl BusinessSystem for Twins {
             "partner" => derive_partner(derivation),
             _ => derive_business(derivation),
         }
-    }
-
-    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
-        fill_advised_quantities(workspace, view)
     }
 
     fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {

@@ -4,7 +4,6 @@
 pub mod calls;
 mod count;
 mod expected;
-mod purchases;
 pub(crate) mod query;
 mod receipt;
 mod records;
@@ -24,9 +23,11 @@ use query::Repacking;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use systems::Payload;
+use systems::marketplace::records::Received;
+use systems::view::Stage;
 use types::{
-    CountChange, CountOf, CountSheet, ReceiptInput, ReceiptPreview, ReceivingPage, RepackedPallet, ScanAnswer,
-    SignedReceipt,
+    CountChange, CountOf, CountSheet, GoodsReceipt, ReceiptInput, ReceiptPreview, ReceivingPage, RepackedPallet,
+    ScanAnswer, SealFinding, SignedReceipt,
 };
 use workspace::attachments;
 use workspace::open_ledger::Workspace;
@@ -115,12 +116,34 @@ pub(crate) fn change(workspace: &Workspace, of: &CountOf, change: CountChange) -
     })
 }
 
+/// A count without findings is the goods receipt of the shipment's purchases. `steps` are signed before it.
+fn purchase_counts(
+    workspace: &Workspace,
+    expected: &Expected,
+    receipt: &GoodsReceipt,
+    steps: &[Payload],
+) -> Result<Vec<Received>> {
+    let has_findings = receipt.short + receipt.damaged + receipt.surplus > 0
+        || receipt.weight_differs
+        || matches!(receipt.seal, SealFinding::Differs | SealFinding::Broken);
+    let delivers = steps.iter().any(|step| matches!(step, Payload::Delivered(_)));
+    // Goods that we take over without delivering them are still on their way.
+    let view = &expected.view;
+    let is_passing = !delivers
+        && view.stage != Stage::Delivered
+        && (!steps.is_empty() || expected.shipment.owner() == Some(workspace.party()));
+    if has_findings || is_passing || receipt.counted == 0 {
+        return Ok(Vec::new());
+    }
+    trade::purchases::complete_counts(workspace, &expected.shipment, &receipt.at, delivers)
+}
+
 /// The receipt that a count and an input would give, and what is signed with it.
 pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput) -> Result<ReceiptPreview> {
     with_count(workspace, of, true, |count, expected| {
         let receipt = receipt::build(workspace, count, expected, input)?;
         let (steps, may_deliver) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
-        let purchases = purchases::receipts(workspace, expected, &receipt, &steps)?;
+        let purchases = purchase_counts(workspace, expected, &receipt, &steps)?;
         let orders = Vec::from_iter(purchases.iter().map(|received| names::number_of(&received.order)));
         let (mut records, mut exceptions) = (Vec::new(), Vec::new());
         for step in steps {
@@ -175,7 +198,7 @@ pub(crate) fn sign(
             let receipt = receipt::build(workspace, count, expected, input)?;
             let (mut steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
             if input.receives_orders == Some(true) {
-                let received = purchases::receipts(workspace, expected, &receipt, &steps)?;
+                let received = purchase_counts(workspace, expected, &receipt, &steps)?;
                 steps.extend(received.into_iter().map(Payload::GoodsReceived));
             }
             changes.splice(0..0, steps.into_iter().map(|step| (step, Default::default())));

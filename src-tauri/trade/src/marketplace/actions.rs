@@ -86,7 +86,9 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
         actions.push((KindId::ChangeAnswered, None));
     }
     if buys {
-        let sent = view.shipments.is_empty().then_some("marketplace.not-delivered");
+        // The receipt of our own purchase makes a shipment, or says who must.
+        let needs_shipment = !agreed || is_keyless(&view.buyer);
+        let sent = (needs_shipment && view.shipments.is_empty()).then_some("marketplace.not-delivered");
         actions.push((KindId::GoodsReceived, sent));
         let mut lines = view.lines.iter();
         if lines.any(|line| millionths(&line.received) > millionths(&line.returned)) {

@@ -60,7 +60,8 @@ impl BusinessSystem for Marketplace {
                 // On its own page a pledge awaits a price like any enquiry.
                 order.answered_with = None;
                 unbilled::mark(workspace, order)?;
-                cargo::fill_packed_quantities(workspace, order)
+                cargo::fill_packed_quantities(workspace, order)?;
+                crate::purchases::fill_advised_quantities(workspace, order)
             }
             _ => Ok(()),
         }

@@ -73,6 +73,18 @@ pub(crate) fn complete_payloads(workspace: &Workspace, mut payloads: Vec<Payload
     Ok(payloads)
 }
 
+/// Whether a system adds steps of its own after these payloads.
+pub(crate) fn has_further_steps(workspace: &Workspace, payloads: &[Payload]) -> Result<bool> {
+    for payload in payloads {
+        for system in workspace.systems {
+            if system.has_further_steps(workspace, payload)? {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
 /// Private fields that are derived rather than entered by the user.
 pub fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let mut fields = PrivateValues::new();

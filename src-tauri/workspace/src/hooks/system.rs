@@ -139,6 +139,11 @@ pub trait BusinessSystem: Sync {
         Ok(false)
     }
 
+    /// Whether [`Self::complete_correction`] must also follow this payload when it is signed on its own.
+    fn has_further_steps(&self, workspace: &Workspace, payload: &Payload) -> Result<bool> {
+        Ok(false)
+    }
+
     /// Adds the last steps of a correction: what was taken back only because it stood in the way is entered again.
     fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
         Ok(())

@@ -173,7 +173,13 @@ pub fn review(
         correction.add_completed(workspace, &payloads, attached, private)?;
         return correction.review(workspace);
     }
-    prepare(workspace, None, &payloads, attached, private)
+    let alone = prepare(workspace, None, &payloads, attached.clone(), private)?;
+    if !alone.problems.is_empty() || !hooks::has_further_steps(workspace, &payloads)? {
+        return Ok(alone);
+    }
+    let mut steps = Correction::begin(None)?;
+    steps.add_completed(workspace, &payloads, attached, private)?;
+    steps.review(workspace)
 }
 
 /// Like [`review`], for payloads that a use case has built.

@@ -202,6 +202,18 @@ fn add_correction(workspace: &Workspace, correction: &mut Correction, corrected:
     add(workspace, correction, Payload::GoodsCorrected(corrected))
 }
 
+/// Adds the step that gives a lot this time of making, unless it has it.
+pub fn redate_lot(workspace: &Workspace, correction: &mut Correction, lot: &Subject, at: EventTime) -> Result<()> {
+    if records_of(workspace, lot)?.at == at {
+        return Ok(());
+    }
+    let corrected = Corrected {
+        at: Some(at),
+        ..blank(lot, lot_state(workspace, lot)?.founded, None)
+    };
+    add_correction(workspace, correction, corrected)
+}
+
 /// Adds the steps that give a lot this quantity and origin, unless it has them.
 pub fn restate_lot(
     workspace: &Workspace,

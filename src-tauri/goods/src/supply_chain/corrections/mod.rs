@@ -9,7 +9,7 @@ mod effects;
 mod later_counts;
 mod replacement;
 
-pub use details::restate_lot;
+pub use details::{redate_lot, restate_lot};
 pub(super) use effects::quantity_text;
 
 use super::counts::{Stock, lot_state};

@@ -1,0 +1,191 @@
+//! Books counts that name only products: those of the scanner, of scripts, and what a void leaves of a count.
+
+use super::arrival::{self, shipment_state};
+use super::delivery::Delivery;
+use super::entry::{Entry, total};
+use super::expected::purchases_of;
+use super::purchase::{Amounts, Purchase, is_purchase};
+use super::types::{LotSource, ReceiptStock};
+use super::{draft, receipt, warnings};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::marketplace::records::Received;
+use systems::shared::goods::EventTime;
+use systems::{KindId, Payload};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Details as _;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::review::review_changes;
+use workspace::signing::types::Review;
+
+/// Books the count of a delivery. A product whose lots it does not tell keeps its stock, and Home lists it.
+fn book_count(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    delivery: &Delivery<'_>,
+    mut entry: Entry,
+    numbers: &BTreeMap<String, String>,
+) -> Result<()> {
+    let mut unsettled = Vec::new();
+    entry.lines.clear();
+    entry.at = entry.at.or_else(|| delivery.arrived().cloned());
+    for article in &delivery.purchase.articles {
+        let mut lines = match delivery.lines_by_lot(article) {
+            Some(lines) if receipt::find_overdrawn(workspace, delivery, article, &lines)?.is_none() => lines,
+            // The rules refuse to restate a lot of ours below what it has given.
+            Some(lines) if delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed) => lines,
+            _ => {
+                unsettled.push(article);
+                delivery.booked_lines(article)
+            }
+        };
+        if let [line] = lines.as_mut_slice()
+            && delivery.lots_of(article).next().is_none()
+        {
+            if let Some(number) = numbers.get(article.product.as_str()) {
+                number.trim().clone_into(&mut line.number);
+            }
+            if entry.origin.is_none() {
+                entry.untracked.insert(article.product.clone());
+            }
+        }
+        entry.lines.extend(lines);
+    }
+    warnings::explain_products(plan, "consequence.purchase-which-lot", unsettled);
+    receipt::book(workspace, plan, delivery, &mut entry)
+}
+
+/// Whether a plan has booked a delivery already.
+fn is_booked(plan: &Correction, order: &Subject, shipment: &Subject) -> bool {
+    plan.added.iter().any(|step| {
+        let is_about = step.payload.annotation().is_some_and(|note| note.about == *shipment);
+        let entry = step.private.get(Entry::NAME).filter(|_| is_about);
+        entry.and_then(|entry| entry.get("order")?.as_str()) == Some(order.as_str())
+    })
+}
+
+/// Carries the counts that a correction adds or takes back over to stock.
+pub(super) fn follow_counts(workspace: &Workspace, plan: &mut Correction) -> Result<()> {
+    let delivery_in = |step: &Step| match &step.payload {
+        Payload::GoodsReceived(count) => Some((count.order.clone(), count.shipment.clone())),
+        _ => None,
+    };
+    let changed: BTreeSet<_> = plan.added.iter().chain(&plan.voided).filter_map(delivery_in).collect();
+    for (order, shipment) in changed {
+        if is_booked(plan, &order, &shipment) || !is_purchase(workspace, &order)? {
+            continue;
+        }
+        let purchase = Purchase::load(workspace, &order)?;
+        if !receipt::may_book(workspace)? {
+            arrival::explain(plan, "consequence.purchase-not-booked", &shipment);
+            continue;
+        }
+        let delivery = Delivery::load(workspace, &purchase, &shipment)?;
+        let Some(count) = purchase.counts.get(&shipment) else {
+            receipt::unbook(workspace, plan, &delivery)?;
+            continue;
+        };
+        let mut entry = delivery.entry.clone();
+        if plan.is_replaced && plan.added.iter().any(|step| step.record.id() == count.record) {
+            entry.at = Some(count.at.clone());
+        }
+        book_count(workspace, plan, &delivery, entry, &BTreeMap::new())?;
+    }
+    Ok(())
+}
+
+/// Whether a count that is signed on its own changes our stock.
+pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<bool> {
+    if !is_purchase(workspace, &count.order)? || !receipt::may_book(workspace)? {
+        return Ok(false);
+    }
+    let purchase = Purchase::load(workspace, &count.order)?;
+    if !purchase.shipments.contains(&count.shipment) {
+        return Ok(false);
+    }
+    let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &count.shipment))? else {
+        return Ok(false);
+    };
+    if delivery.lots.is_empty() {
+        return Ok(delivery.entry.origin.is_some());
+    }
+    let counted: BTreeMap<&Subject, Amounts> = count
+        .quantity_deltas()
+        .map(|(product, received, rejected)| (product, Amounts { received, rejected }))
+        .collect();
+    let is_as_booked = purchase.articles.iter().all(|article| {
+        counted.get(&article.product).copied().unwrap_or_default() == total(&delivery.booked_lines(article), article)
+    });
+    // Another purchase's receipt has opened only its own part of a shared lot.
+    let is_shared = delivery.lots.iter().any(|lot| lot.sent != lot.available) || delivery.has_other_receipts;
+    let has_arrived = shipment_state(workspace, &count.shipment)?.is_with_consignee();
+    Ok(count.instead.is_some() || !is_as_booked || is_shared || !has_arrived)
+}
+
+/// Reviews a count with the delivery of a keyless supplier's shipment, and with new lots if `stock` asks for them.
+pub(super) fn review(
+    workspace: &Workspace,
+    count: Received,
+    private: PrivateValues,
+    packages: Option<u32>,
+    stock: Option<ReceiptStock>,
+) -> Result<Review> {
+    let Received { order, shipment, .. } = &count.clone();
+    if !is_purchase(workspace, order)? || Purchase::load(workspace, order)?.is_from_member() {
+        return review_changes(workspace, vec![(Payload::GoodsReceived(count), private)]);
+    }
+    let mut plan = Correction::begin(None)?;
+    let mut entry = Entry::empty(order);
+    entry.at = Some(count.at.clone());
+    let is_first = count.instead.is_none();
+    if is_first {
+        arrival::deliver(workspace, &mut plan, shipment, &mut entry, packages)?;
+    }
+    plan.add(workspace, vec![(Payload::GoodsReceived(count), private)])?;
+    if is_first && receipt::may_book(workspace)? {
+        let mut numbers = BTreeMap::new();
+        if let Some(stock) = stock {
+            let made_on = stock.made_on.map(|day| days::parse_day(&day, "lines.made_on"));
+            entry.made = made_on.transpose()?.map(days::start_of).transpose()?;
+            entry.origin = Some(stock.origin);
+            numbers = stock.numbers;
+        }
+        let purchase = Purchase::load(workspace, order)?;
+        let delivery = Delivery::load(workspace, &purchase, shipment)?;
+        book_count(workspace, &mut plan, &delivery, entry, &numbers)?;
+    }
+    plan.review(workspace)
+}
+
+/// The counts of our purchases for a shipment that has arrived complete. `delivers`: its delivery is signed before them.
+pub fn complete_counts(
+    workspace: &Workspace,
+    shipment: &Subject,
+    at: &EventTime,
+    delivers: bool,
+) -> Result<Vec<Received>> {
+    let mut counts = Vec::new();
+    if !arrival::may_sign(workspace, KindId::GoodsReceived)? {
+        return Ok(counts);
+    }
+    let purchases = purchases_of(workspace, shipment)?;
+    for purchase in &purchases {
+        let is_countable = delivers || arrival::is_countable(workspace, &purchase.subject, shipment)?;
+        let delivery = if_here(Delivery::load(workspace, purchase, shipment))?;
+        let Some(delivery) = delivery.filter(|delivery| is_countable && delivery.arrived().is_none()) else {
+            continue;
+        };
+        // A supplier's file does not say how a product is divided between orders.
+        let is_shared = |product| purchases.iter().filter(|one| one.article(product).is_some()).count() > 1;
+        let is_guessed = (delivery.lots.iter()).any(|lot| lot.source == LotSource::Advised && is_shared(&lot.product));
+        let lines = draft::proposed_lines(workspace, &delivery)?;
+        if !is_guessed && !lines.is_empty() {
+            counts.extend(purchase.count_record(shipment, at, |article| total(&lines, article)));
+        }
+    }
+    Ok(counts)
+}

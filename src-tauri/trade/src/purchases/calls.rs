@@ -1,0 +1,93 @@
+//! The calls of goods receipts.
+
+use super::types::{GoodsReceiptDraft, GoodsReceiptInput, ReceiptStock};
+use super::{by_product, draft, warnings};
+use base::error::Result;
+use ledger::Subject;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::marketplace::records::Received;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::{Review, SignResult};
+
+calls!(
+    /// The goods receipt of one delivery by lot: as it stands, or else what is expected.
+    fn goods_receipt_draft(
+        workspace: &Workspace,
+        /// Our purchase.
+        #[ts(type = "string")]
+        order: Subject,
+        /// Without it, the next delivery.
+        #[ts(optional, type = "string")]
+        shipment: Option<Subject>,
+    ) -> Result<GoodsReceiptDraft> {
+        draft::draft(workspace, &order, shipment.as_ref())
+    }
+
+    /// What the deliveries of a purchase have brought, by lot.
+    fn goods_receipts(
+        workspace: &Workspace,
+        /// Our purchase.
+        #[ts(type = "string")]
+        order: Subject,
+    ) -> Result<Vec<GoodsReceiptDraft>> {
+        draft::receipts(workspace, &order)
+    }
+
+    /// Review a goods receipt or its correction, with the shipment, delivery, lots and stock that follow from it.
+    fn review_goods_receipt(
+        workspace: &Workspace,
+        /// What has arrived.
+        input: Box<GoodsReceiptInput>,
+    ) -> Result<Review> {
+        super::receipt::review(workspace, &input)
+    }
+
+    /// Review taking back a goods receipt, with the lots, delivery and shipment that it has made.
+    fn review_goods_receipt_void(
+        workspace: &Workspace,
+        /// Our purchase.
+        #[ts(type = "string")]
+        order: Subject,
+        /// The shipment that was received.
+        #[ts(type = "string")]
+        shipment: Subject,
+        /// Why it was wrong.
+        #[ts(optional)]
+        reason: Option<String>,
+    ) -> Result<Review> {
+        super::receipt::review_void(workspace, &order, &shipment, reason.as_deref())
+    }
+
+    /// State that the stock is right although it differs from a goods receipt; signs at once.
+    fn goods_receipt_keep_stock(
+        workspace: &Workspace,
+        /// Our purchase.
+        #[ts(type = "string")]
+        order: Subject,
+        /// The shipment that was received.
+        #[ts(type = "string")]
+        shipment: Subject,
+    ) -> Result<SignResult> {
+        warnings::keep_stock(workspace, &order, &shipment)
+    }
+
+    /// Review a purchase's goods receipt by product. It delivers the shipment of a supplier without a key.
+    fn review_purchase_receipt(
+        workspace: &Workspace,
+        /// The body of `marketplace.received.1`.
+        receipt: Received,
+        /// Its private fields: name → value.
+        #[ts(optional, type = "Record<string, unknown>")]
+        private: Option<BTreeMap<String, Value>>,
+        /// How many packages came, if the shipment does not say.
+        #[ts(optional)]
+        packages: Option<u32>,
+        /// Books the goods as new lots, unless the shipment has lots of their product.
+        #[ts(optional)]
+        stock: Option<ReceiptStock>,
+    ) -> Result<Review> {
+        by_product::review(workspace, receipt, private.unwrap_or_default(), packages, stock)
+    }
+);

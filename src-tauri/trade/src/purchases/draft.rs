@@ -1,0 +1,286 @@
+//! Shows the receipts of a purchase by lot, and proposes the next one.
+
+use super::arrival::{self, shipment_state};
+use super::delivery::{DeliveredLot, Delivery};
+use super::entry::{Entry, Line, total};
+use super::purchase::{Amounts, Article, Purchase};
+use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
+use super::warnings;
+use base::convert::{parse_subject, short_hash};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::expiry;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::supply_chain::records::AdjustmentReason;
+use systems::view::{OrderView, Stage};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::today;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+
+fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<bool> {
+    if purchase.counts.contains_key(shipment) {
+        return Ok(true);
+    }
+    let newest = Entry::versions(&PendingView::new(workspace), &purchase.subject, shipment)?.pop();
+    Ok(newest.is_some_and(|entry| entry.at.is_some()))
+}
+
+/// A member that has packed nothing yet will name its lots later, and ours would double them.
+fn can_be_received(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    Ok(match shipment_state(workspace, shipment)?.stage {
+        Stage::Cancelled => false,
+        Stage::Planned => shipment.owner() == Some(workspace.party()),
+        _ => true,
+    })
+}
+
+/// The shipments without a receipt, those that have arrived first.
+pub(super) fn open_shipments(workspace: &Workspace, purchase: &Purchase) -> Result<Vec<Subject>> {
+    let mut tracked = Vec::from_iter(purchase.view.shipments.iter().zip(&purchase.shipments));
+    tracked.sort_by_key(|(sent, _)| (!sent.to_count, sent.arrived.is_none()));
+    let mut open = Vec::new();
+    for (_, shipment) in tracked {
+        if !has_receipt(workspace, purchase, shipment)? && can_be_received(workspace, shipment)? {
+            open.push(shipment.clone());
+        }
+    }
+    Ok(open)
+}
+
+/// Refuses another order's shipment, and a member's goods without one.
+pub(super) fn checked_shipment(
+    workspace: &Workspace,
+    purchase: &Purchase,
+    shipment: Option<&Subject>,
+) -> Result<Option<Subject>> {
+    match shipment {
+        Some(shipment) if !purchase.shipments.contains(shipment) => Err(ErrorCode::PurchaseOtherShipment
+            .at("shipment")
+            .with("value", number_of(shipment))),
+        Some(shipment) if can_be_received(workspace, shipment)? => Ok(Some(shipment.clone())),
+        None if !purchase.is_from_member() => Ok(None),
+        _ => Err(ErrorCode::PurchaseNotShipped.with("value", &purchase.view.number)),
+    }
+}
+
+/// A text that changes with every receipt of a purchase.
+pub(super) fn version(workspace: &Workspace, purchase: &Purchase) -> Result<String> {
+    let pending = PendingView::new(workspace);
+    let mut parts = Vec::new();
+    for article in &purchase.articles {
+        parts.push(format!("{} {}", article.counted.received, article.counted.rejected));
+    }
+    for shipment in &purchase.shipments {
+        let entries = Entry::versions(&pending, &purchase.subject, shipment)?.len();
+        parts.extend((entries > 0).then(|| format!("{shipment} {entries}")));
+    }
+    Ok(short_hash(parts.join(" ").as_bytes()))
+}
+
+/// What was counted of an advised lot before anything was taken from it.
+fn counted_on_arrival(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Quantity>> {
+    let mut found = None;
+    for decoded in pending.history(lot)? {
+        match decoded.payload {
+            Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Count => found = entry.counted.or(found),
+            Payload::StockAdjusted(_) | Payload::Packed(_) | Payload::PackingReserved(_) | Payload::Processed(_) => {
+                break;
+            }
+            _ => {}
+        }
+    }
+    Ok(found)
+}
+
+/// The lines of a delivery that has arrived as its supplier states, or as its lots were counted.
+pub(super) fn proposed_lines(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<Line>> {
+    let pending = PendingView::new(workspace);
+    let is_whole = |lot: &&DeliveredLot| lot.source == LotSource::Advised && lot.sent == lot.available;
+    let mut counted = BTreeMap::new();
+    for lot in delivery.lots.iter().filter(is_whole).filter_map(DeliveredLot::subject) {
+        counted.extend(counted_on_arrival(&pending, lot)?.map(|quantity| (lot.clone(), quantity)));
+    }
+    let lines_of = |article: &Article| {
+        delivery.lines_with(article, |lot| {
+            let found = lot.subject().and_then(|lot| counted.get(lot));
+            Amounts::all_accepted(found.map_or(lot.sent, |found| found.millionths_in(article.unit).min(lot.sent)))
+        })
+    };
+    Ok(delivery.purchase.articles.iter().flat_map(lines_of).collect())
+}
+
+/// Gives a purchase the contents of its uncounted shipments that came by file, which have lots but no packing.
+pub(crate) fn fill_advised_quantities(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
+    let is_from_partner =
+        view.buyer == PartyRef::Party(workspace.party()) && matches!(view.seller, PartyRef::Partner(_));
+    if !is_from_partner || view.shipments.iter().all(|sent| sent.counted) {
+        return Ok(());
+    }
+    let purchase = Purchase::load(workspace, &parse_subject(&view.subject)?)?;
+    for sent in view.shipments.iter_mut().filter(|sent| !sent.counted) {
+        if let Some(delivery) = if_here(Delivery::load(workspace, &purchase, &parse_subject(&sent.subject)?))? {
+            let lines = proposed_lines(workspace, &delivery)?;
+            let held = |article: &Article| article.quantity(total(&lines, article).received);
+            sent.holds = purchase.articles.iter().map(held).collect();
+        }
+    }
+    Ok(())
+}
+
+/// The row of a product whose lots nobody has named.
+fn blank_row(article: &Article, expected: Option<i64>) -> GoodsReceiptRow {
+    GoodsReceiptRow {
+        product: article.our_product.clone(),
+        ordered_as: article.product.clone(),
+        lot: None,
+        number: String::new(),
+        source: LotSource::Typed,
+        expected: expected.map(|expected| article.quantity(expected)),
+        received: article.quantity(expected.unwrap_or(0)),
+        rejected: article.quantity(0),
+        expires: None,
+    }
+}
+
+fn row(pending: &PendingView<'_>, delivery: &Delivery<'_>, article: &Article, line: Line) -> Result<GoodsReceiptRow> {
+    let stated =
+        || (delivery.lots_of(article)).filter(|lot| lot.number == line.number && lot.source != LotSource::Typed);
+    let source = match stated().next() {
+        Some(lot) => lot.source,
+        None if line.lot.is_none() && delivery.is_untracked(article) => LotSource::Untracked,
+        None => LotSource::Typed,
+    };
+    let sent = stated().map(|lot| lot.sent).reduce(i64::saturating_add);
+    let expires = line.lot.as_ref().map(|lot| expiry::of(pending, lot)).transpose()?;
+    Ok(GoodsReceiptRow {
+        source,
+        expires: expires.flatten().map(|day| day.to_string()),
+        lot: line.lot,
+        number: line.number,
+        received: line.received,
+        rejected: line.rejected,
+        ..blank_row(article, sent)
+    })
+}
+
+/// At least one for each product, since any may have come.
+fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsReceiptRow>> {
+    let pending = PendingView::new(workspace);
+    let articles = &delivery.purchase.articles;
+    let is_new = delivery.arrived().is_none();
+    let lines = if is_new {
+        proposed_lines(workspace, delivery)?
+    } else {
+        Vec::from_iter(articles.iter().flat_map(|article| delivery.standing_lines(article)))
+    };
+    let mut rows = Vec::new();
+    for article in articles {
+        let before = rows.len();
+        for line in lines.iter().filter(|line| line.product == article.product) {
+            rows.push(row(&pending, delivery, article, line.clone())?);
+        }
+        if rows.len() == before {
+            rows.push(blank_row(article, (is_new && lines.is_empty()).then(|| article.open())));
+        }
+    }
+    Ok(rows)
+}
+
+pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<GoodsReceiptStatus> {
+    let Delivery { purchase, shipment, .. } = delivery;
+    let state = shipment_state(workspace, shipment)?;
+    let is_closed = !state.is_with_consignee() && delivery.is_packed_for_us(workspace)?;
+    let is_uncounted = !purchase.counts.contains_key(shipment);
+    let can_open = is_closed && arrival::obstacle(workspace, shipment, &state).is_none();
+    let can_count = is_uncounted && arrival::is_countable(workspace, &purchase.subject, shipment)?;
+    Ok(if delivery.arrived().is_none() {
+        GoodsReceiptStatus::New
+    } else if can_open || can_count {
+        GoodsReceiptStatus::ToComplete
+    } else if is_closed {
+        GoodsReceiptStatus::AwaitingDelivery
+    } else if is_uncounted {
+        GoodsReceiptStatus::AwaitingArrival
+    } else {
+        GoodsReceiptStatus::Booked
+    })
+}
+
+/// The proposal for a delivery without a shipment.
+fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft> {
+    let articles = purchase.articles.iter();
+    Ok(GoodsReceiptDraft {
+        shipment: None,
+        open_shipments: open_shipments(workspace, purchase)?,
+        status: GoodsReceiptStatus::New,
+        record: None,
+        day: today(workspace).to_string(),
+        origin: arrival::country_of(workspace, &purchase.view.seller)?,
+        lacks_packages: true,
+        lines: articles
+            .map(|article| blank_row(article, Some(article.open())))
+            .collect(),
+        note: None,
+        differences: Vec::new(),
+        version: version(workspace, purchase)?,
+    })
+}
+
+fn of_shipment(
+    workspace: &Workspace,
+    purchase: &Purchase,
+    shipment: &Subject,
+    blank: GoodsReceiptDraft,
+) -> Result<GoodsReceiptDraft> {
+    let delivery = Delivery::load(workspace, purchase, shipment)?;
+    Ok(GoodsReceiptDraft {
+        shipment: Some(shipment.clone()),
+        status: status(workspace, &delivery)?,
+        record: purchase.counts.get(shipment).map(|count| count.record.to_string()),
+        day: delivery.arrived().map_or(blank.day, |at| booking_day(at).to_string()),
+        lacks_packages: shipment_state(workspace, shipment)?.packages == 0,
+        lines: rows(workspace, &delivery)?,
+        differences: warnings::differences(workspace, &delivery)?,
+        origin: delivery.entry.origin.or(blank.origin),
+        note: delivery.entry.note,
+        ..blank
+    })
+}
+
+/// The receipt of a shipment. Without one: a receipt that the order can count now, or else the next delivery.
+pub(super) fn draft(workspace: &Workspace, order: &Subject, shipment: Option<&Subject>) -> Result<GoodsReceiptDraft> {
+    let purchase = Purchase::load(workspace, order)?;
+    let blank = blank(workspace, &purchase)?;
+    let mut tracked = purchase.view.shipments.iter().zip(&purchase.shipments);
+    let to_count = tracked.find(|(sent, _)| sent.to_count).map(|(_, shipment)| shipment);
+    match checked_shipment(
+        workspace,
+        &purchase,
+        shipment.or(to_count).or(blank.open_shipments.first()),
+    )? {
+        Some(shipment) => of_shipment(workspace, &purchase, &shipment, blank),
+        None => Ok(blank),
+    }
+}
+
+/// The receipts of a purchase, in the order of its shipments.
+pub(super) fn receipts(workspace: &Workspace, order: &Subject) -> Result<Vec<GoodsReceiptDraft>> {
+    let purchase = Purchase::load(workspace, order)?;
+    let blank = blank(workspace, &purchase)?;
+    let mut found = Vec::new();
+    for shipment in &purchase.shipments {
+        if has_receipt(workspace, &purchase, shipment)? {
+            let mut receipt = of_shipment(workspace, &purchase, shipment, blank.clone())?;
+            receipt
+                .lines
+                .retain(|row| row.received.value > 0 || row.expected.is_some());
+            found.push(receipt);
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,123 @@
+//! Sealed details of how a receipt was entered: what its correction and its void need, and stock does not.
+
+use super::purchase::{Amounts, Article};
+use base::error::Result;
+use goods::supply_chain::receipts::versions;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{EventTime, Quantity};
+use workspace::query::pending::PendingView;
+use workspace::records::details::{Details, DetailsReader};
+
+/// What arrived under one carton number, in the ordered unit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Line {
+    /// As the purchase names it.
+    pub product: Subject,
+    pub lot: Option<Subject>,
+    pub number: String,
+    pub received: Quantity,
+    pub rejected: Quantity,
+}
+
+impl Line {
+    pub fn new(article: &Article, lot: Option<&Subject>, number: &str, amounts: Amounts) -> Self {
+        Self {
+            product: article.product.clone(),
+            lot: lot.cloned(),
+            number: number.to_owned(),
+            received: article.quantity(amounts.received),
+            rejected: article.quantity(amounts.rejected),
+        }
+    }
+
+    pub fn amounts(&self) -> Amounts {
+        Amounts::of(&self.received, &self.rejected, self.received.unit)
+    }
+}
+
+/// The sum of a product's lines.
+pub(super) fn total(lines: &[Line], article: &Article) -> Amounts {
+    let own = lines.iter().filter(|line| line.product == article.product);
+    Amounts::sum(own.map(Line::amounts))
+}
+
+/// Details about a shipment. Each record replaces only the entry of its own order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub order: Subject,
+    pub lines: Vec<Line>,
+    /// When the goods arrived.
+    pub at: Option<EventTime>,
+    /// The origin of the lots that it makes.
+    pub origin: Option<String>,
+    /// When those were made, if that was stated.
+    pub made: Option<EventTime>,
+    /// The products for which it makes no lots.
+    pub untracked: BTreeSet<Subject>,
+    pub has_made_shipment: bool,
+    /// The time of the arrival and the delivery that were signed with it.
+    pub delivered: Option<Time>,
+    pub note: Option<String>,
+}
+
+impl Details for Entry {
+    const NAME: &'static str = "receipt_entry";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+impl Entry {
+    pub fn empty(order: &Subject) -> Self {
+        Self {
+            order: order.clone(),
+            lines: Vec::new(),
+            at: None,
+            origin: None,
+            made: None,
+            untracked: BTreeSet::new(),
+            has_made_shipment: false,
+            delivered: None,
+            note: None,
+        }
+    }
+
+    /// Oldest first. A void has left an empty one.
+    pub fn versions(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Result<Vec<Self>> {
+        let mut all = versions::<Self>(pending, shipment)?;
+        all.retain(|entry| entry.order == *order);
+        Ok(all)
+    }
+}
+
+/// What release 0.2.0 has stored in place of entries, by order.
+#[derive(Default, Serialize, Deserialize)]
+struct FormerEntries(Vec<(Subject, FormerEntry)>);
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct FormerEntry {
+    pub origin: String,
+    pub at: EventTime,
+    pub lots: Vec<FormerLot>,
+}
+
+/// It holds only the accepted goods.
+#[derive(Serialize, Deserialize)]
+pub(super) struct FormerLot {
+    pub product: Subject,
+    pub lot: Subject,
+}
+
+impl Details for FormerEntries {
+    const NAME: &'static str = "receipt_lots";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+impl FormerEntry {
+    pub fn read(pending: &PendingView<'_>, order: &Subject, shipment: &Subject) -> Result<Option<Self>> {
+        let all: FormerEntries = DetailsReader::sharing(pending)?.read(shipment)?.unwrap_or_default();
+        Ok(all.0.into_iter().find(|(of, _)| of == order).map(|(_, entry)| entry))
+    }
+}

@@ -1,0 +1,227 @@
+//! Answers what a shipment brings for our purchases, whether a member has packed it, a file has advised it or we have
+//! typed its receipt.
+
+use super::delivery::Delivery;
+use super::purchase::{Article, Purchase, is_purchase};
+use super::types::LotSource;
+use crate::packing::query::catalogue::{Catalogue, plus};
+use crate::packing::query::{orders_of, shipped_of};
+use base::convert::parse_subject;
+use base::error::Result;
+use goods::serials::query::product_of;
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::suppliers::Deliveries;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::records::Package;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+use workspace::records::details::{self, Details};
+
+/// What a shipment brings of one lot for one purchase.
+#[derive(Clone, Debug)]
+pub struct SentGoods {
+    /// None if no purchase of the shipment has the product.
+    pub order: Option<Subject>,
+    /// As the purchase names it.
+    pub product: Subject,
+    pub our_product: Subject,
+    pub lot: Option<Subject>,
+    /// The number on the cartons; empty without a lot.
+    pub number: String,
+    /// Of a typed delivery, what was received.
+    pub sent: Quantity,
+    pub source: LotSource,
+}
+
+/// The part of a shipment's links to partners' files that names their lots. Only `partner_files` writes them.
+#[derive(Default, Serialize, Deserialize)]
+struct FileLinks {
+    by: BTreeMap<String, FileLink>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct FileLink {
+    theirs: Option<Subject>,
+    lots: Vec<Subject>,
+}
+
+impl Details for FileLinks {
+    const NAME: &'static str = "exchange_links";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+/// Whether a partner's file describes one of our shipments.
+pub(super) fn is_in_a_file(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    let links: FileLinks = details::read(workspace, shipment)?.unwrap_or_default();
+    Ok(links.by.values().any(|link| link.theirs.is_some()))
+}
+
+/// Our lots of the goods that partners' files have advised for a shipment.
+pub fn advised_lots(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
+    let links: FileLinks = details::read(workspace, shipment)?.unwrap_or_default();
+    let mut lots = Vec::new();
+    for (partner, link) in &links.by {
+        let Some(theirs) = &link.theirs else { continue };
+        for lot in &link.lots {
+            let (_, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, lot)?;
+            lots.extend(deliveries.0.remove(theirs.as_str()));
+        }
+    }
+    let mut seen = BTreeSet::new();
+    lots.retain(|lot| seen.insert(lot.clone()));
+    Ok(lots)
+}
+
+/// What the supplier states of a shipment, before it is divided among purchases.
+pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<SentGoods>> {
+    let workspace = pending.workspace;
+    let describe = |product: Subject, lot: Option<Subject>, sent, source| -> Result<SentGoods> {
+        let number = lot.as_ref().map(|lot| carton_number(pending, lot)).transpose()?;
+        Ok(SentGoods {
+            order: None,
+            our_product: our_product(pending, &product)?,
+            product,
+            number: number.unwrap_or_default(),
+            source: if lot.is_some() { source } else { LotSource::Untracked },
+            lot,
+            sent,
+        })
+    };
+    let view = shipment_view(pending, shipment)?;
+    let is_for_us = names::resolve(workspace, &view.consignee)? == PartyRef::Party(workspace.party());
+    let mut catalogue = Catalogue::default();
+    catalogue.add_shipment(pending, shipment, &view.packages)?;
+    let mut packed = BTreeMap::<(Subject, Option<Subject>), Quantity>::new();
+    for content in view.packages.iter().flat_map(Package::total_contents) {
+        let product = catalogue.product_of(&content.subject).clone();
+        let lot = Some(content.subject).filter(|goods| is_for_us && goods.type_name() == "lot");
+        packed
+            .entry((product, lot))
+            .and_modify(|sum| *sum = plus(sum, &content.quantity))
+            .or_insert(content.quantity);
+    }
+    let mut found = Vec::new();
+    for ((product, lot), sent) in packed {
+        found.push(describe(product, lot, sent, LotSource::Packed)?);
+    }
+    for lot in advised_lots(workspace, shipment)? {
+        if let Some(State::Lot(state)) = pending.signed_state(&lot)?.as_deref()
+            && let Some(product) = product_of(workspace, &lot)?
+        {
+            let sent = Quantity::from_millionths(state.made, state.unit);
+            found.push(describe(product, Some(lot), sent, LotSource::Advised)?);
+        }
+    }
+    Ok(found)
+}
+
+impl SentGoods {
+    pub(super) fn article_in<'a>(&self, purchase: &'a Purchase) -> Option<&'a Article> {
+        purchase
+            .article(&self.product)
+            .or_else(|| purchase.article(&self.our_product))
+    }
+}
+
+pub(super) fn purchases_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Purchase>> {
+    let mut purchases = Vec::new();
+    for order in orders_of(workspace, shipment)? {
+        if is_purchase(workspace, &order)? {
+            purchases.push(Purchase::load(workspace, &order)?);
+        }
+    }
+    // A return names its order too.
+    purchases.retain(|purchase| purchase.shipments.contains(shipment));
+    Ok(purchases)
+}
+
+/// How much of each product a purchase takes from a shipment that it shares. A file does not say, so it takes what it
+/// has counted, or else what it lacks.
+fn claims(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<BTreeMap<Subject, i64>> {
+    let mut parts = shipped_of(workspace, &purchase.view)?.shipments.into_iter();
+    let packed = parts.find(|part| part.shipment == *shipment);
+    let packed = packed.map(|part| part.quantities).unwrap_or_default();
+    let is_packed = purchase.is_from_member() || packed.iter().any(|share| share.value > 0);
+    let claim = |(article, share): (&Article, &Quantity)| {
+        let amount = match purchase.counted(shipment, article) {
+            _ if is_packed => share.millionths_in(article.unit),
+            Some(counted) => counted.received,
+            None => article.open(),
+        };
+        (article.product.clone(), amount)
+    };
+    Ok(purchase.articles.iter().zip(&packed).map(claim).collect())
+}
+
+/// Fills the purchases in turn, lot by lot. The last one that has a product takes any excess.
+pub(super) fn divide(
+    workspace: &Workspace,
+    shipment: &Subject,
+    mut rest: Vec<SentGoods>,
+    purchases: &[Purchase],
+) -> Result<Vec<SentGoods>> {
+    let mut divided = Vec::new();
+    let mut later = purchases;
+    while let Some((purchase, others)) = later.split_first() {
+        later = others;
+        let mut claimed = BTreeMap::new();
+        if !later.is_empty() {
+            claimed = claims(workspace, purchase, shipment)?;
+        }
+        for goods in &mut rest {
+            let Some(article) = goods.article_in(purchase) else {
+                continue;
+            };
+            let left = goods.sent.millionths_in(article.unit);
+            let mut taken = left;
+            if later.iter().any(|other| goods.article_in(other).is_some()) {
+                let claim = claimed.entry(article.product.clone()).or_default();
+                taken = left.min(*claim).max(0);
+                *claim -= taken;
+            }
+            goods.sent = article.quantity(left - taken);
+            divided.push(SentGoods {
+                order: Some(purchase.subject.clone()),
+                product: article.product.clone(),
+                sent: article.quantity(taken),
+                ..goods.clone()
+            });
+        }
+    }
+    divided.extend(rest);
+    divided.retain(|goods| goods.sent.value > 0);
+    Ok(divided)
+}
+
+/// The goods of an incoming shipment. Of each product they are what the supplier states, or else what was received.
+pub fn goods_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoods>> {
+    let purchases = purchases_of(workspace, shipment)?;
+    let stated = stated_goods(&PendingView::new(workspace), shipment)?;
+    let mut found = divide(workspace, shipment, stated, &purchases)?;
+    for purchase in &purchases {
+        let delivery = Delivery::load(workspace, purchase, shipment)?;
+        let is_typed = |article: &&Article| delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed);
+        for article in purchase.articles.iter().filter(is_typed) {
+            let lines = delivery.standing_lines(article).into_iter();
+            found.extend(lines.filter(|line| line.received.value > 0).map(|line| SentGoods {
+                order: Some(purchase.subject.clone()),
+                product: line.product,
+                our_product: article.our_product.clone(),
+                lot: line.lot,
+                number: line.number,
+                sent: line.received,
+                source: LotSource::Typed,
+            }));
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,225 @@
+//! Books the lines of a receipt on the lots of its delivery.
+//!
+//! The supplier's lots keep the quantity that it states. Whatever they cannot hold, a surplus or a lot that was not
+//! advised, is a bought-in lot with the same carton number, as all goods of a typed receipt are.
+
+use super::delivery::{DeliveredLot, Delivery};
+use super::entry::{Entry, Line};
+use super::purchase::{Amounts, Article};
+use super::types::LotSource;
+use crate::packing::query::catalogue::lot_origin;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::corrections::{redate_lot, restate_lot};
+use goods::supply_chain::counts::{Stock, lot_state};
+use goods::supply_chain::expiry;
+use goods::supply_chain::lot_identity::{may_hold, new_delivery, renumber};
+use goods::supply_chain::receipts::{self, Receipt, ReceiptLine};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::goods::{EventTime, Quantity};
+use systems::supply_chain::records::LotMade;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::correction::Correction;
+
+struct Booking<'a> {
+    workspace: &'a Workspace,
+    plan: &'a mut Correction,
+    delivery: &'a Delivery<'a>,
+    entry: &'a Entry,
+    at: &'a EventTime,
+    lines: Vec<ReceiptLine>,
+    /// The records of new lots and new numbers.
+    changes: Vec<Change>,
+    taken_numbers: BTreeSet<String>,
+}
+
+impl Booking<'_> {
+    fn note(&mut self, article: &Article, stock: &Stock, amounts: Amounts) {
+        self.lines.push(ReceiptLine {
+            lot: stock.lot.clone(),
+            received_in: stock.received_in.clone(),
+            received: article.quantity(amounts.received),
+            rejected: article.quantity(amounts.rejected),
+        });
+    }
+
+    fn is_noted(&self, lot: &Subject) -> bool {
+        self.lines.iter().any(|line| line.lot == *lot)
+    }
+
+    /// Returns the first lot that holds the line's goods.
+    fn add_line(&mut self, article: &Article, line: &Line) -> Result<Option<Subject>> {
+        let delivery = self.delivery;
+        let mut rest = line.amounts();
+        let mut stated = None;
+        for lot in delivery.lots_of(article) {
+            if lot.source == LotSource::Typed || lot.number != line.number {
+                continue;
+            }
+            let Some(stock) = &lot.stock else { return Ok(None) };
+            let received = rest.received.min(lot.available);
+            let rejected = rest.rejected.min(received);
+            self.note(article, stock, Amounts { received, rejected });
+            rest = rest.minus(Amounts { received, rejected });
+            stated = stated.or(Some(&stock.lot));
+        }
+        if rest.received == 0 || self.entry.untracked.contains(&article.product) {
+            return Ok(stated.cloned());
+        }
+        let lot = match self.typed_lot(article, line) {
+            Some(lot) => self
+                .restate(&lot, line, &article.quantity(rest.received))
+                .map(|()| lot)?,
+            None => self.make(article, line, rest.received, stated)?,
+        };
+        self.note(article, &Stock::new(&lot, None), rest);
+        Ok(stated.cloned().or(Some(lot)))
+    }
+
+    /// The lot that the receipt has made for a line: the one that it names, or else one with its number.
+    fn typed_lot(&self, article: &Article, line: &Line) -> Option<Subject> {
+        let typed = || {
+            let is_free = |lot: &DeliveredLot| lot.subject().is_some_and(|lot| !self.is_noted(lot));
+            let all = self.delivery.lots_of(article);
+            all.filter(move |lot| lot.source == LotSource::Typed && is_free(lot))
+        };
+        let is_named = |lot: &DeliveredLot| self.entry.lines.iter().any(|line| line.lot.as_ref() == lot.subject());
+        typed()
+            .find(|lot| lot.subject() == line.lot.as_ref())
+            .or_else(|| typed().find(|lot| lot.number == line.number && !is_named(lot)))
+            .and_then(|lot| lot.subject().cloned())
+    }
+
+    fn restate(&mut self, lot: &Subject, line: &Line, received: &Quantity) -> Result<()> {
+        let workspace = self.workspace;
+        let before = &self.delivery.entry;
+        let state = lot_state(workspace, lot)?;
+        let quantity = Quantity::from_millionths(received.millionths_in(state.unit), state.unit);
+        // What was corrected on the lot's own page stays, unless the receipt changes it too.
+        let origin = self.entry.origin.clone().filter(|_| self.entry.origin != before.origin);
+        restate_lot(workspace, self.plan, lot, Some(quantity), origin)?;
+        let made = self.entry.made.as_ref().unwrap_or(self.at);
+        if Some(made) != before.made.as_ref().or_else(|| self.delivery.arrived()) {
+            redate_lot(workspace, self.plan, lot, made.clone())?;
+        }
+        let renumbering = renumber(workspace, lot, &self.carton_number(line))?;
+        self.changes.extend(renumbering);
+        Ok(())
+    }
+
+    fn carton_number(&self, line: &Line) -> String {
+        let stated = self.supplier_numbers(line).pop_first();
+        stated.unwrap_or_else(|| number_of(&self.delivery.shipment))
+    }
+
+    /// None for goods that came without a lot number.
+    fn supplier_numbers(&self, line: &Line) -> BTreeSet<String> {
+        let is_stated = !line.number.is_empty() && line.number != number_of(&self.delivery.shipment);
+        BTreeSet::from_iter(is_stated.then(|| line.number.clone()))
+    }
+
+    /// A surplus has the origin and the expiry date of the supplier's lot, `stated`.
+    fn make(&mut self, article: &Article, line: &Line, received: i64, stated: Option<&Subject>) -> Result<Subject> {
+        let workspace = self.workspace;
+        let pending = PendingView::new(workspace);
+        let mut origin = self.entry.origin.clone();
+        let mut expires = None;
+        if let Some(lot) = stated
+            && let Some(state) = pending.try_state(lot)?
+        {
+            origin = lot_origin(&pending, lot, &state)?.or(origin);
+            expires = expiry::of(&pending, lot)?;
+        }
+        let view = shipment_view(&pending, &self.delivery.shipment)?;
+        let number = self.carton_number(line);
+        let new = new_delivery(workspace, &article.our_product, &number, &mut self.taken_numbers)?;
+        let made = LotMade {
+            number: new.number,
+            product: article.our_product.clone(),
+            quantity: article.quantity(received),
+            net_grams: None,
+            place: view.legs.first().ok_or(ErrorCode::BadRecord)?.from.clone(),
+            at: self.entry.made.as_ref().unwrap_or(self.at).clone(),
+            origin: origin.ok_or_else(|| ErrorCode::PurchaseOrigin.at("origin").with("value", &number))?,
+            maker: Some(view.consignor),
+            serials: None,
+            brought: None,
+        };
+        self.changes.push((Payload::LotMade(made), PrivateValues::new()));
+        self.changes.extend(new.changes);
+        // The subject may have been that of a void lot with an expiry date.
+        if expiry::of(&pending, &new.lot)? != expires {
+            self.changes.push(expiry::change(&new.lot, expires));
+        }
+        if self.supplier_numbers(line).is_empty() {
+            self.changes.push(may_hold(workspace, &new.lot, BTreeSet::new())?);
+        }
+        Ok(new.lot)
+    }
+
+    /// The lots that no line names did not arrive.
+    fn add_absent_lots(&mut self, article: &Article) -> Result<()> {
+        let delivery = self.delivery;
+        for lot in delivery.lots_of(article).filter(|lot| !lot.is_for_others()) {
+            match &lot.stock {
+                Some(stock) if self.is_noted(&stock.lot) => {}
+                Some(stock) if lot.source == LotSource::Typed => void(self.workspace, self.plan, &stock.lot)?,
+                Some(stock) => self.note(article, stock, Amounts::default()),
+                None => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn void(workspace: &Workspace, plan: &mut Correction, lot: &Subject) -> Result<()> {
+    plan.take_back(workspace, &lot_state(workspace, lot)?.founded)
+}
+
+/// Adds the steps after which the stock is what the entry accepts. Returns its lines, each with its lot.
+pub(super) fn book(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    delivery: &Delivery<'_>,
+    entry: &Entry,
+) -> Result<Vec<Line>> {
+    let at = entry.at.as_ref().ok_or_else(|| ErrorCode::SalesMissing.at("day"))?;
+    let mut booking = Booking {
+        workspace,
+        plan,
+        delivery,
+        entry,
+        at,
+        lines: Vec::new(),
+        changes: Vec::new(),
+        taken_numbers: BTreeSet::new(),
+    };
+    let mut lines = entry.lines.clone();
+    for article in &delivery.purchase.articles {
+        for line in lines.iter_mut().filter(|line| line.product == article.product) {
+            line.lot = booking.add_line(article, line)?;
+        }
+        booking.add_absent_lots(article)?;
+    }
+    let receipt = Receipt {
+        order: entry.order.clone(),
+        at: at.clone(),
+        lines: booking.lines,
+    };
+    let changes = booking.changes;
+    plan.add(workspace, changes)?;
+    let is_stored = match &delivery.receipt {
+        Some(stored) => *stored == receipt,
+        None => receipt.lines.is_empty(),
+    };
+    if !is_stored {
+        plan.add(workspace, receipts::change(workspace, &delivery.shipment, &receipt)?)?;
+    }
+    Ok(lines)
+}

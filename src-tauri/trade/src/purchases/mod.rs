@@ -1,0 +1,53 @@
+//! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
+
+mod arrival;
+mod by_product;
+pub mod calls;
+mod delivery;
+mod draft;
+mod entry;
+pub mod expected;
+mod input;
+mod lots;
+mod purchase;
+mod receipt;
+pub mod types;
+mod warnings;
+
+pub use by_product::complete_counts;
+pub(crate) use draft::fill_advised_quantities;
+
+use crate::consumers::derive::is_consumer_order;
+use base::error::Result;
+use systems::Payload;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::Derivation;
+use workspace::signing::correction::Correction;
+
+/// Keeps stock equal to the goods receipts. It precedes the corrections of goods, which complete its steps.
+pub struct GoodsReceipts;
+
+impl BusinessSystem for GoodsReceipts {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        if is_consumer_order(derivation) || !purchase::is_purchase(derivation.workspace, derivation.subject)? {
+            return Ok(());
+        }
+        warnings::derive(derivation)
+    }
+
+    fn has_further_steps(&self, workspace: &Workspace, payload: &Payload) -> Result<bool> {
+        match payload {
+            Payload::GoodsReceived(count) => by_product::changes_stock(workspace, count),
+            _ => Ok(false),
+        }
+    }
+
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        by_product::follow_counts(workspace, correction)
+    }
+}

@@ -1,0 +1,211 @@
+//! A purchase with what the ledger has counted of each of its shipments, by product.
+
+use crate::sales::order::load_order;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::articles::our_product;
+use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::marketplace::records::{Received, ReceivedLine};
+use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
+use systems::view::OrderView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+/// Millionths of the ordered unit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Amounts {
+    /// Rejected goods included.
+    pub received: i64,
+    pub rejected: i64,
+}
+
+impl Amounts {
+    pub fn of(received: &Quantity, rejected: &Quantity, unit: Unit) -> Self {
+        Self {
+            received: received.millionths_in(unit),
+            rejected: rejected.millionths_in(unit),
+        }
+    }
+
+    pub const fn all_accepted(received: i64) -> Self {
+        Self { received, rejected: 0 }
+    }
+
+    pub const fn accepted(self) -> i64 {
+        self.received.saturating_sub(self.rejected)
+    }
+
+    pub const fn plus(self, other: Self) -> Self {
+        Self {
+            received: self.received.saturating_add(other.received),
+            rejected: self.rejected.saturating_add(other.rejected),
+        }
+    }
+
+    pub const fn minus(self, other: Self) -> Self {
+        Self {
+            received: self.received.saturating_sub(other.received),
+            rejected: self.rejected.saturating_sub(other.rejected),
+        }
+    }
+
+    pub fn sum(all: impl IntoIterator<Item = Self>) -> Self {
+        all.into_iter().fold(Self::default(), Self::plus)
+    }
+}
+
+/// A line of a purchase.
+pub(super) struct Article {
+    /// As the purchase names it.
+    pub product: Subject,
+    pub our_product: Subject,
+    pub unit: Unit,
+    pub ordered: i64,
+    /// Over all shipments.
+    pub counted: Amounts,
+}
+
+impl Article {
+    pub fn quantity(&self, millionths: i64) -> Quantity {
+        Quantity::from_millionths(millionths, self.unit)
+    }
+
+    pub fn open(&self) -> i64 {
+        (self.ordered - self.counted.accepted()).max(0)
+    }
+
+    fn ledger_line(&self, amounts: Amounts) -> ReceivedLine {
+        ReceivedLine {
+            product: self.product.clone(),
+            received: self.quantity(amounts.received),
+            rejected: (amounts.rejected > 0).then(|| self.quantity(amounts.rejected)),
+        }
+    }
+}
+
+/// The count of one shipment on the order, after all recounts.
+pub(super) struct Count {
+    /// The first count.
+    pub record: Hash,
+    pub at: EventTime,
+    pub products: BTreeMap<Subject, Amounts>,
+}
+
+pub(super) struct Purchase {
+    pub subject: Subject,
+    pub view: OrderView,
+    pub articles: Vec<Article>,
+    pub shipments: Vec<Subject>,
+    /// By shipment.
+    pub counts: BTreeMap<Subject, Count>,
+}
+
+/// Whether we are the buyer of an order.
+pub(super) fn is_purchase(workspace: &Workspace, order: &Subject) -> Result<bool> {
+    let state = PendingView::new(workspace).signed_state(order)?;
+    let facts = state.as_ref().and_then(|state| state.order());
+    Ok(facts.is_some_and(|facts| *facts.buyer == PartyRef::Party(workspace.party())))
+}
+
+fn read_counts(pending: &PendingView<'_>, order: &Subject) -> Result<BTreeMap<Subject, Count>> {
+    let mut counts = BTreeMap::new();
+    for decoded in pending.history(order)? {
+        let Payload::GoodsReceived(receipt) = &decoded.payload else {
+            continue;
+        };
+        let count = counts.entry(receipt.shipment.clone()).or_insert_with(|| Count {
+            record: decoded.stored.record.id(),
+            at: receipt.at.clone(),
+            products: BTreeMap::new(),
+        });
+        for (product, received, rejected) in receipt.quantity_deltas() {
+            let sum = count.products.entry(product.clone()).or_default();
+            *sum = sum.plus(Amounts { received, rejected });
+        }
+    }
+    Ok(counts)
+}
+
+impl Purchase {
+    pub fn load(workspace: &Workspace, order: &Subject) -> Result<Self> {
+        let view = load_order(workspace, order)?;
+        if view.buyer != PartyRef::Party(workspace.party()) {
+            return Err(ErrorCode::PurchaseNotOurs.at("order").with("value", &view.number));
+        }
+        let pending = PendingView::new(workspace);
+        let mut articles = Vec::new();
+        for line in &view.lines {
+            let product = parse_subject(&line.product)?;
+            let unit = line.ordered.unit;
+            articles.push(Article {
+                our_product: our_product(&pending, &product)?,
+                product,
+                unit,
+                ordered: line.ordered.millionths_in(unit),
+                counted: Amounts::of(&line.received, &line.rejected, unit),
+            });
+        }
+        let shipments = view.shipments.iter().map(|sent| parse_subject(&sent.subject));
+        Ok(Self {
+            subject: order.clone(),
+            shipments: shipments.collect::<Result<_>>()?,
+            counts: read_counts(&pending, order)?,
+            articles,
+            view,
+        })
+    }
+
+    /// The line of a product, under either of its names.
+    pub fn article(&self, product: &Subject) -> Option<&Article> {
+        let named = self.articles.iter().find(|article| article.product == *product);
+        named.or_else(|| self.articles.iter().find(|article| article.our_product == *product))
+    }
+
+    pub const fn is_from_member(&self) -> bool {
+        matches!(self.view.seller, PartyRef::Party(_))
+    }
+
+    /// What is counted of a product in one shipment.
+    pub fn counted(&self, shipment: &Subject, article: &Article) -> Option<Amounts> {
+        let count = self.counts.get(shipment)?;
+        Some(count.products.get(&article.product).copied().unwrap_or_default())
+    }
+
+    /// The count or recount that gives a shipment these amounts; none if it has them.
+    pub fn count_record(
+        &self,
+        shipment: &Subject,
+        at: &EventTime,
+        found: impl Fn(&Article) -> Amounts,
+    ) -> Option<Received> {
+        let is_recount = self.counts.contains_key(shipment);
+        let mut lines = Vec::new();
+        let mut instead = Vec::new();
+        for article in &self.articles {
+            let change = found(article).minus(self.counted(shipment, article).unwrap_or_default());
+            if change != Amounts::default() {
+                // A recount states the totals of the whole order.
+                let before = if is_recount {
+                    article.counted
+                } else {
+                    Amounts::default()
+                };
+                lines.push(article.ledger_line(before.plus(change)));
+                instead.push(article.ledger_line(before));
+            }
+        }
+        if lines.is_empty() && !is_recount {
+            lines.push(self.articles.first()?.ledger_line(Amounts::default()));
+        }
+        (!lines.is_empty()).then(|| Received {
+            order: self.subject.clone(),
+            shipment: shipment.clone(),
+            lines,
+            instead: is_recount.then_some(instead),
+            at: at.clone(),
+            parts: None,
+        })
+    }
+}

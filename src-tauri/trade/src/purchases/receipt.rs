@@ -1,0 +1,236 @@
+//! Plans a goods receipt, its correction and its void, in every channel.
+
+use super::arrival::{self, explain, is_arrival_at, shipment_state};
+use super::delivery::Delivery;
+use super::entry::{Entry, Line, total};
+use super::purchase::{Article, Purchase};
+use super::types::{GoodsReceiptInput, LotSource};
+use super::{draft, expected, input, lots, warnings};
+use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::counts::lot_state;
+use goods::supply_chain::receipts::{self, Receipt};
+use ledger::Subject;
+use systems::shared::goods::Quantity;
+use systems::view::Stage;
+use systems::{KindId, Payload, RuleSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details;
+use workspace::signing::correction::Correction;
+use workspace::signing::types::Review;
+
+/// Whether the rule set and this key allow the details by which stock follows a receipt.
+pub(super) fn may_book(workspace: &Workspace) -> Result<bool> {
+    let has_details = workspace.node.rule_status().current >= RuleSet::Two;
+    Ok(has_details && arrival::may_sign(workspace, KindId::SupplyChainAnnotated)?)
+}
+
+/// The refusal of lines that accept less of a lot than has been taken from it.
+pub(super) fn find_overdrawn(
+    workspace: &Workspace,
+    delivery: &Delivery<'_>,
+    article: &Article,
+    lines: &[Line],
+) -> Result<Option<UserError>> {
+    let pending = PendingView::new(workspace);
+    'lots: for before in delivery.booked_lines(article) {
+        let own = || lines.iter().filter(|line| line.product == article.product);
+        let after = own().find(|line| line.lot == before.lot);
+        let after = after.or_else(|| own().find(|line| line.number == before.number));
+        let after = after.map(Line::amounts).unwrap_or_default();
+        if after.accepted() >= before.amounts().accepted() {
+            continue;
+        }
+        let mut used = 0_i64;
+        for lot in delivery.lots_of(article).filter(|lot| lot.number == before.number) {
+            let Some(stock) = &lot.stock else { continue };
+            // A count says what is there, whatever the receipt says.
+            if warnings::is_counted(&pending, stock)? {
+                continue 'lots;
+            }
+            let unit = lot_state(workspace, &stock.lot)?.unit;
+            let usable = Quantity::from_millionths(receipts::usable(&pending, stock)?, unit);
+            used += lot.booked() - usable.millionths_in(article.unit);
+        }
+        if used > after.accepted() {
+            let error = ErrorCode::PurchaseUsed.at("lines").with("value", &before.number);
+            return Ok(Some(error.with("expected", article.quantity(used))));
+        }
+    }
+    Ok(None)
+}
+
+/// Books an entry in stock. Every way to sign a buyer's receipt ends here.
+pub(super) fn book(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    delivery: &Delivery<'_>,
+    entry: &mut Entry,
+) -> Result<()> {
+    if delivery.is_packed_for_us(workspace)? {
+        arrival::open_stock(workspace, plan, &delivery.shipment)?;
+    }
+    entry.lines = lots::book(workspace, plan, delivery, entry)?;
+    if *entry != delivery.entry {
+        plan.add(workspace, vec![details::change(workspace, &delivery.shipment, entry)?])?;
+    }
+    warnings::explain_stock(plan, delivery, entry);
+    Ok(())
+}
+
+/// Counts the entry on the order, if the rules allow that yet.
+fn count(workspace: &Workspace, plan: &mut Correction, shipment: &Subject, entry: &Entry) -> Result<()> {
+    let purchase = Purchase::load(workspace, &entry.order)?;
+    if !purchase.counts.contains_key(shipment) && !arrival::is_countable(workspace, &entry.order, shipment)? {
+        explain(plan, "consequence.purchase-uncounted", shipment);
+        return Ok(());
+    }
+    let record = (entry.at.as_ref()).and_then(|at| purchase.count_record(shipment, at, |one| total(&entry.lines, one)));
+    let private = PrivateValues::from_iter(entry.note.clone().map(|note| ("note".to_owned(), note.into())));
+    let change = record.map(|record| (Payload::GoodsReceived(record), private));
+    plan.add(workspace, Vec::from_iter(change)).map(drop)
+}
+
+/// Takes back the count and the delivery of a receipt that gets another day, unless others rely on them.
+fn clear_dates(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
+    let purchase = delivery.purchase;
+    let Some(count) = purchase.counts.get(&delivery.shipment) else {
+        return Ok(());
+    };
+    let has_voids = workspace.node.rule_status().current >= RuleSet::Three;
+    if purchase.is_from_member() || !purchase.view.returns.is_empty() || !has_voids {
+        explain(plan, "consequence.purchase-day-stays", &delivery.shipment);
+        return Ok(());
+    }
+    plan.take_back(workspace, &count.record)?;
+    let delivered = entry.delivered.take();
+    arrival::take_back(workspace, plan, &delivery.shipment, |step| {
+        is_arrival_at(step, delivered)
+    })
+}
+
+/// The shipment that an input is about; none if one must be made.
+fn choose_shipment(workspace: &Workspace, purchase: &Purchase, named: Option<&Subject>) -> Result<Option<Subject>> {
+    let open = draft::open_shipments(workspace, purchase)?;
+    if named.is_none() && open.len() > 1 {
+        let numbers = formats::table::join_names(open.iter().map(number_of));
+        return Err(ErrorCode::PurchaseWhichShipment.at("shipment").with("value", numbers));
+    }
+    draft::checked_shipment(workspace, purchase, named.or(open.first()))
+}
+
+/// The steps of a receipt by lot. The records that the rules accept only once come first, so that all of a second
+/// clerk's receipt is refused.
+fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Correction> {
+    let purchase = Purchase::load(workspace, &input.order)?;
+    if input.version.is_some() && input.version != Some(draft::version(workspace, &purchase)?) {
+        return Err(ErrorCode::PurchaseReceivedMeanwhile.with("value", &purchase.view.number));
+    }
+    let packages = input::packages(input)?;
+    let known = choose_shipment(workspace, &purchase, input.shipment.as_ref())?;
+    let mut plan = Correction::begin(None)?;
+    let shipment = match &known {
+        Some(shipment) => shipment.clone(),
+        None => arrival::add_shipment(workspace, &mut plan, &purchase, packages)?,
+    };
+    let delivery = Delivery::load(workspace, &purchase, &shipment)?;
+    let mut entry = input::entry(workspace, &delivery, input)?;
+    let is_empty = entry.lines.iter().all(|line| line.received.value == 0);
+    if entry.lines.is_empty() || (is_empty && known.is_none()) {
+        return Err(ErrorCode::PurchaseNothing.at("lines"));
+    }
+    for article in &purchase.articles {
+        find_overdrawn(workspace, &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
+    }
+    entry.has_made_shipment |= known.is_none();
+    warnings::explain_doubts(&mut plan, &delivery, &entry);
+    if entry.at.as_ref() != delivery.arrived() {
+        clear_dates(workspace, &mut plan, &delivery, &mut entry)?;
+    }
+    arrival::deliver(workspace, &mut plan, &shipment, &mut entry, Some(packages))?;
+    count(workspace, &mut plan, &shipment, &entry)?;
+    if may_book(workspace)? {
+        book(workspace, &mut plan, &delivery, &mut entry)?;
+        input::set_expiry_dates(workspace, &mut plan, &purchase, &shipment, input)?;
+    }
+    Ok(plan)
+}
+
+pub(super) fn review(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Review> {
+    let plan = plan(workspace, input)?;
+    if plan.added.is_empty() {
+        return Err(ErrorCode::PurchaseUnchanged.into());
+    }
+    plan.review(workspace)
+}
+
+/// Takes back the shipment's records that were signed with a receipt, unless another purchase's receipt needs them.
+fn undo_arrival(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>) -> Result<()> {
+    let Delivery { shipment, entry, .. } = delivery;
+    let purchases = expected::purchases_of(workspace, shipment)?;
+    let is_needed = purchases.iter().any(|other| other.counts.contains_key(shipment))
+        || !receipts::read(&PendingView::new(workspace), shipment)?.is_empty();
+    if !is_needed {
+        let has_filings = !shipment_state(workspace, shipment)?.held.is_empty();
+        let cancels = entry.has_made_shipment && !has_filings && !expected::is_in_a_file(workspace, shipment)?;
+        arrival::take_back(workspace, plan, shipment, |step| match step {
+            Payload::ShipmentPlanned(_) => cancels,
+            Payload::ShipmentReceived(_) => true,
+            _ => is_arrival_at(step, entry.delivered),
+        })?;
+    }
+    if shipment_state(workspace, shipment)?.stage == Stage::Delivered {
+        explain(plan, "consequence.purchase-stays-delivered", shipment);
+    }
+    Ok(())
+}
+
+/// Takes back all that a receipt has booked besides its count.
+pub(super) fn unbook(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>) -> Result<()> {
+    let shipment = &delivery.shipment;
+    let mut changes = Vec::new();
+    for lot in &delivery.lots {
+        let Some(subject) = lot.subject() else { continue };
+        if lot.source == LotSource::Typed {
+            lots::void(workspace, plan, subject)?;
+        }
+    }
+    if let Some(receipt) = delivery.receipt.clone() {
+        let lines = Vec::new();
+        changes.extend(receipts::change(workspace, shipment, &Receipt { lines, ..receipt })?);
+    }
+    let empty = Entry::empty(&delivery.purchase.subject);
+    if delivery.entry != empty {
+        changes.push(details::change(workspace, shipment, &empty)?);
+    }
+    plan.add(workspace, changes)?;
+    undo_arrival(workspace, plan, delivery)
+}
+
+/// Reviews the void of a receipt, also of one that the order has not counted yet.
+pub(super) fn review_void(
+    workspace: &Workspace,
+    order: &Subject,
+    shipment: &Subject,
+    reason: Option<&str>,
+) -> Result<Review> {
+    let purchase = Purchase::load(workspace, order)?;
+    let delivery = Delivery::load(workspace, &purchase, shipment)?;
+    let mut plan = Correction::begin(reason)?;
+    match purchase.counts.get(shipment) {
+        // The rest follows as it does from any void of a count.
+        Some(count) => {
+            plan.target = Some(count.record);
+            plan.take_back(workspace, &count.record)?;
+        }
+        None if delivery.arrived().is_some() => unbook(workspace, &mut plan, &delivery)?,
+        None => {
+            return Err(ErrorCode::PurchaseNoReceipt
+                .at("shipment")
+                .with("value", number_of(shipment)));
+        }
+    }
+    plan.review(workspace)
+}

@@ -1,0 +1,166 @@
+//! The inputs and replies of goods receipts.
+
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::shared::goods::Quantity;
+use ts_rs::TS;
+
+/// What arrived of one lot.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct GoodsReceiptLine {
+    /// Our product, or the one that the purchase names.
+    #[ts(type = "string")]
+    pub product: Subject,
+    /// The lot number on the cartons. Without it: the product's only lot, or a new one with the shipment's number.
+    pub number: Option<String>,
+    /// From the draft. With another `number`, a lot that the receipt has made is renumbered.
+    #[ts(optional, type = "string")]
+    pub lot: Option<Subject>,
+    /// Rejected goods included.
+    pub received: Quantity,
+    /// The part that is blocked until it is sent back or scrapped.
+    pub rejected: Option<Quantity>,
+    /// The expiry date; an empty text removes it.
+    pub expires: Option<String>,
+}
+
+/// All that one delivery has brought for a purchase. It replaces an earlier receipt of the same shipment.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct GoodsReceiptInput {
+    /// The purchase.
+    #[ts(type = "string")]
+    pub order: Subject,
+    /// Without it: the purchase's open shipment, or else a new one.
+    #[ts(optional, type = "string")]
+    pub shipment: Option<Subject>,
+    /// When the goods arrived. Without it: today, or the day of the receipt that is corrected.
+    pub day: Option<String>,
+    /// The country of origin of new lots.
+    pub origin: Option<String>,
+    /// The day on which new lots were made; without it, that of the receipt.
+    pub made_on: Option<String>,
+    /// How many packages came, if the shipment does not say; without it, one.
+    pub packages: Option<u32>,
+    /// Makes no lot for a product that has none in this delivery, because its lots were entered in another way.
+    pub without_lots: Option<bool>,
+    /// A lot that is left out did not arrive.
+    pub lines: Vec<GoodsReceiptLine>,
+    /// The supplier reads it too.
+    pub note: Option<String>,
+    /// From the draft. Refuses the receipt if the purchase has got another since.
+    pub version: Option<String>,
+}
+
+/// How the goods of a receipt by product are booked.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ReceiptStock {
+    /// Their country of origin.
+    pub origin: String,
+    /// The supplier's lot numbers, by product. Other lots take the shipment's number.
+    pub numbers: BTreeMap<String, String>,
+    /// The day on which they were made; without it, the time of the receipt.
+    #[ts(optional)]
+    pub made_on: Option<String>,
+}
+
+/// Who has named the lot of delivered goods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LotSource {
+    /// Our receipt.
+    Typed,
+    /// The supplier's file.
+    Advised,
+    /// The shipment's packing.
+    Packed,
+    /// Nobody: the goods are single items, go to another firm, or have lots that were entered in another way.
+    Untracked,
+}
+
+/// One lot of a receipt, as it stands or is proposed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct GoodsReceiptRow {
+    /// Our product.
+    #[ts(type = "string")]
+    pub product: Subject,
+    /// The product as the purchase names it.
+    #[ts(type = "string")]
+    pub ordered_as: Subject,
+    /// The lot, if it exists.
+    #[ts(type = "string | null")]
+    pub lot: Option<Subject>,
+    /// The number on its cartons.
+    pub number: String,
+    /// Who has named it.
+    pub source: LotSource,
+    /// What the supplier has sent, or else what a new receipt may expect of the product.
+    pub expected: Option<Quantity>,
+    /// Rejected goods included.
+    pub received: Quantity,
+    /// Also what has gone back since.
+    pub rejected: Quantity,
+    /// The expiry date.
+    pub expires: Option<String>,
+}
+
+/// A product whose stock was booked with another quantity than its receipt accepts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ReceiptDifference {
+    /// Our article number.
+    pub article: String,
+    /// By the receipt.
+    pub accepted: Quantity,
+    /// By the stock.
+    pub booked: Quantity,
+}
+
+/// The receipt of one delivery, as it stands or is proposed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct GoodsReceiptDraft {
+    /// None if the receipt will make one.
+    #[ts(type = "string | null")]
+    pub shipment: Option<Subject>,
+    /// The purchase's shipments that have no receipt.
+    #[ts(type = "Array<string>")]
+    pub open_shipments: Vec<Subject>,
+    /// How far it is booked.
+    pub status: GoodsReceiptStatus,
+    /// Its first count on the order, whose void takes the receipt back.
+    pub record: Option<String>,
+    /// When the goods arrived.
+    pub day: String,
+    /// The country of origin of new lots.
+    pub origin: Option<String>,
+    /// Whether the shipment lacks its number of packages.
+    pub lacks_packages: bool,
+    /// By product and lot.
+    pub lines: Vec<GoodsReceiptRow>,
+    /// Its note.
+    pub note: Option<String>,
+    /// Where the stock does not follow it.
+    pub differences: Vec<ReceiptDifference>,
+    /// Changes with every receipt of the purchase.
+    pub version: String,
+}
+
+/// How far a receipt is booked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum GoodsReceiptStatus {
+    /// Not at all.
+    New,
+    /// The goods cannot be used until the supplier reports more of their shipment.
+    AwaitingDelivery,
+    /// They are in stock, but count on the order only once their arrival is reported.
+    AwaitingArrival,
+    /// What was awaited has happened; signing the receipt again completes it.
+    ToComplete,
+    /// In full.
+    Booked,
+}

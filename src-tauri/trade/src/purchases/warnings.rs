@@ -1,0 +1,210 @@
+//! Says in the review and on Home where a receipt may be wrong, or the stock does not follow it.
+
+use super::arrival::explain;
+use super::delivery::Delivery;
+use super::draft;
+use super::entry::{Entry, total};
+use super::purchase::{Amounts, Article, Purchase};
+use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
+use base::error::{ErrorCode, Result};
+use formats::table::join_names;
+use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::counts::Stock;
+use goods::supply_chain::inbound::awaited_in;
+use goods::supply_chain::receipts::versions;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::EventTime;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
+use workspace::reads::if_here;
+use workspace::records::details::{self, Details};
+use workspace::signing::correction::Correction;
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Details about a shipment: differences that a person has found to need no booking. Every version counts.
+#[derive(Serialize, Deserialize)]
+struct KeptStock {
+    order: Subject,
+    differences: Vec<ReceiptDifference>,
+}
+
+impl Details for KeptStock {
+    const NAME: &'static str = "receipt_stock_kept";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+pub(super) fn is_counted(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
+    Ok(stock.entries(pending)?.iter().any(|(_, entry)| entry.counted.is_some()))
+}
+
+fn difference(
+    pending: &PendingView<'_>,
+    delivery: &Delivery<'_>,
+    article: &Article,
+) -> Result<Option<ReceiptDifference>> {
+    let accepted = delivery.found(article).accepted();
+    let mut booked = 0_i64;
+    for lot in delivery.lots_of(article) {
+        let is_under_way = match lot.subject() {
+            Some(subject) if lot.source == LotSource::Advised => awaited_in(pending, subject)?.is_some(),
+            _ => false,
+        };
+        booked += if is_under_way { 0 } else { lot.booked() };
+    }
+    if booked == accepted {
+        return Ok(None);
+    }
+    for stock in delivery.lots_of(article).filter_map(|lot| lot.stock.as_ref()) {
+        if is_counted(pending, stock)? {
+            return Ok(None);
+        }
+    }
+    Ok(Some(ReceiptDifference {
+        article: number_of(&article.our_product),
+        accepted: article.quantity(accepted),
+        booked: article.quantity(booked),
+    }))
+}
+
+/// The products whose stock was booked with another quantity than was accepted, and has not been counted since.
+pub(super) fn differences(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<ReceiptDifference>> {
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
+    for article in &delivery.purchase.articles {
+        if delivery.arrived().is_some() && !delivery.is_untracked(article) {
+            found.extend(difference(&pending, delivery, article)?);
+        }
+    }
+    for kept in versions::<KeptStock>(&pending, &delivery.shipment)? {
+        found.retain(|one| kept.order != delivery.purchase.subject || !kept.differences.contains(one));
+    }
+    Ok(found)
+}
+
+/// Notes that the present differences of a receipt need no booking.
+pub(super) fn keep_stock(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<SignResult> {
+    let purchase = Purchase::load(workspace, order)?;
+    let kept = KeptStock {
+        order: order.clone(),
+        differences: differences(workspace, &Delivery::load(workspace, &purchase, shipment)?)?,
+    };
+    if kept.differences.is_empty() {
+        return Err(ErrorCode::PurchaseUnchanged.into());
+    }
+    sign_changes(workspace, vec![details::change(workspace, shipment, &kept)?])
+}
+
+/// Adds a sentence about some products, if there are any.
+pub(super) fn explain_products<'a>(plan: &mut Correction, code: &str, articles: impl IntoIterator<Item = &'a Article>) {
+    let numbers = Vec::from_iter(articles.into_iter().map(|article| number_of(&article.our_product)));
+    if !numbers.is_empty() {
+        plan.explain(effect_message(code, []).with_value("products", join_names(numbers.into_iter())));
+    }
+}
+
+/// Says what an entry means for the stock of each product that it changes.
+pub(super) fn explain_stock(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+    let mut untracked = Vec::new();
+    let mut booked = Vec::new();
+    for article in &delivery.purchase.articles {
+        let found = total(&entry.lines, article);
+        if found == total(&delivery.entry.lines, article) {
+            continue;
+        }
+        let has_items = delivery.lots_of(article).any(|lot| lot.stock.is_none());
+        if !has_items && !entry.untracked.contains(&article.product) {
+            booked.push(article);
+        } else if found != total(&delivery.booked_lines(article), article) {
+            untracked.push(article);
+        }
+    }
+    explain_products(plan, "consequence.purchase-stock-same", untracked);
+    explain_products(plan, "consequence.purchase-booked", booked.iter().copied());
+    booked.retain(|article| total(&entry.lines, article).rejected > 0);
+    explain_products(plan, "consequence.purchase-blocked", booked);
+}
+
+/// An earlier shipment that was counted with the same quantities on the same day.
+fn repeated<'a>(
+    purchase: &'a Purchase,
+    shipment: &Subject,
+    at: &EventTime,
+    found: impl Fn(&Article) -> Amounts,
+) -> Option<&'a Subject> {
+    let mut earlier = purchase.shipments.iter().take_while(|other| *other != shipment);
+    earlier.find(|other| {
+        let is_same_day = (purchase.counts.get(*other)).is_some_and(|count| booking_day(&count.at) == booking_day(at));
+        is_same_day
+            && (purchase.articles.iter()).all(|article| purchase.counted(other, article) == Some(found(article)))
+    })
+}
+
+/// Warns of a receipt that repeats another, or has more or other goods than were expected.
+pub(super) fn explain_doubts(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+    let Delivery { purchase, shipment, .. } = delivery;
+    let found = |article: &Article| total(&entry.lines, article);
+    let first_time = entry
+        .at
+        .as_ref()
+        .filter(|_| entry.has_made_shipment && delivery.arrived().is_none());
+    if let Some(other) = first_time.and_then(|at| repeated(purchase, shipment, at, found)) {
+        explain(plan, "consequence.purchase-repeated", other);
+    }
+    let exceeds_order = |article: &&Article| {
+        let change = found(article).minus(purchase.counted(shipment, article).unwrap_or_default());
+        change.accepted() > article.open()
+    };
+    explain_products(
+        plan,
+        "consequence.purchase-over-ordered",
+        purchase.articles.iter().filter(exceeds_order),
+    );
+    let stated = || delivery.lots.iter().filter(|lot| lot.source != LotSource::Typed);
+    let unadvised = entry.lines.iter().filter(|line| {
+        let same = stated().filter(|lot| lot.product == line.product && lot.number == line.number);
+        let is_tracked = !line.number.is_empty() && !entry.untracked.contains(&line.product);
+        is_tracked && line.amounts().received > same.map(|lot| lot.available).sum()
+    });
+    let numbers = Vec::from_iter(unadvised.map(|line| line.number.clone()));
+    if stated().next().is_some() && !numbers.is_empty() {
+        let effect = effect_message("consequence.purchase-unadvised", []);
+        plan.explain(effect.with_value("lots", join_names(numbers.into_iter())));
+    }
+}
+
+/// Adds the receipts of a purchase that need a look to Home.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let workspace = derivation.workspace;
+    let purchase = Purchase::load(workspace, derivation.subject)?;
+    let is_exceeded = (purchase.articles.iter()).any(|article| article.counted.accepted() > article.ordered);
+    for (shipment, sent) in purchase.shipments.iter().zip(&purchase.view.shipments) {
+        // A member's shipment may not have reached this computer yet.
+        if derivation.pending.signed_state(shipment)?.is_none() {
+            continue;
+        }
+        let Some(delivery) = if_here(Delivery::load(workspace, &purchase, shipment))? else {
+            continue;
+        };
+        let Some(at) = delivery.arrived() else { continue };
+        let task = |code| home_entry(code, None, None, &[("shipment", number_of(shipment))]);
+        if if_here(differences(workspace, &delivery))?.is_some_and(|found| !found.is_empty()) {
+            derivation.add_task(HomeColumn::Now, task("receipt-differs"));
+        } else if !sent.to_count && draft::status(workspace, &delivery)? == GoodsReceiptStatus::ToComplete {
+            derivation.add_task(HomeColumn::Now, task("receipt-to-complete"));
+        }
+        let is_doubtful = is_exceeded && delivery.entry.has_made_shipment;
+        if is_doubtful && repeated(&purchase, shipment, at, |article| delivery.found(article)).is_some() {
+            derivation.add_task(HomeColumn::Watch, task("receipt-repeated"));
+        }
+    }
+    Ok(())
+}
