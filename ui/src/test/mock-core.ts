@@ -310,6 +310,8 @@ function cannedKeysReply(request: Call): unknown {
       return { imports: [], total: 0 };
     case "notes":
       return { notes: [], readers: [] };
+    case "goods-receipts":
+      return [];
     case "temperature":
       return { limits: null, series: [], incomplete: false, readers: [], file: null };
     case "supplier-returnable":

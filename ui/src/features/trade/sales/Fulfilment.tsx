@@ -29,6 +29,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const place = detail.view.type === "order" ? detail.view.delivery?.place : undefined;
   // Hide the button when the goods receipt action is refused for this user.
   const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
+  // A purchase shows its receipts with their own buttons.
+  const isPurchase = useSession().party === (detail.view.type === "order" && idOf(detail.view.buyer));
   const openReceiptForm = () =>
     openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
   return (
@@ -44,7 +46,7 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
           (!shipment.arrived || isMoving(detail, shipment)) && eta && t("orders.expected", { time: f.zoned(eta) }),
         )}
       </Soft>
-      {mayCount && (
+      {mayCount && !(isPurchase && shipment.counted) && (
         <WhenUnlocked>
           <Button
             size="compact-sm"

@@ -9,7 +9,6 @@ import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shar
 import type { CustomField, CustomFieldProps, ParsedField } from "../../../shared/form/spec";
 import { nameOf, shortId, useLocale } from "../../../shared/format";
 import type { Body } from "../../../shared/payload";
-import { type Booking, BookingFields, bookingErrors } from "./ReceiptBooking";
 
 interface QuantityRow {
   product: string;
@@ -18,7 +17,7 @@ interface QuantityRow {
   known: Quantity | null;
   /** The typed text for each quantity column. */
   amounts: string[];
-  /** The supplier's lot number. */
+  /** The supplier's lot number, in a draft of release 0.2.0. */
   lot?: string;
 }
 
@@ -28,10 +27,6 @@ export interface LineQuantities {
   shipment?: string;
   /** The shipment was counted before, and this count replaces that one. */
   isRecount?: boolean;
-  /** The supplier has no key, so its shipment and our stock follow the receipt. */
-  mayDeliver?: boolean;
-  /** Only if the shipment's lots are unknown. */
-  booking?: Booking;
   rows: QuantityRow[];
 }
 
@@ -46,7 +41,7 @@ export const countedProducts = (count: LineQuantities): string[] =>
 
 function parseQuantities(members: readonly string[], value: unknown, path: string): ParsedField {
   const count = value as LineQuantities | undefined;
-  const errors: UserError[] = count?.booking ? bookingErrors(count.booking, path) : [];
+  const errors: UserError[] = [];
   const lines = (count?.rows ?? []).filter(hasQuantity).map((row, n) => {
     const line: Body = { product: row.product };
     members.forEach((member, m) => {
@@ -84,34 +79,14 @@ function mergeQuantities(defaults: unknown, prefill: unknown): LineQuantities {
   const rows = known.rows.map((row) => ({ ...row, amounts: amounts(row) ?? row.amounts.map(() => "") }));
   // A return that is being corrected may hold all of a product, so that none is on hand.
   const others = prefilled.rows.filter(({ product }) => rows.every((row) => row.product !== product));
-  // A receipt that is being corrected has its lots already.
-  return { ...known, booking: undefined, rows: [...rows, ...others] };
-}
-
-function LotCell({ value, set, path, at, name }: CustomFieldProps & { at: number; name: string }) {
-  const { t } = useLocale();
-  const count = value as LineQuantities;
-  const setLot = (lot: string) =>
-    set({ ...count, rows: count.rows.map((row, n) => (n === at ? { ...row, lot } : row)) });
-  return (
-    <td>
-      <TextInput
-        aria-label={`${t("stock.receipt-lot")}: ${name}`}
-        miw={160}
-        placeholder={shortId(count.shipment ?? "")}
-        value={count.rows[at]?.lot ?? ""}
-        onChange={(event) => setLot(event.currentTarget.value)}
-        data-testid={`field-${path}.${at}.lot`}
-      />
-    </td>
-  );
+  return { ...known, rows: [...rows, ...others] };
 }
 
 function QuantityTable(props: CustomFieldProps & { members: readonly string[]; referenceLabel: string }) {
   const { members, path, problems, detail, value, set, label, referenceLabel } = props;
   const { t, f } = useLocale();
   const count = (value ?? { rows: [] }) as LineQuantities;
-  const [names, booking] = [detail?.names ?? {}, count.booking];
+  const names = detail?.names ?? {};
   const fieldError = problems.find((problem) => problem.field === path);
   const columnLabel = (member: string) => t(`fields.${member}`);
   const setAmount = (at: number, m: number, text: string) => {
@@ -133,7 +108,6 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
                 {columnLabel(member)}
               </th>
             ))}
-            {booking?.addsLots && <th scope="col">{t("stock.receipt-lot")}</th>}
           </tr>
         </thead>
         <tbody>
@@ -162,14 +136,12 @@ function QuantityTable(props: CustomFieldProps & { members: readonly string[]; r
                     </td>
                   );
                 })}
-                {booking?.addsLots && <LotCell {...props} at={n} name={name} />}
               </tr>
             );
           })}
         </tbody>
       </table>
       <FieldError error={fieldError} />
-      {booking && <BookingFields {...{ booking, path, problems }} set={(next) => set({ ...count, booking: next })} />}
     </Fieldset>
   );
 }
@@ -179,10 +151,7 @@ const RECEIPT_COLUMNS = ["received", "rejected"] as const;
 export const receiptField: CustomField = {
   Input: function Came(props) {
     const { t } = useLocale();
-    const reference = (props.value as LineQuantities | undefined)?.booking
-      ? "stock.receipt-open"
-      : "orders.in-shipment";
-    return <QuantityTable {...props} members={RECEIPT_COLUMNS} referenceLabel={t(reference)} />;
+    return <QuantityTable {...props} members={RECEIPT_COLUMNS} referenceLabel={t("orders.in-shipment")} />;
   },
   parse: (value, path) => parseQuantities(RECEIPT_COLUMNS, value, path),
   fill: (value) => fillQuantities(RECEIPT_COLUMNS, value),

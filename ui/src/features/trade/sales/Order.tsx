@@ -23,6 +23,7 @@ import {
   useAwaitsDeposit,
   useIsBilledOut,
 } from "../billing/OrderBilling";
+import { PurchaseReceipts } from "../purchases/Receipts";
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { InvoiceReminder } from "./InvoiceReminder";
 import { OrderLines, quantityInTransit } from "./Lines";
@@ -70,11 +71,12 @@ function suggestedActions(
   const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
-  const isOpenPurchase = "partner" in view.seller && view.stage === "agreed" && !view.complete && !view.closed;
-  if (isOpenPurchase && idOf(view.buyer) === party && !awaitsUs) {
-    const steps = ["logistics.shipment-planned", "marketplace.received"];
-    const [next, ...other] = view.shipments.some((one) => !one.counted) ? steps.reverse() : steps;
-    return { next, later: [...other, "marketplace.change-offered", "contracts.offered"] };
+  const awaitsGoods = view.stage === "agreed" && !view.closed && (!view.complete || lacksRejectedGoods(view));
+  if (awaitsGoods && idOf(view.buyer) === party && !awaitsUs) {
+    // A contract with a member comes before its goods.
+    const isLateForContract = "partner" in view.seller || view.shipments.length > 0;
+    const later = ["logistics.shipment-planned", "marketplace.change-offered"];
+    return { next: "marketplace.received", later: isLateForContract ? [...later, "contracts.offered"] : later };
   }
   const later = [
     (packed || onlyReceives(view, party)) && "logistics.shipment-planned",
@@ -97,12 +99,17 @@ function OneSidedPurchase({ view, detail }: DetailProps & { view: OrderView }) {
 }
 
 /** To the ledger an order is fully received even if rejected goods leave it short. */
-function OrderStates({ view, detail: { row } }: DetailProps & { view: OrderView }) {
-  const isShort = view.lines.some(
+function lacksRejectedGoods(view: OrderView): boolean {
+  return view.lines.some(
     ({ ordered, received, rejected }) =>
       rejected.value > 0 && subtractQuantity(ordered, subtractQuantity(received, rejected)).value > 0,
   );
-  return <RowStates row={{ ...row, trade: { with_rejections: row.status === "received" && isShort } }} />;
+}
+
+function OrderStates({ view, detail: { row } }: DetailProps & { view: OrderView }) {
+  return (
+    <RowStates row={{ ...row, trade: { with_rejections: row.status === "received" && lacksRejectedGoods(view) } }} />
+  );
 }
 
 function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
@@ -212,6 +219,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         <OrderLines detail={detail} view={view} />
       </div>
       <OrderShipments detail={detail} view={view} />
+      {role === "buying" && view.shipments.length > 0 && <PurchaseReceipts detail={detail} />}
       <OrderContract detail={detail} view={view} />
       <OrderBilling view={view} copies={detail.copies} />
       <InvoiceReminder view={view} />

@@ -1,12 +1,11 @@
 // Form definitions for orders, from enquiry to goods receipt. Invoices, payments and returns are in
 // `settlementForms.ts`. Those with lines share one page; their fields order the members of a shown record.
 
-import type { GoodsReceived, Quantity } from "../../../api/generated";
+import type { Quantity } from "../../../api/generated";
 import { lazyComponent } from "../../../shared/feature";
 import { nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
-import { subtractQuantity } from "../../../shared/form/numbers";
 import { asStandalone, customField, type Field, type Form, type FormContext } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/payload";
 import { CUSTOMER_TERMS_KIND } from "../../../shared/sales/TermsFacts";
@@ -14,7 +13,6 @@ import { DELIVERY_FIELD, LINES_FIELD, PERIODS_FIELD, PRICE_LIST_KIND, PRICES_FIE
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, hasKeylessSide, initialAnswer } from "./OrderChange";
 import { fieldCommitment, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
-import { parseMadeOn } from "./ReceiptBooking";
 import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
@@ -23,6 +21,7 @@ const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject }
 
 const OrderFormPage = lazyComponent(async () => (await import("./entry/OrderForm")).OrderFormPage);
 const CustomerTermsPage = lazyComponent(async () => (await import("./entry/CustomerTermsForm")).CustomerTermsPage);
+const ReceiptFormPage = lazyComponent(async () => (await import("../purchases/ReceiptForm")).ReceiptFormPage);
 const PriceListPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListPage);
 
 /** The order's current terms as a record body. */
@@ -172,24 +171,18 @@ function shipmentToCount(from: FormContext) {
   return chosen ?? open.find((one) => one.arrived) ?? open[0] ?? shipments.at(-1);
 }
 
-/** Prefills a goods receipt with the shipment's contents, else what is open, or with the previous count on a recount. */
+/** Prefills a customer's goods receipt with the shipment's contents, or with the previous count on a recount. */
 function initialReceipt(from: FormContext): LineQuantities {
   const view = orderOf(from);
   const shipment = shipmentToCount(from);
   const packed = shipment?.holds.some((amount) => amount.value > 0);
-  const supplier = view && "partner" in view.seller ? view.seller.partner : undefined;
-  const names = from.detail?.names ?? {};
-  const packages = shipment && names[shipment.subject]?.status === "planned" ? "" : undefined;
-  const isUnknown = supplier && shipment?.counted === false && !packed;
-  const booking = isUnknown ? { addsLots: true, origin: names[supplier]?.country ?? undefined, packages } : undefined;
   const rows = (view?.lines ?? []).map((line, n) => {
-    const open = booking && subtractQuantity(line.ordered, subtractQuantity(line.received, line.rejected));
-    const held: Quantity | null = (packed && shipment?.holds[n]) || open || null;
+    const held: Quantity | null = (packed && shipment?.holds[n]) || null;
     const known = shipment?.counted ? line.received : held;
     const amounts = [amountText(known), shipment?.counted ? amountText(line.rejected) : ""];
     return { product: line.product, unit: line.ordered.unit, known, amounts };
   });
-  return { shipment: shipment?.subject, isRecount: shipment?.counted, mayDeliver: !!supplier, booking, rows };
+  return { shipment: shipment?.subject, isRecount: shipment?.counted, rows };
 }
 
 /** On a recount, the previous quantities of the products being counted. */
@@ -212,20 +205,7 @@ const receiptForm: Form = {
     const quantities = values.lines as LineQuantities;
     return { ...orderRef(from), shipment: quantities.shipment, instead: previousCounts(from, quantities) as never };
   },
-  reviewCall(body, values, _attached, record) {
-    const { mayDeliver, booking, rows } = values.lines as LineQuantities;
-    if (record.corrects || !mayDeliver) return undefined;
-    const numbers = Object.fromEntries(rows.map(({ product, lot }) => [product, lot ?? ""]));
-    return {
-      call: "review-purchase-receipt",
-      receipt: body as unknown as GoodsReceived,
-      private: record.private,
-      packages: Number(booking?.packages) || undefined,
-      stock: booking?.addsLots
-        ? { origin: booking.origin ?? "", numbers, made_on: parseMadeOn(booking, "lines").day }
-        : undefined,
-    };
-  },
+  Page: ReceiptFormPage,
 };
 
 export const forms: Form[] = [

@@ -18,6 +18,7 @@ const SendBackPage = lazyComponent(async () => (await import("../returns/SendBac
 const SupplierInvoicesPage = lazyComponent(
   async () => (await import("../billing/SupplierInvoices")).SupplierInvoicesPage,
 );
+const VoidReceiptPage = lazyComponent(async () => (await import("../purchases/Receipts")).VoidReceiptPage);
 const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
 
 export const orders = {
@@ -29,6 +30,8 @@ export const orders = {
     "orders/send-back": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: false }),
     "orders/scrap": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: true }),
     "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
+    "orders/void-receipt": ({ query }) =>
+      createElement(VoidReceiptPage, { order: query.get("order") ?? "", shipment: query.get("shipment") ?? "" }),
     "orders/price-lists": () => createElement(PriceListsPage),
   },
   details: { order: OrdersDetail, invoice: OrdersDetail },

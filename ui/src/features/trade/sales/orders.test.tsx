@@ -13,6 +13,7 @@ import * as M from "./fixtures";
 const allowedActions = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
 const subjectUrl = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
 const formUrl = (kind: string, about = M.ORDER) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
+const SALE = { seller: { party: ME }, buyer: { partner: `partner:${ME}:B` } };
 const withDetail = (detail: Detail) => ({ open: () => detail });
 
 /** Opens the review and returns the public body and the private fields to be signed. */
@@ -246,12 +247,12 @@ describe("prefilled forms:", () => {
     expect((await reviewed(transport)).body).toMatchObject({ order: M.ORDER, quotation: M.recordId(3) });
   });
 
-  it("a goods receipt starts from the shipment's contents", async () => {
+  it("a customer's goods receipt starts from the shipment's contents", async () => {
     const user = userEvent.setup();
     const transport = renderApp(
       READY_SESSION,
       subjectUrl(M.ORDER),
-      withDetail(M.orderDetail({}, { actions: allowedActions("marketplace.received") })),
+      withDetail(M.orderDetail(SALE, { actions: allowedActions("marketplace.received") })),
     );
     await user.click(within(await screen.findByTestId("sent-S-2")).getByTestId("count"));
     const towels = await screen.findByTestId("field-lines.1.received");
@@ -268,43 +269,12 @@ describe("prefilled forms:", () => {
     expect(body).not.toHaveProperty("instead");
   });
 
-  it("a goods receipt from a supplier without a key may deliver the shipment", async () => {
-    const detail = M.orderDetail({ seller: { partner: `partner:${ME}:S` } });
-    const transport = renderApp(READY_SESSION, formUrl("received"), withDetail(detail));
-    await userEvent.click(await screen.findByTestId("review"));
-    const sent = () => requestsOf(transport, "review-purchase-receipt")[0]?.receipt;
-    await waitFor(() => expect(sent()).toMatchObject({ order: M.ORDER, shipment: M.SECOND }));
-  });
-
-  it("a goods receipt of unknown contents proposes what is open, and books it as lots", async () => {
-    const seller = `partner:${ME}:S`;
-    const shipment = { subject: M.SECOND, arrived: null, late: false, counted: false, to_count: false, holds: [] };
-    const detail = M.orderDetail({ seller: { partner: seller }, shipments: [shipment] });
-    detail.names = {
-      ...detail.names,
-      [seller]: { ...detail.row, country: "CN" },
-      [M.SECOND]: { ...detail.row, status: "planned" },
-    };
-    const transport = renderApp(READY_SESSION, formUrl("received"), withDetail(detail));
-    await userEvent.type(await screen.findByTestId("field-lines.1.lot"), "KQ-7");
-    expect(screen.getByTestId("field-lines.1.received")).not.toHaveValue("");
-    await userEvent.click(screen.getByTestId("review"));
-    expect(screen.getByTestId("field-lines.packages")).toBeInvalid();
-    await userEvent.type(screen.getByTestId("field-lines.packages"), "55");
-    await userEvent.type(screen.getByTestId("field-lines.made_on"), "2025-11-03");
-    await userEvent.click(screen.getByTestId("review"));
-    const stock = { origin: "CN", made_on: "2025-11-03", numbers: { [M.TOWEL]: "KQ-7" } };
-    await waitFor(() =>
-      expect(requestsOf(transport, "review-purchase-receipt")).toMatchObject([{ packages: 55, stock }]),
-    );
-  });
-
   it("a prepared goods receipt also shows the shipment's contents", async () => {
     const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
     const transport = renderApp(
       READY_SESSION,
       `${formUrl("received")}&said=${encodeURIComponent(JSON.stringify(prefill))}`,
-      withDetail(M.orderDetail()),
+      withDetail(M.orderDetail(SALE)),
     );
     expect(await screen.findByTestId("field-lines.1.received")).toHaveValue("90");
     expect(screen.getByTestId("field-lines")).toHaveTextContent("96 pcs");
@@ -316,7 +286,7 @@ describe("prefilled forms:", () => {
     const transport = renderApp(
       READY_SESSION,
       subjectUrl(M.ORDER),
-      withDetail(M.orderDetail({}, { actions: allowedActions("marketplace.received") })),
+      withDetail(M.orderDetail(SALE, { actions: allowedActions("marketplace.received") })),
     );
     await user.click(within(await screen.findByTestId("sent-S-1")).getByTestId("count"));
     const covers = await screen.findByTestId("field-lines.0.received");
