@@ -3,6 +3,7 @@
 
 mod credit;
 mod frozen_sets;
+mod goods;
 mod interface;
 mod reading;
 mod rollback;
