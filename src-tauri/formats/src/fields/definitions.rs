@@ -189,6 +189,9 @@ pub(super) const ORDER_FIELDS: &[Field] = &[
     optional("total", Money),
     optional("remarks", Text),
     optional("status", Text),
+    optional("supplier", Text),
+    optional("supplier_number", Code),
+    optional("supplier_country", Text),
 ];
 
 /// The fields of a row of a packing list. Whether `net` and `gross` are those of one carton or of the row is not stated.

@@ -180,7 +180,9 @@ impl SheetKind {
             .count();
         for sheet in Self::ALL.into_iter().filter(|sheet| sheet.has_documents()) {
             let mapping = sheet.guess_mapping(headers);
-            let count = mapping.columns.len();
+            // Lists of products name suppliers too.
+            let typical = mapping.columns.values().filter(|field| !field.starts_with("supplier"));
+            let count = typical.count();
             if has_required_fields(sheet, &mapping)
                 && (count > known || (count == known && !best.has_required_fields(headers)))
             {

@@ -3,6 +3,7 @@
 use super::context::{Context, Firm};
 use super::existing::field_label;
 use super::order_lines::Line;
+use super::order_sides::OtherSide;
 use super::rows::{Remark, RowParser};
 use base::convert::in_language;
 use base::error::Result;
@@ -63,17 +64,23 @@ impl Context<'_> {
         })
     }
 
-    pub(super) fn other_customer(&self, row: u32, stored: &OrderSheet, customer: &Firm) -> Result<Option<String>> {
-        let buyer = &stored.view.buyer;
-        if *buyer == customer.who {
+    pub(super) fn other_firm(
+        &self,
+        row: u32,
+        stored: &OrderSheet,
+        side: OtherSide,
+        firm: &Firm,
+    ) -> Result<Option<String>> {
+        let known = side.of(stored);
+        if *known == firm.who {
             return Ok(None);
         }
-        let old = names::display_name(self.workspace, buyer)?;
-        let mut both = [&old, &customer.name].map(|name| in_language(name, self.language).to_owned());
-        if both[0] == both[1] && self.firms.firm(buyer).is_some() {
-            both = [buyer, &customer.who].map(|who| self.firms.describe(std::slice::from_ref(who)));
+        let old = names::display_name(self.workspace, known)?;
+        let mut both = [&old, &firm.name].map(|name| in_language(name, self.language).to_owned());
+        if both[0] == both[1] && self.firms.firm(known).is_some() {
+            both = [known, &firm.who].map(|who| self.firms.describe(std::slice::from_ref(who)));
         }
-        Ok(Some(self.difference(row, &stored.view.number, "customer", both)))
+        Ok(Some(self.difference(row, &stored.view.number, side.field(), both)))
     }
 
     /// The lines that are changed, added or missing. `currency` is none if the sheet has no prices.

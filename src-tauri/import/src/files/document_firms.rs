@@ -54,7 +54,12 @@ impl Context<'_> {
             .possible_in(self.workspace, known, &cells.country)?
             .is_empty();
         if is_renamed && is_abroad {
-            let error = Remark::new("customer_number", number, "import.number-of-another");
+            let field = if cells.field == "supplier" {
+                "supplier_number"
+            } else {
+                "customer_number"
+            };
+            let error = Remark::new(field, number, "import.number-of-another");
             row.push_error(error.with_stored(self.firms.describe(known)));
             return Ok(None);
         }

@@ -124,9 +124,11 @@ pub(super) fn group_rows<'a>(
             }
             (Some(id), _) => *places.entry(id.clone()).or_insert(groups.len()),
             (None, Some(previous)) if matches!(sheet, SheetKind::Orders | SheetKind::Packing) => {
-                // With a customer of its own it may as well begin another order, so neither is taken.
-                if context.header("number").is_some() && context.header("customer").and(row.cell("customer")).is_some()
-                {
+                // With a firm of its own it may as well begin another order, so neither is taken.
+                let firm = ["customer", "supplier"]
+                    .into_iter()
+                    .find(|field| context.header(field).is_some());
+                if context.header("number").is_some() && firm.is_some_and(|field| row.cell(field).is_some()) {
                     row.add_error("number", "", "import.missing");
                 } else if groups
                     .get(previous)

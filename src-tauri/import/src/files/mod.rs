@@ -41,6 +41,7 @@ mod notes;
 mod order;
 mod order_lines;
 mod order_pricing;
+mod order_sides;
 mod order_status;
 mod packing;
 mod packing_rows;
@@ -452,10 +453,17 @@ fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
             Vec::new(),
         ),
         ImportContent::Sheet(sheet, table) => {
+            let mut mapped = file.mapping.columns.values().chain(file.mapping.defaults.keys());
+            let has_supplier = mapped.any(|field| field == "supplier");
             let fields = sheet
                 .fields()
                 .iter()
-                .map(|field| (field.name.to_owned(), field.required))
+                .map(|field| {
+                    (
+                        field.name.to_owned(),
+                        field.required && !(has_supplier && field.name == "customer"),
+                    )
+                })
                 .collect();
             let texts = |cells: &table::Row| cells.texts().map(str::to_owned).collect();
             let sample = table

@@ -1,12 +1,11 @@
-//! Reads the rows of one order of a customer.
+//! Reads the rows of one sale or purchase.
 
 use super::context::{Context, Firm};
-use super::document_firms::FirmCells;
 use super::documents::Document;
-use super::firm_cells::join_address;
 use super::groups::RowGroup;
 use super::order_lines::{Line, change_value};
 use super::order_pricing::{MONEY_FIELDS, OrderRows};
+use super::order_sides::OtherSide;
 use super::order_status::Status;
 use super::questions::{CURRENCIES, INCOTERMS};
 use super::stored_order;
@@ -20,7 +19,6 @@ use formats::{places, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::marketplace::records::Delivery;
-use systems::parties::records::Role;
 use systems::shared::goods::Place;
 use systems::shared::order_terms::Incoterm;
 use trade::pricing::{CommercialLine, FeeKind, Pricing};
@@ -61,10 +59,11 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         context.note("import.no-orders", group.id.clone());
         return Ok(None);
     };
-    let Some(customer) = read_customer(context, group, Some(&stored))? else {
+    let side = OtherSide::read(context, group);
+    let Some(firm) = side.firm(context, group, Some(&stored))? else {
         return Ok(None);
     };
-    if let Some(difference) = context.other_customer(group.first().line, &stored, &customer)? {
+    if let Some(difference) = context.other_firm(group.first().line, &stored, side, &firm)? {
         context.report_differences(group.first(), &stored.view.number, vec![difference]);
         return Ok(None);
     }
@@ -81,26 +80,30 @@ fn read_order(
         .first()
         .require("number")
         .and_then(|_| group.first().parse_code("number"));
-    let customer = read_customer(context, group, stored.as_ref())?;
+    let side = OtherSide::read(context, group);
+    let firm = side.firm(context, group, stored.as_ref())?;
     let mut stated = terms::read_delivery_and_payment(group);
-    let usual = match customer.as_ref().filter(|customer| customer.new.is_none()) {
-        Some(customer) => sales::query::customer_terms(context.workspace, &customer.who)?.unwrap_or_default(),
+    let usual = match firm
+        .as_ref()
+        .filter(|firm| firm.new.is_none() && side == OtherSide::Customer)
+    {
+        Some(firm) => sales::query::customer_terms(context.workspace, &firm.who)?.unwrap_or_default(),
         None => CustomerTerms::default(),
     };
     let has_prices = (group.rows.iter()).any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));
     let known = stored.as_ref().and_then(|sheet| sheet.currency.as_deref());
-    let currency = match &customer {
-        Some(customer) if has_prices => choose_currency(context, group, &MONEY_FIELDS, customer, known, &usual),
+    let currency = match &firm {
+        Some(firm) if has_prices => choose_currency(context, group, &MONEY_FIELDS, firm, known, &usual),
         _ => String::new(),
     };
     let read = OrderRows::read(context, group, &currency, &mut left_out);
-    let (Some(number), Some(customer), Some(mut read)) = (number, customer, read) else {
+    let (Some(number), Some(firm), Some(mut read)) = (number, firm, read) else {
         return Ok(None);
     };
     if let Some(stored) = stored {
         let sums = read.settle(group, &currency);
         let currency = has_prices.then_some(currency.as_str());
-        let mut differences = Vec::from_iter(context.other_customer(group.first().line, &stored, &customer)?);
+        let mut differences = Vec::from_iter(context.other_firm(group.first().line, &stored, side, &firm)?);
         differences.extend(context.other_lines(&stored, &read.by_product(sums.as_ref()), currency));
         if !differences.is_empty() {
             context.report_differences(group.first(), &number, differences);
@@ -122,7 +125,8 @@ fn read_order(
         .collect();
     let order = NewOrder {
         number,
-        customer,
+        side,
+        firm,
         rows,
         read,
         stated,
@@ -131,43 +135,16 @@ fn read_order(
     order.complete(context, group).map(Some)
 }
 
-fn read_customer(
-    context: &mut Context<'_>,
-    group: &mut RowGroup<'_>,
-    stored: Option<&OrderSheet>,
-) -> Result<Option<Firm>> {
-    let country = group.stating("customer_country").parse_country("customer_country");
-    let number = group.stating("customer_number").given_code("customer_number");
-    let part = |field: &str| group.rows.iter().find_map(|row| row.given_text(field));
-    let address = join_address(country.as_deref().unwrap_or_default(), part)
-        .map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
-    let row = group.stating("customer");
-    let numbered = number.as_ref().and_then(|number| context.firms.with_number(number));
-    if numbered.is_none() && row.require("customer").is_none() {
-        return Ok(None);
-    }
-    let cells = FirmCells {
-        field: "customer",
-        role: Role::Buyer,
-        number,
-        country: country.unwrap_or_default(),
-        address,
-        is_seat: true,
-        stored: stored.map(|stored| &stored.view.buyer),
-    };
-    context.firm(row, &cells)
-}
-
 /// The currency of an order or invoice: as stated, as `known` from the stored one, or as usual. Empty while it is asked.
 pub(super) fn choose_currency(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
     fields: &[&'static str],
-    customer: &Firm,
+    firm: &Firm,
     known: Option<&str>,
     usual: &CustomerTerms,
 ) -> String {
-    let countries = [customer.country.as_str(), context.profile.country.as_str()];
+    let countries = [firm.country.as_str(), context.profile.country.as_str()];
     let expected = known.or(usual.currency.as_deref());
     let has_column = group.stating("currency").given_text("currency").is_some();
     let mut stated: Option<String> = None;
@@ -199,7 +176,8 @@ pub(super) fn choose_currency(
 /// An order whose lines are read.
 struct NewOrder {
     number: String,
-    customer: Firm,
+    side: OtherSide,
+    firm: Firm,
     /// The rows of the sheet that it takes.
     rows: Vec<u32>,
     read: OrderRows,
@@ -227,11 +205,11 @@ impl NewOrder {
             context.note("import.usual-schedule", self.number.clone());
         }
         let reference = group.stating("reference").given_code("reference");
-        let completion = self.customer.completion.as_ref();
+        let completion = self.firm.completion.as_ref();
         let address = completion.and_then(|stated| stated.address.clone());
         let mut head = field_values::collect(vec![
             ("number", Some(ImportValue::Text(self.number.clone()))),
-            ("customer", Some(self.customer.value())),
+            (self.side.field(), Some(self.firm.value())),
             ("address", address.map(ImportValue::Text)),
             ("ordered", ordered.map(|day| ImportValue::Day(day.to_string()))),
             ("reference", reference.clone().map(ImportValue::Text)),
@@ -254,25 +232,33 @@ impl NewOrder {
             ordered: ordered.map(days::end_of).transpose()?,
             ..OrderTerms::default()
         };
-        let input = self.input(group, pricing, delivery, terms);
+        let input = self.input(context, group, pricing, delivery, terms);
         Ok(Document {
             values,
             rows: self.rows,
-            partner: self.customer.new,
-            completion: self.customer.completion,
+            partner: self.firm.new,
+            completion: self.firm.completion,
             build: Some(Box::new(move |workspace| order_changes(workspace, input.clone()))),
             ..Document::default()
         })
     }
 
-    fn input(&self, group: &RowGroup<'_>, pricing: Pricing, delivery: Delivery, terms: OrderTerms) -> OrderInput {
+    fn input(
+        &self,
+        context: &Context<'_>,
+        group: &RowGroup<'_>,
+        pricing: Pricing,
+        delivery: Delivery,
+        terms: OrderTerms,
+    ) -> OrderInput {
         let (stated, usual) = (self.stated.clone(), self.usual.clone());
         let mut remarks: Vec<String> = group.rows.iter().filter_map(|row| row.text("remarks")).collect();
         remarks.dedup();
-        let ship_to = group
-            .rows
-            .iter()
-            .find_map(|row| row.delivery_address(&self.customer.name));
+        let buyer = match self.side {
+            OtherSide::Customer => &self.firm.name,
+            OtherSide::Supplier => &context.profile.name,
+        };
+        let ship_to = group.rows.iter().find_map(|row| row.delivery_address(buyer));
         let line = |line: CommercialLine| OrderLineInput {
             product: LineProduct::Known(line.product),
             quantity: line.quantity,
@@ -284,10 +270,13 @@ impl NewOrder {
             text: line.text,
         };
         OrderInput {
-            purpose: OrderPurpose::Sale,
+            purpose: match self.side {
+                OtherSide::Customer => OrderPurpose::Sale,
+                OtherSide::Supplier => OrderPurpose::Purchase,
+            },
             order: None,
             number: Some(self.number.clone()),
-            party: Some(self.customer.who.clone()),
+            party: Some(self.firm.who.clone()),
             lines: pricing.lines.into_iter().map(line).collect(),
             currency: stated.currency,
             freight: None,
@@ -397,12 +386,13 @@ impl NewOrder {
         {
             return Ok(place.clone());
         }
-        if matches!(incoterm, Incoterm::EXW | Incoterm::FCA | Incoterm::FAS | Incoterm::FOB) {
+        let is_at_seller = matches!(incoterm, Incoterm::EXW | Incoterm::FCA | Incoterm::FAS | Incoterm::FOB);
+        if is_at_seller == (self.side == OtherSide::Customer) {
             return Ok(context.own_seat());
         }
-        let view = views::party_view(context.workspace, &names::subject_of(&self.customer.who))?;
+        let view = views::party_view(context.workspace, &names::subject_of(&self.firm.who))?;
         let address = view.and_then(|view| view.profile.address);
-        let seat = context.seat_of(address.as_deref(), &self.customer.country);
+        let seat = context.seat_of(address.as_deref(), &self.firm.country);
         // Not the customer's name, which is sealed while validators read places.
         Ok(seat.unwrap_or_else(|| places::unlisted_place("—", None)))
     }

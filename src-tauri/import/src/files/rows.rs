@@ -540,6 +540,10 @@ impl<'a> RowParser<'a> {
     pub(super) fn remove_unreadable(&mut self) {
         let broken: Vec<_> = self.cells.extract_if(.., |_, cell| cell.broken).collect();
         for (field, cell) in broken {
+            // A sale does not need its supplier.
+            if field.starts_with("supplier") && self.cell("customer").is_some() {
+                continue;
+            }
             if cell.text.contains(char::REPLACEMENT_CHARACTER) {
                 self.add_error(field, &cell.text, "import.cell-unreadable");
             } else if self.sheet.is_final() {

@@ -100,7 +100,8 @@ pub(super) fn apply_status(
     let (view, language) = (&stored.view, context.language);
     let old = stage_label(view.stage, language);
     // A firm with a key must agree itself.
-    let needs_consent = view.stage == OrderStage::Agreed && matches!(view.buyer, PartyRef::Party(_));
+    let needs_consent = view.stage == OrderStage::Agreed
+        && matches!((&view.buyer, &view.seller), (PartyRef::Party(_), PartyRef::Party(_)));
     if status != Status::Cancelled || needs_consent {
         return Ok(Document::keeping(group, vec![("status", old)]));
     }

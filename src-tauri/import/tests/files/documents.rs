@@ -89,6 +89,7 @@ fn each_type_is_detected_and_its_template_and_export_are_understood() {
     let templates = include_str!("../../../../assets/import/templates.tsv");
     let exports = include_str!("../../../../assets/import/exports.tsv").replace("parties\t", "partners\t");
     let exports = exports.replace("invoices\tdue\t", "invoices\tdue_date\t");
+    let exports = exports.replace("orders\tseller\t", "orders\tsupplier\t");
     let exports = exports.replace("shipments\tstatus\t", "shipments\tjob_status\t");
     for (list, kinds) in [(templates, &SheetKind::ALL[2..]), (&exports, &SheetKind::ALL[..])] {
         for (kind, language) in kinds

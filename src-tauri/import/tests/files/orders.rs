@@ -278,3 +278,44 @@ fn a_payment_after_arrival_is_due_once_the_arrival_is_recorded() {
     let day = workspace::query::days::day_of_event(&serde_json::from_value(arrival["at"].clone()).unwrap());
     assert_eq!(due(), (day + chrono::Days::new(30)).to_string());
 }
+
+#[test]
+fn a_sheet_with_a_supplier_holds_purchases() {
+    let folder = TestFolder::new();
+    let app = firm(&folder);
+    let us = json!({ "party": app.workspace().unwrap().party() });
+    let purchases = "Bestellnummer;Lieferant;Land;Artikelnummer;Menge;Preis;Währung;Incoterm;Liefertermin\n\
+        B-1;Yongkang Pans;CN;DV-100;1200;8,00;USD;FOB Ningbo;20.01.2099\n\
+        B-1;Yongkang Pans;CN;PC-200;500;12,00;USD;FOB Ningbo;20.01.2099\n\
+        B-2;;CN;PC-200;5;12,00;USD;FOB Ningbo;20.01.2099\n";
+    let report = run(&app, "orders", purchases, json!({}));
+    assert_eq!(report["accepted"], 2, "{report}");
+    assert_eq!(report["refused"][0]["code"], "import.missing");
+    let purchase = sheet(&app, "B-1");
+    assert_eq!(json!(purchase.view.buyer), us);
+    assert_eq!(purchase.total.unwrap().amount, 1_560_000);
+    let supplier = call_ok(
+        &app,
+        json!({ "call": "open", "subject": json!(purchase.view.seller)["partner"] }),
+    );
+    assert_eq!(supplier["view"]["profile"]["roles"], json!(["manufacturer"]));
+    assert_eq!(supplier["view"]["profile"]["country"], "CN");
+    let again = run(&app, "orders", purchases, json!({}));
+    assert_eq!(again["accepted"], 0);
+    assert_eq!(again["refused"], report["refused"]);
+
+    let workspace = app.workspace().unwrap();
+    let name = workspace::query::names::party_name(&workspace, &workspace.party()).unwrap();
+    let both = format!(
+        "Order,Customer,Supplier,SKU,Quantity,Incoterm\nS-1,Clausen,Yongkang Pans,DV-100,5,DAP Kiel\n\
+         B-3,\"{}\",Yongkang Pans,DV-100,5,DAP Kiel\n",
+        name.texts().next().unwrap()
+    );
+    let report = run(&app, "orders", &both, json!({}));
+    assert!(
+        report["notes"].to_string().contains("import.taken-as-sales"),
+        "{report}"
+    );
+    assert_eq!(json!(sheet(&app, "S-1").view.seller), us);
+    assert_eq!(sheet(&app, "B-3").view.seller, purchase.view.seller);
+}
