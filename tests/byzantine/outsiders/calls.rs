@@ -47,6 +47,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     review-count-settlement review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
     shop-save parcel-edit parcels-mark \
+    our-article our-article-save \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
@@ -334,6 +335,7 @@ fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
             let subject = Subject::party(party);
             vec![
                 json!({ "call": "credit", "about": party }),
+                json!({ "call": "supplier-articles", "seller": party, "numbers": ["A"] }),
                 json!({ "call": "customer-terms", "customer": { "party": party } }),
                 json!({ "call": "paper", "paper": "credit-report", "subject": subject, "language": "en" }),
             ]

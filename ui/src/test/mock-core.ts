@@ -356,6 +356,10 @@ function cannedReply(request: Call, session: Session): unknown {
       return session;
     case "settings":
       return { language: "en", scheme: "light", sounds: false };
+    case "our-article":
+      return null;
+    case "supplier-articles":
+      return [];
     case "change-settings":
       return request.settings;
     case "home":

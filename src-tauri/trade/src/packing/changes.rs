@@ -11,11 +11,12 @@ use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
+use goods::serials::query::product_of;
+use goods::supply_chain::articles::PackedAs;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
-use goods::supply_chain::stock::on_hand;
-use goods::supply_chain::suppliers::Articles;
-use ledger::{Party, Subject};
+use ledger::Subject;
+use std::collections::BTreeSet;
 use systems::Payload;
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
@@ -23,10 +24,9 @@ use systems::supply_chain::records::LotMade;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
-use workspace::query::twins::MET_NAMESPACE;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Change};
+use workspace::records::details::{self, Change, Details};
 use workspace::signing::types::SigningEffect;
 
 /// The records of a packing, with what they do.
@@ -159,28 +159,6 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place,
     }
 }
 
-/// Refuses to record goods as made that we hold under a member's article, since its recall would miss them.
-fn require_not_bought_in(workspace: &Workspace, made: &[LotToMake]) -> Result<()> {
-    if made.is_empty() {
-        return Ok(());
-    }
-    for (member, partner, _) in workspace.local_store.list_as::<Subject>(MET_NAMESPACE)? {
-        let member: Party = member.parse().map_err(UserError::bad_reply)?;
-        for (theirs, ours) in Articles::read(workspace, &partner)?.0 {
-            if made.iter().any(|lot| number_of(&lot.product) == ours)
-                && let Ok(product) = Subject::owned("product", &member, &theirs)
-                && !on_hand(workspace, [&product])?.is_empty()
-            {
-                return Err(ErrorCode::PackingBoughtIn
-                    .at("rows")
-                    .with("value", ours)
-                    .with("expected", theirs));
-            }
-        }
-    }
-    Ok(())
-}
-
 /// The warning that a lot is made although an expired one is in stock.
 pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
 
@@ -280,13 +258,43 @@ fn details_record(
     {
         return Ok(None);
     }
+    shared_record(workspace, target, shipment, details).map(Some)
+}
+
+/// The record that names our products for suppliers' goods. The customer needs it to match them with its order.
+fn packed_as_record(
+    workspace: &Workspace,
+    target: &Target,
+    shipment: &Subject,
+    packages: &[Package],
+) -> Result<Option<Change>> {
+    let contents = packages.iter().flat_map(|package| &package.contents);
+    let mut bought = BTreeSet::from_iter(contents.map(|content| &content.subject));
+    bought.retain(|goods| goods.owner() != Some(workspace.party()));
+    if bought.is_empty() {
+        return Ok(None);
+    }
+    let mut stated = PackedAs::default();
+    for goods in bought {
+        let product = target.catalogue.product_of(goods);
+        if product != goods && product_of(workspace, goods)?.as_ref() != Some(product) {
+            stated.0.push((goods.clone(), product.clone()));
+        }
+    }
+    if details::read::<PackedAs>(workspace, shipment)?.unwrap_or_default() == stated {
+        return Ok(None);
+    }
+    shared_record(workspace, target, shipment, &stated).map(Some)
+}
+
+fn shared_record(workspace: &Workspace, target: &Target, shipment: &Subject, details: &impl Details) -> Result<Change> {
     // A new shipment has no parties yet; they will be those of its order.
     let order = target.order_subjects()?.pop().filter(|_| target.existing.is_none());
     let (mut payload, private) = details::change(workspace, order.as_ref().unwrap_or(&target.subject), details)?;
     if let Payload::LogisticsAnnotated(annotation) = &mut payload {
         annotation.about = shipment.clone();
     }
-    Ok(Some((payload, private)))
+    Ok((payload, private))
 }
 
 /// The records of a packing that has no problems.
@@ -315,7 +323,9 @@ pub(super) fn plan(
     let mut packages = target.packages().to_vec();
     if !added.is_empty() {
         packages.extend(pack(workspace, target, (input, &start.from), &added, &mut planned)?);
-        require_not_bought_in(workspace, &planned.made)?;
+        planned
+            .changes
+            .extend(packed_as_record(workspace, target, &planned.shipment, &packages)?);
     }
     // A shipment on its way cannot be amended while it is empty.
     if matches!(planned.changes.first(), Some((Payload::ShipmentAmended(_), _)))

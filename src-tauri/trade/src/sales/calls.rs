@@ -5,9 +5,12 @@ use super::types::{
     CustomerTerms, OrderDraft, OrderInput, OrderPurpose, OrderSheet, OrderStep, PriceList, PriceLists, ReturnableLot,
 };
 use crate::pricing::{Calculation, Pricing};
+use crate::purchases::articles::{self, ChosenArticles, SupplierArticle};
 use base::error::Result;
+use goods::supply_chain::articles::our_number;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::signing::types::{Review, SignResult};
 
 calls!(
@@ -28,8 +31,11 @@ calls!(
         workspace: &Workspace,
         /// The document.
         input: Box<OrderInput>,
+        /// In a purchase from a member, its products by our article numbers; they are remembered.
+        #[ts(optional, type = "Record<string, string>")]
+        articles: Option<ChosenArticles>,
     ) -> Result<Review> {
-        super::review_order(workspace, *input)
+        super::review_order(workspace, *input, &articles.unwrap_or_default())
     }
 
     /// Review the changes that turn `input.order` into the input. For a partner without a key they hold at once.
@@ -37,8 +43,46 @@ calls!(
         workspace: &Workspace,
         /// The whole document as it should be. Without `party` or `delivery`, these stay.
         input: Box<OrderInput>,
+        /// In a purchase from a member, its products by our article numbers; they are remembered.
+        #[ts(optional, type = "Record<string, string>")]
+        articles: Option<ChosenArticles>,
     ) -> Result<Review> {
-        super::change::review_correction(workspace, *input)
+        super::change::review_correction(workspace, *input, &articles.unwrap_or_default())
+    }
+
+    /// The products of a member that a purchase of our articles would name.
+    fn supplier_articles(
+        workspace: &Workspace,
+        /// The member.
+        #[ts(type = "string")]
+        seller: ledger::Party,
+        /// Our article numbers.
+        numbers: Vec<String>,
+    ) -> Result<Vec<SupplierArticle>> {
+        articles::propose(workspace, &seller, numbers)
+    }
+
+    /// Our article number for a member's product, if it has one.
+    fn our_article(
+        workspace: &Workspace,
+        /// The member's product.
+        #[ts(type = "string")]
+        product: ledger::Subject,
+    ) -> Result<Option<String>> {
+        our_number(&PendingView::new(workspace), &product)
+    }
+
+    /// Count what we hold and receive of a member's product as stock of one of ours; signs at once.
+    fn our_article_save(
+        workspace: &Workspace,
+        /// The member's product.
+        #[ts(type = "string")]
+        product: ledger::Subject,
+        /// Our article number; none: it is a product of its own again.
+        #[ts(optional)]
+        ours: Option<String>,
+    ) -> Result<SignResult> {
+        articles::save(workspace, &product, ours.as_deref())
     }
 
     /// Review cancelling, closing or reopening orders. A firm with a key is asked to agree.

@@ -9,6 +9,7 @@ use super::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::order_balance;
 use crate::consumers;
+use crate::purchases::articles::{self, ChosenArticles};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
@@ -173,15 +174,28 @@ pub(super) fn require_no_shipment(workspace: &Workspace, view: &OrderView) -> Re
     refuse_for(workspace, &plan.stored.record.id().to_string(), ErrorCode::SalesShipped)
 }
 
-pub(super) fn review_correction(workspace: &Workspace, mut input: OrderInput) -> Result<Review> {
+pub(super) fn review_correction(
+    workspace: &Workspace,
+    mut input: OrderInput,
+    chosen: &ChosenArticles,
+) -> Result<Review> {
     let sheet = order_sheet(workspace, input.order.as_ref().ok_or_else(|| missing("order"))?)?;
     refuse_consumer_order(workspace, &sheet.view)?;
-    let (view, mut correction) = (&sheet.view, Correction::begin(None)?);
+    let view = &sheet.view;
     input.delivery = input.delivery.or(view.delivery.clone());
     let (is_agreed, known) = (view.stage == OrderStage::Agreed, other_side(workspace, view));
-    match input.party.clone().filter(|party| *party != known) {
-        None if input.purpose == OrderPurpose::Change => add_changes(workspace, &mut correction, &sheet, input)?,
-        None => return super::review_order(workspace, input),
+    let other = input.party.clone().filter(|party| *party != known);
+    if other.is_none() && input.purpose != OrderPurpose::Change {
+        return super::review_order(workspace, input, chosen);
+    }
+    let translation = articles::translate(workspace, &mut input, chosen)?;
+    let mut correction = Correction::begin(None)?;
+    correction.add(workspace, translation.changes)?;
+    for effect in translation.effects {
+        correction.explain(effect);
+    }
+    match other {
+        None => add_changes(workspace, &mut correction, &sheet, input)?,
         // In an alliance the firm behind the wrong partner could go on reading the order.
         Some(PartyRef::Partner(partner)) if is_agreed && has_keyless_side(view) && workspace.network().is_none() => {
             require_no_money(workspace, view)?;

@@ -8,13 +8,13 @@ use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, ter
 use super::types::{
     CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
 };
+use crate::purchases::articles::{self, ChosenArticles};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
-use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, numbering};
 use workspace::reads::if_here;
@@ -97,10 +97,12 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
 }
 
 /// Reviews a document with its new products and with the terms that the customer did not have yet.
-pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput) -> Result<Review> {
-    let unmatched = met::address_purchase(workspace, &mut input)?;
+pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen: &ChosenArticles) -> Result<Review> {
+    met::address_purchase(workspace, &mut input)?;
+    let translation = articles::translate(workspace, &mut input, chosen)?;
     let remembered = remembered_terms(workspace, &input).ok().flatten();
-    let changes = order_changes(workspace, input)?;
+    let mut changes = translation.changes;
+    changes.extend(order_changes(workspace, input)?);
     if let Some(remembered) = remembered {
         let review = review_changes(workspace, changes.iter().cloned().chain([remembered]).collect())?;
         // A key that may sign orders but no annotations still signs the order.
@@ -109,11 +111,8 @@ pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput) -> Resu
         }
     }
     let mut review = review_changes(workspace, changes)?;
-    if let Some(record) = review.records.last_mut().filter(|_| !unmatched.is_empty()) {
-        let warning = effect_message("consequence.order-own-products", []);
-        record
-            .consequences
-            .push(warning.with_value("numbers", unmatched.join(", ")));
+    if let Some(record) = review.records.last_mut() {
+        record.consequences.extend(translation.effects);
     }
     Ok(review)
 }

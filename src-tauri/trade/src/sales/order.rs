@@ -75,7 +75,10 @@ pub(super) fn missing(field: &str) -> UserError {
     ErrorCode::SalesMissing.at(field)
 }
 
-fn lines_and_products(workspace: &Workspace, input: &OrderInput) -> Result<(Vec<CommercialLine>, Vec<Change>)> {
+pub(crate) fn lines_and_products(
+    workspace: &Workspace,
+    input: &OrderInput,
+) -> Result<(Vec<CommercialLine>, Vec<Change>)> {
     let (mut lines, mut products, mut new_names) = (Vec::new(), Vec::new(), BTreeMap::new());
     for (index, line) in input.lines.iter().enumerate() {
         let field = format!("lines.{index}.product");

@@ -100,8 +100,12 @@ impl Catalogue {
         let mut seen = BTreeSet::new();
         let contents = packages.iter().flat_map(|package| &package.contents);
         let received = Vec::from_iter(contents.filter(|one| one.received_in.is_some() && seen.insert(&one.subject)));
+        if received.is_empty() {
+            return self.add_packages(pending, packages);
+        }
         // Another shipment may have had them as another product.
         self.goods.retain(|goods, _| !seen.contains(goods));
+        let mut needed = BTreeSet::from_iter(self.articles.keys().cloned());
         self.add_packages(pending, packages)?;
         for content in received {
             let product = shipped_product(pending, shipment, content, self.product_of(&content.subject))?;
@@ -109,6 +113,9 @@ impl Catalogue {
             self.add_product(pending, &product)?;
             self.add_goods(content.subject.clone(), product, origin);
         }
+        // Picking would give a supplier's lots to its own product if that stayed.
+        needed.extend(self.goods.values().map(|(product, _)| product.clone()));
+        self.articles.retain(|product, _| needed.contains(product));
         Ok(())
     }
 

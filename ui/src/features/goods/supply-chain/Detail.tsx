@@ -39,6 +39,7 @@ import { TraceView } from "../trace/Trace";
 import { ConsumerRecall } from "./ConsumerRecall";
 import { DisclosedDetail } from "./DisclosedDetail";
 import { GoodsActions } from "./GoodsActions";
+import { OurArticle } from "./OurArticle";
 import { StockSection } from "./Stock";
 
 function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
@@ -219,6 +220,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />
+        {row.type === "product" && <OurArticle key={row.subject} product={row.subject} />}
       </DetailTop>
       {view.type !== "item" && <StockSection key={row.subject} subject={row.subject} />}
       <SeriesSection subject={row.subject} owner={view.owner} />

@@ -12,6 +12,7 @@ import { ConformitySections } from "../conformity/Sections";
 import { SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";
 import { GoodsActions } from "./GoodsActions";
+import { OurArticle } from "./OurArticle";
 import { StockSection } from "./Stock";
 
 export function DisclosedDetail({ detail, full }: DetailProps) {
@@ -48,6 +49,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
             [t("fields.shipment"), link(row.shipment)],
           ]}
         />
+        {row.type === "product" && <OurArticle key={row.subject} product={row.subject} />}
       </DetailTop>
       {row.type !== "item" && <StockSection key={row.subject} subject={row.subject} />}
       <SightingsSection subject={row.subject} />

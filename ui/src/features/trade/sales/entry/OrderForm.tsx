@@ -29,6 +29,7 @@ import { OrderSteps, openStep, REPEAT } from "../OrderSteps";
 import { orderOf } from "../prefill";
 import { LinesGrid } from "./LinesGrid";
 import { PricedLines } from "./PricedLines";
+import { SupplierArticles } from "./SupplierArticles";
 import { type OrderFormProps, type OrderFormState, useOrderForm } from "./useOrderForm";
 import { PURPOSES } from "./values";
 
@@ -169,6 +170,7 @@ function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: strin
           onChange={(rows) => set({ rows })}
         />
       )}
+      {seller && <SupplierArticles form={form} seller={seller} />}
       <Section title={t("orders.terms")}>
         <div className="sr-order-terms">
           <Fields {...shared} fields={fields.delivery} prefix="delivery." />

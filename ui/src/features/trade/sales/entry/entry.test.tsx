@@ -401,3 +401,24 @@ it("names an enquiry as such, and does not offer to repeat it", async () => {
   expect(screen.queryByTestId("order-repeat")).toBeNull();
   expect(screen.getByRole("heading", { name: /^Enquiry / })).toBeInTheDocument();
 });
+
+describe("a purchase from a member", () => {
+  it("asks for the supplier's article of ours", async () => {
+    const seller = "did:key:zSupplier";
+    const theirs = { ...LAMP, subject: `product:${seller}:YK-28`, number: "YK-28", name: { en: "Light" } };
+    const delivery = { incoterm: "FOB", place: { name: "Ningbo" }, by: "2099-01-20T00:00:00.000Z" };
+    const said = encodeURIComponent(JSON.stringify({ seller, delivery }));
+    const transport = renderApp(READY_SESSION, `#/form/marketplace.ordered?said=${said}`, {
+      ...CORE,
+      "order-products": () => [theirs, LAMP],
+      "supplier-articles": ({ numbers }) => numbers.map((ours) => ({ ours, theirs: null, is_remembered: false })),
+    });
+    await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue("EUR"));
+    type("lines.0.product", "LT-100");
+    type("lines.0.quantity", "5");
+    await userEvent.click(await screen.findByTestId("supplier-article-LT-100"));
+    await userEvent.keyboard("YK{ArrowDown}{Enter}");
+    await reviewedInput(transport);
+    expect(requestsOf(transport, "order-review").at(-1)?.articles).toEqual({ "LT-100": theirs.subject });
+  });
+});

@@ -190,9 +190,8 @@ export function useOrderForm(props: OrderFormProps) {
       if (assembled.problems.length > 0) return [];
       const input = { ...assembled.input, order: order?.subject };
       const corrects = purpose === "change" || (order !== null && party !== idOf(order[side]));
-      const reviewed = await (corrects
-        ? call({ call: "order-correction-review", input })
-        : call({ call: "order-review", input }));
+      const articles = values.articles?.[seller ?? ""];
+      const reviewed = await call({ call: corrects ? "order-correction-review" : "order-review", input, articles });
       if (reviewed.problems.length > 0) return reviewed.problems;
       if (purpose !== "enquiry" && !usual?.is_domestic_supplier) rememberCurrency(values.currency, side === "seller");
       if (sign && sanctionsWarnings(reviewed).length === 0) await sign(reviewed);

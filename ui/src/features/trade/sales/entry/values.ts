@@ -51,6 +51,8 @@ export interface OrderValues extends FormValues, ChargeValues {
   seller?: string;
   freight?: string;
   bank_account?: string;
+  /** By supplier, its products for our article numbers. */
+  articles?: Record<string, Record<string, string>>;
   /** The values that the user or an earlier record gave, which a customer's terms do not replace. */
   given: string[];
 }
