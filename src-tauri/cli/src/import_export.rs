@@ -34,6 +34,9 @@ pub(super) struct ImportArgs {
     /// For evidence: replace the sender that was confirmed for the partner.
     #[arg(long)]
     replace_sender: bool,
+    /// For evidence: the number of the shipment that we have entered for the sender's, or "new"; defaults to the likeliest.
+    #[arg(long, value_name = "NUMBER")]
+    shipment: Option<String>,
     /// Column mapping: {"columns":{header:field},"defaults":{field:value}}.
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
@@ -273,6 +276,7 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
         "anchor": import.anchor.as_deref().map(read_file).transpose()?.map(|anchor| encode_base64(&anchor)),
         "partner": import.partner.as_ref().map(|text| partner_files::partner(client, text)).transpose()?,
         "replace": import.replace_sender,
+        "shipment": import.shipment,
         "products": import.options().defaults,
     });
     let mut request = json!({ "call": "partner-file-preview", "file": encode_base64(bytes), "choices": choices });

@@ -3,6 +3,8 @@
 //! Other programs read this form: rename no member, and make a new one optional.
 
 use super::types::StatedInvoice;
+use base::error::Result;
+use chrono::NaiveDate;
 use goods::supply_chain::suppliers::StatedRecall;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
@@ -16,6 +18,8 @@ use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use systems::supply_chain::records::Hazard;
 use trade::pricing::Pricing;
 use trade::sales::types::OrderTerms;
+use workspace::query::days::parse_day;
+use workspace::query::names::number_of;
 
 /// The private field with all names and addresses, which an erasure destroys.
 pub const HEAD_FIELD: &str = "advice";
@@ -198,6 +202,22 @@ pub struct Lot {
     /// Runs of serial numbers: the first, and how many.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub serials: Vec<(String, u32)>,
+    /// The number on its cartons, if that is not the number of `id`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// Its expiry date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires: Option<String>,
+}
+
+impl Lot {
+    pub(super) fn carton_number(&self) -> String {
+        self.number.clone().unwrap_or_else(|| number_of(&self.id))
+    }
+
+    pub(super) fn expiry(&self) -> Result<Option<NaiveDate>> {
+        self.expires.as_ref().map(|day| parse_day(day, "expires")).transpose()
+    }
 }
 
 /// All of [`PLAN_FIELDS`], with null for those that are not set.

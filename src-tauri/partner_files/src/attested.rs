@@ -5,6 +5,7 @@ use super::file::unreadable;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use formats::status_words::StatusKind;
+use goods::supply_chain::lot_identity::attested_number;
 use goods::supply_chain::recall_types::{RecallStatus, RecallTerms};
 use goods::supply_chain::suppliers::StatedRecall;
 use ledger::disclosure::Disclosure;
@@ -309,6 +310,9 @@ impl Reader<'_> {
                 made: lot.at.clone()?,
                 place: place(&shipment.origin),
                 serials: Vec::new(),
+                number: Some(attested_number(lot))
+                    .filter(|number| *number != workspace::query::names::number_of(&lot.subject)),
+                expires: None,
             };
             advice::add_lot(lots, delivered);
         }

@@ -1,10 +1,11 @@
 //! What the pages of a shipment and its order say of the lots that came by file.
 
-use super::links::Links;
+use super::links::{Link, Links};
 use super::types::BoughtInLot;
 use base::error::Result;
 use formats::serial_ranges::run_text;
 use goods::serials::query::product_of;
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;
@@ -12,6 +13,7 @@ use systems::shared::goods::Quantity;
 use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
@@ -40,7 +42,7 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
             let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
                 lot: lot.to_string(),
-                number: number_of(&lot),
+                number: carton_number(&PendingView::new(workspace), &lot)?,
                 article: product.map(number_of).unwrap_or_default(),
                 advised: Quantity::from_millionths(state.made, state.unit),
                 left: Quantity::from_millionths(state.left, state.unit),
@@ -59,17 +61,12 @@ pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String
     let contents = view.packages.iter().flat_map(|package| &package.contents);
     let (packed, mut numbers) = (contents.map(|one| &one.subject).collect::<BTreeSet<_>>(), Vec::new());
     for lot in packed.into_iter().filter(|one| one.type_name() == "lot") {
-        let (links, number) = (
-            if_here(Links::read(workspace, lot))?.unwrap_or_default(),
-            number_of(lot),
-        );
-        if links
-            .by
-            .values()
-            .filter_map(|link| link.theirs.as_ref())
-            .any(|theirs| number.starts_with(&number_of(theirs)))
-        {
-            numbers.push(number);
+        let links = if_here(Links::read(workspace, lot))?.unwrap_or_default();
+        for theirs in links.by.values().filter_map(Link::carton_number) {
+            let number = carton_number(&PendingView::new(workspace), lot)?;
+            if number.starts_with(&theirs) && !numbers.contains(&number) {
+                numbers.push(number);
+            }
         }
     }
     Ok(numbers)

@@ -8,6 +8,9 @@ use super::{order_threads, orders};
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
+use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::expiry;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::suppliers::Articles;
 use ledger::Subject;
@@ -368,8 +371,8 @@ fn lots(
     let (workspace, mut lots) = (pending.workspace, Vec::new());
     for content in packages.iter().flat_map(|package| package.total_contents()) {
         let id = match content.subject.type_name() {
-            "item" => unit_of(workspace, &content.subject)?.map_or(content.subject, |(lot, _)| lot),
-            _ => content.subject,
+            "item" => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
+            _ => content.subject.clone(),
         };
         let (state, product) = (pending.signed_state(&id)?, product_of(workspace, &id)?);
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
@@ -377,9 +380,11 @@ fn lots(
         };
         let made = LotRecords::read(pending, &id)?.map(|records| records.at);
         let lot = Lot {
+            number: Some(carton_number(pending, &id)?).filter(|number| *number != names::number_of(&id)),
+            expires: expiry::of(pending, &id)?.map(|day| day.to_string()),
             id,
             shipment: shipment.clone(),
-            product,
+            product: shipped_product(pending, shipment, &content, &product)?,
             quantity: content.quantity,
             origin: state.origin.clone().unwrap_or_default(),
             made: made.unwrap_or_else(|| EventTime {

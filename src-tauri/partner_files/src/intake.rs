@@ -92,13 +92,11 @@ impl<'a> Intake<'a> {
         if let Some(order) = &advice.order {
             orders::take(&mut intake, order)?;
         }
-        if let Some(shipment) = &advice.shipment {
-            shipments::take(&mut intake, shipment, others)?;
-        }
         lots::choose_numbers(&mut intake, choices.own_lot_numbers)?;
-        for lot in &advice.lots {
-            lots::take(&mut intake, lot)?;
+        if let Some(shipment) = &advice.shipment {
+            shipments::take(&mut intake, shipment, others, choices.shipment.as_deref())?;
         }
+        lots::take_all(&mut intake)?;
         notices::take(&mut intake)?;
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;

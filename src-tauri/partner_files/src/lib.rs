@@ -19,6 +19,8 @@ mod entered_invoices;
 pub mod file;
 mod intake;
 mod invoices;
+mod late_lots;
+mod late_shipments;
 pub mod links;
 mod lots;
 pub mod members;

@@ -1,5 +1,6 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
+use super::late_lots::LateLots;
 use super::types::{PartnerCopy, StatedInvoice};
 use base::error::Result;
 use ledger::{Hash, Subject, Time};
@@ -29,6 +30,15 @@ pub(super) struct Link {
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
+    /// Those that it named only after our receipt.
+    #[serde(skip_serializing_if = "LateLots::is_empty")]
+    pub late: LateLots,
+    /// The carton number of a lot, if that is not the number of `theirs`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// The expiry date of a lot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires: Option<String>,
     /// The runs of serial numbers in a lot.
     pub serials: Vec<(String, u32)>,
     /// The hash of its goods receipt.
@@ -44,6 +54,13 @@ pub(super) struct Link {
 }
 
 impl Link {
+    /// The number that the partner last stated for a lot.
+    pub fn carton_number(&self) -> Option<String> {
+        self.number
+            .clone()
+            .or_else(|| self.theirs.as_ref().map(names::number_of))
+    }
+
     /// Notes the values, and returns those that differ from the ones noted before.
     pub fn restate(&mut self, mut values: Map<String, Value>) -> Map<String, Value> {
         values.retain(|name, value| {

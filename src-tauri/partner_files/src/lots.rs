@@ -1,17 +1,22 @@
 //! Enters each delivery of the sender's lots as a bought-in lot, and follows its corrections.
 
-use super::advice::Lot;
+use super::advice::{Ids, Lot};
 use super::intake::{Intake, entry};
-use super::links::Link;
+use super::late_lots::{LateLots, set_delivery};
+use super::links::{Link, Links};
 use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::corrections::restate_lot;
+use goods::supply_chain::counts::{Stock, lot_state};
 use goods::supply_chain::inbound::ArrivesIn;
-use goods::supply_chain::suppliers::{self, Deliveries, foreign_key, own_subject};
+use goods::supply_chain::lot_identity::{carton_number, may_hold, new_delivery, renumber};
+use goods::supply_chain::suppliers::{self, Deliveries, foreign_key};
+use goods::supply_chain::{expiry, receipts};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, json};
+use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
@@ -19,6 +24,7 @@ use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details};
 
 /// Whether a supplier's lots get our own numbers, so that our customers do not learn its.
@@ -41,25 +47,14 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
     Ok(())
 }
 
-/// The supplier's number, with `/2`, `/3` and so on if that is taken.
-pub(super) fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
-    let (mut number, mut attempt) = (theirs.to_owned(), 1);
-    while workspace
-        .pending_state(&own_subject(workspace, "lot", &number)?)?
-        .is_some_and(|state| !state.is_vacant())
-    {
-        attempt += 1;
-        number = format!("{theirs:.55}/{attempt}");
-    }
-    Ok(number)
-}
-
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
     let (workspace, mut origin) = (intake.workspace, lot.origin.clone());
     let number = match intake.report.own_lot_numbers {
         Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
-        _ => free_number(workspace, &number_of(&lot.id))?,
+        _ => lot.carton_number(),
     };
+    let product = intake.product(&lot.product)?;
+    let mut new = new_delivery(workspace, &product, &number, &mut BTreeSet::new())?;
     if origin.is_empty() {
         origin.clone_from(&intake.file.advice.head.sender.country);
         intake.report.warnings.push(
@@ -69,8 +64,8 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
         );
     }
     intake.add(Payload::LotMade(LotMade {
-        number: number.clone(),
-        product: intake.product(&lot.product)?,
+        number: new.number,
+        product,
         quantity: quantity.clone(),
         net_grams: None,
         place: lot.place.clone(),
@@ -84,7 +79,53 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
         serials: None,
         brought: None,
     }))?;
-    own_subject(workspace, "lot", &number)
+    if number != lot.carton_number() {
+        new.changes
+            .push(may_hold(workspace, &new.lot, [lot.carton_number()].into())?);
+    }
+    // The subject may have been that of a void lot with an expiry date.
+    if expiry::of(&PendingView::new(workspace), &new.lot)? != lot.expiry()? {
+        new.changes.push(expiry::change(&new.lot, lot.expiry()?));
+    }
+    intake.plan.add(workspace, new.changes)?;
+    Ok(new.lot)
+}
+
+/// Applies another carton number or expiry date. A number of our own stays.
+fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut Link) -> Result<()> {
+    let workspace = intake.workspace;
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
+    if let Some(before) = link.carton_number().filter(|before| *before != lot.carton_number()) {
+        if carton_number(&pending, ours)? == before {
+            changes.extend(renumber(workspace, ours, &lot.carton_number())?);
+        }
+        changes.push(may_hold(workspace, ours, [lot.carton_number()].into())?);
+    }
+    link.number.clone_from(&lot.number);
+    if !intake.file.is_plain && link.expires != lot.expires {
+        if expiry::of(&pending, ours)? != lot.expiry()? {
+            changes.push(expiry::change(ours, lot.expiry()?));
+        }
+        link.expires.clone_from(&lot.expires);
+    }
+    intake.plan.add(workspace, changes).map(drop)
+}
+
+/// The stated quantity, or what our receipts have found of the lot if that is more.
+fn at_least_received(workspace: &Workspace, ours: &Subject, stated: &Quantity) -> Result<Quantity> {
+    let pending = PendingView::new(workspace);
+    let mut received = 0_i64;
+    if let Some(shipment) = receipts::delivery_of(&pending, &Stock::new(ours, None))? {
+        let all = receipts::read(&pending, &shipment)?;
+        for line in all.iter().flat_map(|one| &one.lines).filter(|line| line.lot == *ours) {
+            received = received.saturating_add(line.received.millionths_in(stated.unit));
+        }
+    }
+    Ok(Quantity::from_millionths(
+        received.max(stated.millionths_in(stated.unit)),
+        stated.unit,
+    ))
 }
 
 /// The lot that a person has entered for this delivery: one of this supplier, number and quantity.
@@ -92,6 +133,11 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot) -> Result<Option<Subject>
     let Some(ours) = suppliers::same_numbered(intake.workspace, &intake.partner, &lot.id)? else {
         return Ok(None);
     };
+    // The receipt of another delivery has made it.
+    let delivery = receipts::delivery_of(&PendingView::new(intake.workspace), &Stock::new(&ours, None))?;
+    if delivery.is_some() && intake.file.advice.shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
+        return Ok(None);
+    }
     let state = intake.workspace.pending_state(&ours)?;
     let is_equal =
         matches!(state.as_deref(), Some(State::Lot(state)) if state.made == lot.quantity.millionths_in(state.unit));
@@ -115,7 +161,27 @@ fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, outcome: Outcome) -> R
     Ok(())
 }
 
-pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
+/// Takes the file's lots, except those that our receipt had booked first.
+pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
+    let file = intake.file;
+    for lot in &file.advice.lots {
+        let ids = Ids {
+            id: lot.shipment.clone(),
+            yours: None,
+        };
+        let links = intake.find(&ids)?.map(|ours| Links::read(intake.workspace, &ours));
+        let links = links.transpose()?.unwrap_or_default();
+        if links
+            .of(&intake.partner)
+            .is_none_or(|link| !link.late.lots.contains(&lot.id))
+        {
+            take(intake, lot)?;
+        }
+    }
+    Ok(())
+}
+
+fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
     let (workspace, product) = (intake.workspace, intake.product(&lot.product)?);
     let unit = match workspace.pending_state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
@@ -132,8 +198,11 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         let mut link = before.clone();
         let changed = link.restate(stated);
         let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
-        let made = changed.contains_key("quantity").then(|| quantity.clone());
+        let made = changed
+            .contains_key("quantity")
+            .then_some(at_least_received(workspace, &ours, &quantity)?);
         let corrected = restate_lot(workspace, &mut intake.plan, &ours, made, origin);
+        let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
         match intake.or_warn(&ours, corrected)? {
             true if intake.plan.added.len() > steps => (ours, link, Outcome::Changed),
             true => (ours, link, Outcome::Same),
@@ -151,6 +220,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         };
         let mut link = Link::default();
         link.restate(stated);
+        follow_labels(intake, &ours, lot, &mut link)?;
         deliveries.0.insert(lot.shipment.to_string(), ours.clone());
         intake.store(&key, &deliveries)?;
         (ours, link, outcome)
@@ -161,6 +231,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
     note_shipment(intake, &ours, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {
+        number: carton_number(&PendingView::new(workspace), &ours)?,
         goods,
         ..entry("lot", &ours, outcome)
     });
@@ -172,7 +243,7 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
     let Some(former) = link.theirs.as_ref().filter(|former| *former != shipment) else {
         return Ok(());
     };
-    for lot in &link.lots {
+    for lot in link.lots.iter().chain(&link.late.lots) {
         let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, lot)?;
         if let Some(ours) = deliveries.0.remove(former.as_str()) {
             deliveries.0.insert(shipment.to_string(), ours);
@@ -183,25 +254,64 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
 }
 
 /// Ties our lot to the only new one of its product and quantity: the same goods, under another number.
-fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<bool> {
+fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<Option<Subject>> {
     let (file, mut found) = (intake.file, Vec::new());
     for lot in &file.advice.lots {
         if state.made == lot.quantity.millionths_in(state.unit) && state.links.contains(&intake.product(&lot.product)?)
         {
             let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, &lot.id)?;
             if deliveries.0.insert(lot.shipment.to_string(), ours.clone()).is_none() {
-                found.push((key, deliveries));
+                found.push((&lot.id, key, deliveries));
             }
         }
     }
-    let [(key, deliveries)] = found.as_slice() else {
-        return Ok(false);
+    let [(theirs, key, deliveries)] = found.as_slice() else {
+        return Ok(None);
     };
-    intake.store(key, deliveries).map(|()| true)
+    intake.store(key, deliveries).map(|()| Some((*theirs).clone()))
+}
+
+/// Drops the lots that the sender's shipment no longer holds, and notes those that it advises. Once we have `received`
+/// lots of it, it can neither take these away nor advise others.
+pub(super) fn follow_contents(
+    intake: &mut Intake<'_>,
+    link: &mut Link,
+    shipment: &Subject,
+    received: &BTreeSet<Subject>,
+) -> Result<()> {
+    let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
+    for lot in link.late.lots.iter().filter(|lot| !stated.contains(lot)) {
+        set_delivery(intake, lot, shipment, None)?;
+    }
+    let mut kept = Vec::new();
+    for lot in &link.lots {
+        let ours = suppliers::delivered_lot(intake.workspace, &intake.partner, lot, shipment)?;
+        if stated.contains(lot) {
+            kept.push(lot.clone());
+        } else if let Some(ours) = ours.filter(|ours| received.contains(ours)) {
+            if let Some(renumbered) = relink(intake, &ours, &lot_state(intake.workspace, &ours)?)? {
+                set_delivery(intake, lot, shipment, None)?;
+                kept.push(renumbered);
+                continue;
+            }
+            kept.push(lot.clone());
+            let warning = ErrorCode::PartnerFileLotReceived.with("number", number_of(&ours));
+            intake.report.warnings.push(warning);
+        } else {
+            remove(intake, lot, shipment)?;
+        }
+    }
+    if received.is_empty() {
+        link.lots = stated;
+        link.late = LateLots::default();
+    } else {
+        link.lots = kept;
+    }
+    Ok(())
 }
 
 /// Voids our lot of goods that the shipment no longer holds, unless we have done anything with it.
-pub(super) fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<()> {
+fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<()> {
     let workspace = intake.workspace;
     let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, lot)?;
     let Some(ours) = deliveries.0.remove(shipment.as_str()) else {
@@ -215,7 +325,7 @@ pub(super) fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject)
             intake.store(&key, &deliveries)?;
             intake.report.entries.push(entry("lot", &ours, Outcome::Cancelled));
         }
-        Some(State::Lot(state)) if relink(intake, &ours, state)? => intake.store(&key, &deliveries)?,
+        Some(State::Lot(state)) if relink(intake, &ours, state)?.is_some() => intake.store(&key, &deliveries)?,
         _ => intake
             .report
             .warnings

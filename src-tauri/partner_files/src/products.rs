@@ -5,6 +5,7 @@ use super::intake::Intake;
 use super::share_a_name;
 use super::types::PartnerFileProduct;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::articles::units_fit;
 use goods::supply_chain::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
@@ -18,8 +19,7 @@ use workspace::records::compose::PrivateValues;
 
 /// Our article number for a product that no earlier file had, and whether only the number speaks for it.
 fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, bool) {
-    let fits =
-        |ours: &&CatalogProduct| ours.unit == product.unit || ours.unit.grams().and(product.unit.grams()).is_some();
+    let fits = |ours: &&CatalogProduct| units_fit(ours.unit, product.unit);
     let mut codes = product.yours.iter().chain(&product.gtin);
     if let Some(ours) = codes.find_map(|code| catalog.by_code(code).filter(fits)) {
         return (ours.number.clone(), false);

@@ -7,7 +7,7 @@ use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{lots, numbers, order_threads, receipts};
+use super::{late_lots, late_shipments, lots, numbers, order_threads, receipts};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -128,11 +128,11 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
     Ok(ours)
 }
 
-/// Applies what the sender has changed of the plan, and returns whether that changes ours.
-fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<bool> {
+/// Applies what the sender has changed of the plan.
+fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<Outcome> {
     let (workspace, before) = (intake.workspace, link.stated.clone());
     let Some(mut next) = next_version(workspace, ours)? else {
-        return Ok(false);
+        return Ok(Outcome::Same);
     };
     let (mut changed, own) = (link.restate(shipment.plan.clone()), json!(next.details));
     let freight = plans::freight(workspace, ours)?;
@@ -153,7 +153,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     }
     let (plan, private) = (patched(own, changed.clone())?, plans::freight_in(&changed));
     if plan == next.details && private.is_empty() {
-        return Ok(false);
+        return Ok(Outcome::Same);
     }
     next.details = plan;
     let amended = intake
@@ -162,11 +162,10 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         .map(drop);
     let is_amended = intake.or_warn(ours, amended)?;
     if is_amended {
-        adopt(intake, shipment, &changed)?;
-    } else {
-        link.stated = before;
+        return adopt(intake, shipment, &changed).map(|()| Outcome::Changed);
     }
-    Ok(is_amended)
+    link.stated = before;
+    Ok(Outcome::Same)
 }
 
 /// A forwarder that drops its job does not cancel our shipment.
@@ -251,7 +250,12 @@ fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
 }
 
 /// `others` are our partners for the consignor and the consignee, where these are third firms that we know.
-pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<()> {
+pub(super) fn take(
+    intake: &mut Intake<'_>,
+    shipment: &Shipment,
+    others: [Option<Subject>; 2],
+    choice: Option<&str>,
+) -> Result<()> {
     let mut known = None;
     if let Some(ours) = find(intake, shipment)? {
         let (link, is_cancelled) = (intake.link(&ours)?, is_cancelled(intake, &ours)?);
@@ -262,6 +266,14 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
                 .push(ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours)));
         }
         known = (!is_cancelled).then_some((ours, link));
+    }
+    if known.is_none()
+        && !shipment.cancelled
+        && let Some(ours) = late_shipments::find(intake, shipment, others[0].as_ref(), choice)?
+    {
+        let thread = foreign_key(intake.workspace, &shipment.thread.to_string())?;
+        intake.store(&thread, &Target(ours.clone()))?;
+        known = Some((ours.clone(), intake.link(&ours)?));
     }
     let (outcome, ours, mut link) = match known {
         None if shipment.cancelled => return Ok(()),
@@ -274,12 +286,15 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
             (Outcome::New, create(intake, shipment, others)?, link)
         }
         Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
-        Some((ours, mut link)) => match amend(intake, &ours, shipment, &mut link)? {
-            true => (Outcome::Changed, ours, link),
-            false => (Outcome::Same, ours, link),
-        },
+        Some((ours, mut link)) => (amend(intake, &ours, shipment, &mut link)?, ours, link),
     };
-    if !shipment.cancelled {
+    let mut received = BTreeSet::new();
+    if !matches!(outcome, Outcome::New | Outcome::Cancelled) {
+        received = late_lots::received(intake.workspace, &ours)?;
+    }
+    // A delivery that we have typed has a route of its own, which the sender's statuses would only contradict.
+    let is_typed = !link.is_source && link.events.is_empty() && !received.is_empty();
+    if !shipment.cancelled && !is_typed {
         note_events(intake, &ours, shipment, &mut link);
     }
     let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
@@ -295,11 +310,9 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
     };
     intake.report.entries.push(entry("shipment", &ours, outcome));
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
-    let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
-    for lot in std::mem::replace(&mut link.lots, stated) {
-        if !link.lots.contains(&lot) {
-            lots::remove(intake, &lot, &shipment.ids.id)?;
-        }
+    lots::follow_contents(intake, &mut link, &shipment.ids.id, &received)?;
+    if !received.is_empty() {
+        late_lots::take(intake, &ours, received, &mut link)?;
     }
     intake.save_link(&ours, &shipment.ids.id, link, Some(shipment.thread))
 }

@@ -27,6 +27,8 @@ pub struct PartnerFileChoices {
     pub products: Option<BTreeMap<String, String>>,
     /// Whether new lots get our numbers instead of the sender's; none: as with its last file.
     pub own_lot_numbers: Option<bool>,
+    /// The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
+    pub shipment: Option<String>,
 }
 
 /// What a file does, or would do.
@@ -58,6 +60,34 @@ pub struct PartnerFileReport {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub own_lot_numbers: Option<bool>,
+    /// Present if we may have entered its shipment before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub shipment: Option<ShipmentMatch>,
+}
+
+/// Which of the shipments that we have entered a file is about.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ShipmentMatch {
+    /// Null if a new one is entered.
+    pub chosen: Option<String>,
+    /// The likeliest first.
+    pub candidates: Vec<EnteredShipment>,
+}
+
+/// An incoming shipment of which the sender has sent no file.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct EnteredShipment {
+    /// Its subject.
+    pub shipment: String,
+    /// Its number.
+    pub number: String,
+    /// The numbers of its purchases.
+    pub orders: Vec<String>,
+    /// The day of its delivery.
+    pub delivered: Option<String>,
+    /// What was received, by article number.
+    pub goods: Vec<(String, Quantity)>,
 }
 
 /// Something that a file makes or updates.

@@ -324,7 +324,7 @@ fn new_numbers_on_either_side_keep_the_link() {
         pack(&sale.seller, sale.shipment.as_str().unwrap(), &[("KQ-771", 100)]);
     }
     renumber_lot(&sale.seller, "KQ-771", "KQ-717");
-    assert_eq!(sale.update(), "shipment same, lot same");
+    assert_eq!(sale.update(), "shipment same, lot changed");
     assert_eq!(sale.stock(), json!([0, 70]));
     for (outcome, status) in [("failed", "failed"), ("passed", "ok")] {
         let inspection = json!({ "about": sale.seller.subject("lot", "KQ-771"), "outcome": outcome });

@@ -14,13 +14,16 @@ calls!(
         id: String,
         /// False leaves our data as it is.
         accept: bool,
+        /// As in the choices of `partner-file-import`.
+        #[ts(optional)]
+        shipment: Option<String>,
     ) -> Result<()> {
         if workspace.is_locked() {
             return Err(ErrorCode::Locked.into());
         }
         let progress = workspace.extension::<Mutex<Progress>>();
         let _between_rounds = progress.lock();
-        match meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept)? {
+        match meeting::answer(workspace, &id, accept)? || inbox::answer(workspace, &id, accept, shipment)? {
             true => Ok(()),
             false => Err(ErrorCode::PartnerMailGone.at("id")),
         }

@@ -2,7 +2,7 @@
 
 use crate::contents::advised_goods;
 use crate::links::{Links, Target};
-use crate::serial_search;
+use crate::{late_shipments, serial_search};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::suppliers::{as_first_known, foreign_key};
@@ -101,6 +101,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
             }
             if_here(serial_search::derive(derivation))?;
         }
+        late_shipments::derive(derivation, &links)?;
         firms.extend(
             links
                 .by

@@ -67,13 +67,22 @@ fn file_of(workspace: &Workspace, mail: &Mail) -> Result<PartnerFile> {
     crate::aliases::resolve(workspace, file)
 }
 
-fn take(workspace: &Workspace, about: &Subject, file: &PartnerFile) -> Result<PartnerFileReport> {
+fn take(
+    workspace: &Workspace,
+    about: &Subject,
+    file: &PartnerFile,
+    shipment: Option<String>,
+) -> Result<PartnerFileReport> {
     let name = format!(
         "{} {}",
         any_language(&file.advice.head.sender.name),
         names::number_of(about)
     );
-    take_file(workspace, &name, file, &PartnerFileChoices::default())
+    let choices = PartnerFileChoices {
+        shipment,
+        ..PartnerFileChoices::default()
+    };
+    take_file(workspace, &name, file, &choices)
 }
 
 /// Returns the preview instead if a person must look at it.
@@ -95,7 +104,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
         .iter()
         .any(|entry| entry.kind != "lot" && entry.outcome == PartnerFileOutcome::New);
     match report.warnings.is_empty() && (is_ordered || !adds) {
-        true => take(workspace, about, &file).map(|_| None),
+        true => take(workspace, about, &file, None).map(|_| None),
         false => Ok(Some(report)),
     }
 }
@@ -164,7 +173,7 @@ pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
 }
 
 /// Returns whether `id` is that of a mail that waits.
-pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool) -> Result<bool> {
+pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool, shipment: Option<String>) -> Result<bool> {
     let mut all = workspace
         .local_store
         .list_as::<Question>(QUESTIONS_NAMESPACE)?
@@ -173,7 +182,12 @@ pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool) -> Result<bo
         return Ok(false);
     };
     if accept {
-        take(workspace, &question.about, &file_of(workspace, &question.mail)?)?;
+        take(
+            workspace,
+            &question.about,
+            &file_of(workspace, &question.mail)?,
+            shipment,
+        )?;
     }
     workspace.local_store.delete(QUESTIONS_NAMESPACE, &key)?;
     Ok(true)

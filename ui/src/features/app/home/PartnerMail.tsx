@@ -1,18 +1,22 @@
 // The answer on Home to a member's claim to be one of our partners, or to its change of common business.
 
 import { Button, Group } from "@mantine/core";
+import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { HomeEntry, PartnerFileReport } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
+import { ShipmentMatchSelect } from "../../../shared/ShipmentMatchSelect";
 
 export function PartnerMail({ values }: Pick<HomeEntry, "values">) {
   const { t, f } = useLocale();
   const report: PartnerFileReport | null = JSON.parse(values.report ?? "null");
   const answered = useRefreshingMutation<"partner-mail-answer">();
-  const answer = (accept: boolean) => answered.mutate({ call: "partner-mail-answer", id: values.id ?? "", accept });
+  const [shipment, setShipment] = useState<string>();
+  const answer = (accept: boolean) =>
+    answered.mutate({ call: "partner-mail-answer", id: values.id ?? "", accept, shipment });
   return (
     <div>
       {!report && <Hint>{t("partner-mail.compare", { code: values.fingerprint })}</Hint>}
@@ -29,6 +33,7 @@ export function PartnerMail({ values }: Pick<HomeEntry, "values">) {
       {report?.warnings.map((warning, at) => (
         <Warning key={at}>{errorMessage(t, warning)}</Warning>
       ))}
+      {report?.shipment && <ShipmentMatchSelect match={report.shipment} value={shipment} onChange={setShipment} />}
       <ErrorBanner error={answered.error} />
       <Group gap="xs">
         <Button

@@ -12,6 +12,7 @@ import { HelpTopic } from "../../../shared/help";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { revealUnpicked } from "../../../shared/SearchSelect";
 import { PartnerSelect } from "../../../shared/SendToPartner";
+import { ShipmentMatchSelect } from "../../../shared/ShipmentMatchSelect";
 
 const urlOf = ({ kind, id }: PartnerFileEntry) =>
   kind === "recall" || kind === "answer" ? routeUrl(["recall", id]) : subjectUrl(id);
@@ -78,7 +79,14 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
         value={choices.partner ?? report.partner}
         onChange={(partner) => onChange({ partner: partner ?? undefined })}
       />
-      {hasNewLots(report) && (
+      {report.shipment && (
+        <ShipmentMatchSelect
+          match={report.shipment}
+          value={choices.shipment}
+          onChange={(shipment) => onChange({ ...choices, shipment })}
+        />
+      )}
+      {(hasNewLots(report) || report.shipment?.chosen) && (
         <Checkbox
           label={t("partner-file.own-lots")}
           checked={choices.own_lot_numbers ?? report.own_lot_numbers ?? false}
