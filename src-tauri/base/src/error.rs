@@ -184,6 +184,8 @@ error_codes! {
     CorrectRuleSet = "correct.rule-set",
     CreditNoConsent = "credit-no-consent",
     CreditUnavailable = "credit-unavailable",
+    CustomsGoodsKnown = "customs.goods-known",
+    CustomsNotOrdered = "customs.not-ordered",
     DeclarationBrandType = "declaration.brand-type",
     DeclarationCode = "declaration.code",
     DeclarationCost = "declaration.cost",

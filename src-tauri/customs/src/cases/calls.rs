@@ -1,6 +1,6 @@
 //! The calls of `cases`.
 
-use super::types::{CebExport, CustomsCase, FilingDraft, FilingInput};
+use super::types::{AssumedGoods, CebExport, CustomsCase, FilingDraft, FilingInput};
 use super::{outdated, receipts, rule_files};
 use crate::filings::types::{CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
 use crate::messages::ceb::Particulars;
@@ -18,8 +18,11 @@ calls!(
         shipment: String,
         /// The customs regime; none: the best fit.
         regime: Option<Regime>,
+        /// What the shipment holds, in place of the draft's `assumed`.
+        #[ts(optional)]
+        goods: Option<Vec<AssumedGoods>>,
     ) -> Result<FilingDraft> {
-        super::draft_declaration(workspace, &shipment, regime)
+        super::draft_declaration(workspace, &shipment, regime, goods.as_deref())
     }
 
     /// Trade documents and risk findings for a draft declaration, for a filing, or else for all filings that await our

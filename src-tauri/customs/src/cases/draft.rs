@@ -4,7 +4,7 @@
 use super::enclosed::EnclosedFields;
 use super::goods::creating_record_id;
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
-use super::types::{ExportModes, FilingDraft, PrefilledCell};
+use super::types::{AssumedGoods, ExportModes, FilingDraft, PrefilledCell};
 use super::{import_form, precedents, rule_files, source};
 use crate::duty::modes::{Sale, choose_export_modes};
 use crate::messages;
@@ -53,12 +53,17 @@ struct DraftBuilder<'a> {
 }
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
-pub(crate) fn draft_declaration(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft> {
+pub(crate) fn draft_declaration(
+    workspace: &Workspace,
+    shipment: &str,
+    regime: Option<Regime>,
+    goods: Option<&[AssumedGoods]>,
+) -> Result<FilingDraft> {
     let side = match regime {
         Some(regime) => BorderSide::from_regime(regime),
         None => home_side(workspace, &workspace.party())?,
     };
-    Ok(prefill(workspace, shipment, side, regime)?.0)
+    Ok(prefill(workspace, shipment, side, regime, goods)?.0)
 }
 
 /// Like [`draft_declaration`], at a given border. The draft has a line for each of the cargo's goods.
@@ -67,9 +72,13 @@ pub(crate) fn prefill(
     shipment: &str,
     side: BorderSide,
     regime: Option<Regime>,
+    goods: Option<&[AssumedGoods]>,
 ) -> Result<(FilingDraft, Cargo)> {
     let us = workspace.party();
-    let cargo = Cargo::find(workspace, shipment, side, &EnclosedFields::default())?;
+    let mut cargo = Cargo::find(workspace, shipment, side, &EnclosedFields::default())?;
+    if let Some(goods) = goods {
+        cargo.state_goods(workspace, goods)?;
+    }
     let packs = rule_files::packs(workspace)?;
     let regime = match regime {
         Some(regime) => regime,
@@ -114,6 +123,7 @@ pub(crate) fn prefill(
         body,
         private: private.collect(),
         ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now()), &packs),
+        assumed: builder.cargo.assumed.clone(),
         cells: builder.cells,
         missing: builder.missing,
     };

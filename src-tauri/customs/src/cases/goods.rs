@@ -1,18 +1,24 @@
-//! Groups the contents of a shipment's packages into customs declaration lines, by product and country of origin.
+//! Groups the goods of a shipment into customs declaration lines, by product and country of origin.
 
+use super::types::AssumedGoods;
+use ::goods::supply_chain::articles::{shipped_product, units_fit};
 use base::convert::parse_subject;
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use formats::gazetteer::known_country;
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeMap;
-use systems::logistics::records::Package;
+use systems::logistics::records::{Content, Package};
 use systems::marketplace::records::Page;
 use systems::shared::goods::{Quantity, Unit};
 use systems::view::{OrderView, ProductView};
 use systems::{Payload, State};
 use trade::packing::types::PackedLine;
+use trade::papers::consignment::carried::left_for;
+use trade::purchases::expected::goods_of;
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::reads::if_here;
 
 /// A product with the records that describe it.
 pub(crate) struct Product {
@@ -134,8 +140,21 @@ fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey
     })
 }
 
+/// Like [`line_key`], with the product as which a shipment has the goods.
+fn packed_key(pending: &PendingView<'_>, shipment: &Subject, content: &Content) -> Result<Option<LineKey>> {
+    let Some(key) = line_key(pending, &content.subject)? else {
+        return Ok(None);
+    };
+    let product = shipped_product(pending, shipment, content, &parse_subject(&key.product)?)?.to_string();
+    Ok(Some(LineKey { product, ..key }))
+}
+
 /// Builds the declaration lines from the contents of packages.
-pub(super) fn lines_from_packages(pending: &PendingView<'_>, packages: &[Package]) -> Result<Vec<Goods>> {
+pub(super) fn lines_from_packages(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    packages: &[Package],
+) -> Result<Vec<Goods>> {
     let mut keys_by_subject: BTreeMap<&Subject, Option<LineKey>> = BTreeMap::new();
     let mut lines: Vec<Goods> = Vec::new();
     for package in packages {
@@ -143,19 +162,14 @@ pub(super) fn lines_from_packages(pending: &PendingView<'_>, packages: &[Package
         for content in &package.contents {
             let key = match keys_by_subject.get(&content.subject) {
                 Some(key) => key.clone(),
-                None => line_key(pending, &content.subject)?,
+                None => packed_key(pending, shipment, content)?,
             };
             keys_by_subject.insert(&content.subject, key.clone());
             let line = key.map(|key| find_or_add_line(pending, &mut lines, key, content.quantity.unit));
             let Some(at) = line.transpose()?.flatten() else {
                 continue;
             };
-            if lines[at].record.is_none() {
-                lines[at].record = creating_record_id(pending, &content.subject)?;
-            }
-            if !lines[at].lots.contains(&content.subject) {
-                lines[at].lots.push(content.subject.clone());
-            }
+            lines[at].add_lot(pending, &content.subject)?;
             inside.push((at, lines[at].add_quantity(&package.total_of(content))));
         }
         distribute_gross_mass(&mut lines, &inside, package.total_gross_grams());
@@ -177,16 +191,82 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
     }
 }
 
-/// Builds the lines from the orders when nothing is packed yet, taking the origin from each product's page.
-pub(super) fn lines_from_orders(pending: &PendingView<'_>, orders: &[OrderView]) -> Result<Vec<Goods>> {
+/// Builds the lines of a shipment to us from the goods that the supplier's file or our receipt has named.
+pub(super) fn lines_from_delivery(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
     let mut lines = Vec::new();
-    for line in orders.iter().flat_map(|order| &order.lines) {
+    // A computer that lacks these details asks the declarant.
+    for sent in if_here(goods_of(pending.workspace, shipment))?.unwrap_or_default() {
+        let of_lot = sent
+            .lot
+            .as_ref()
+            .map(|lot| line_key(pending, lot))
+            .transpose()?
+            .flatten();
         let key = LineKey {
-            product: line.product.clone(),
+            product: sent.product.to_string(),
+            origin: of_lot.and_then(|key| key.origin),
+        };
+        let Some(at) = find_or_add_line(pending, &mut lines, key, sent.sent.unit)? else {
+            continue;
+        };
+        lines[at].add_quantity(&sent.sent);
+        lines[at].gross = None;
+        if let Some(lot) = &sent.lot {
+            lines[at].add_lot(pending, lot)?;
+        }
+    }
+    Ok(lines)
+}
+
+/// The ordered goods that no other shipment carries, for one whose own are not known.
+pub(super) fn left_of_orders(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    orders: &[OrderView],
+) -> Result<Vec<AssumedGoods>> {
+    let mut left: Vec<AssumedGoods> = Vec::new();
+    for order in orders {
+        for (product, quantity) in left_for(pending.workspace, order, shipment)? {
+            match left.iter_mut().find(|known| known.product == product) {
+                Some(known) => known.quantity = add_quantities(&known.quantity, &quantity),
+                None => left.push(AssumedGoods { product, quantity }),
+            }
+        }
+    }
+    Ok(left)
+}
+
+/// Replaces assumed quantities by those that a person has stated. A product that is left out is not in the shipment.
+pub(super) fn restate(assumed: &mut [AssumedGoods], stated: &[AssumedGoods]) -> Result<()> {
+    for known in assumed.iter_mut() {
+        known.quantity = Quantity::from_millionths(0, known.quantity.unit);
+    }
+    for (index, one) in stated.iter().enumerate().filter(|(_, one)| one.quantity.value != 0) {
+        let field = format!("goods.{index}");
+        one.quantity.check_positive(&field)?;
+        let known = assumed
+            .iter_mut()
+            .find(|known| known.product == one.product && units_fit(known.quantity.unit, one.quantity.unit))
+            .ok_or_else(|| {
+                ErrorCode::CustomsNotOrdered
+                    .at(&field)
+                    .with("value", number_of(&one.product))
+            })?;
+        known.quantity = add_quantities(&known.quantity, &one.quantity);
+    }
+    Ok(())
+}
+
+/// Builds the lines of goods without lots, taking the origin from each product's page.
+pub(super) fn lines_from_assumed(pending: &PendingView<'_>, assumed: &[AssumedGoods]) -> Result<Vec<Goods>> {
+    let mut lines = Vec::new();
+    for line in assumed.iter().filter(|line| line.quantity.value > 0) {
+        let key = LineKey {
+            product: line.product.to_string(),
             origin: None,
         };
-        if let Some(at) = find_or_add_line(pending, &mut lines, key, line.ordered.unit)? {
-            lines[at].add_quantity(&line.ordered);
+        if let Some(at) = find_or_add_line(pending, &mut lines, key, line.quantity.unit)? {
+            lines[at].add_quantity(&line.quantity);
         }
     }
     for line in &mut lines {
@@ -223,6 +303,16 @@ fn find_or_add_line(
 }
 
 impl Goods {
+    fn add_lot(&mut self, pending: &PendingView<'_>, lot: &Subject) -> Result<()> {
+        if self.record.is_none() {
+            self.record = creating_record_id(pending, lot)?;
+        }
+        if !self.lots.contains(lot) {
+            self.lots.push(lot.clone());
+        }
+        Ok(())
+    }
+
     /// Adds a quantity to the line and returns its net mass.
     fn add_quantity(&mut self, quantity: &Quantity) -> Option<i64> {
         self.quantity = add_quantities(&self.quantity, quantity);

@@ -16,12 +16,13 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::customs::view::{FilingStatus, FilingView};
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::{LocalText, Quantity};
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::{Money, Prices};
+use systems::view::OrderView;
 use systems::{KindId, Payload};
 use trade::papers::consignment::values;
 use trade::papers::issued::{affected_subjects, shipments_of_lot};
-use trade::papers::render::consignment::{is_same_quantity, sum_by_product};
+use trade::papers::render::consignment::{Quantities, is_same_quantity, sum_by_product};
 use trade::papers::render::wording::{Languages, in_each_language};
 use workspace::hooks::effects::{effect_message, prices_total};
 use workspace::hooks::home_entries::home_entry;
@@ -177,6 +178,20 @@ impl<'a> Filed<'a> {
         Ok(records)
     }
 
+    /// The goods of a shipment without packages. None for a purchase of which only the declarant knows the part.
+    fn unpacked_goods(&self, orders: &[OrderView]) -> Result<Option<Quantities>> {
+        let mut lines = goods::lines_from_delivery(self.pending, &self.shipment)?;
+        if lines.is_empty() {
+            let us = PartyRef::Party(self.pending.workspace.party());
+            if orders.iter().any(|order| order.buyer == us) {
+                return Ok(None);
+            }
+            let assumed = goods::left_of_orders(self.pending, &self.shipment, orders)?;
+            lines = goods::lines_from_assumed(self.pending, &assumed)?;
+        }
+        source::quantities(&lines).map(Some)
+    }
+
     /// The differences in quantities and value.
     fn figures(&self) -> Result<Differences> {
         let (pending, later, mut found) = (self.pending, self.later_records()?, Differences::default());
@@ -196,9 +211,9 @@ impl<'a> Filed<'a> {
                 .map(|line| (&line.product, &line.quantity)),
         );
         let held = match (is_repacked, packages.is_empty()) {
-            (true, _) => source::quantities(&goods::lines_from_packages(pending, &packages)?)?,
+            (true, _) => source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?)?,
             // Goods may be declared before they are packed.
-            (false, true) => source::quantities(&goods::lines_from_orders(pending, &orders)?)?,
+            (false, true) => self.unpacked_goods(&orders)?.unwrap_or_else(|| declared.clone()),
             (false, false) => declared.clone(),
         };
         for product in declared.keys().chain(held.keys()).collect::<BTreeSet<_>>() {

@@ -4,6 +4,7 @@
 use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, creating_record_id};
 use super::source;
+use super::types::AssumedGoods;
 use crate::export_declaration::types::DeclarationDetails;
 use crate::trade_documents::{
     Certificate, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments, Waybill,
@@ -73,6 +74,8 @@ pub(crate) struct Cargo {
     pub(crate) shipment_orders: Vec<OrderView>,
     /// Its goods, line by line.
     pub(crate) goods: Vec<Goods>,
+    /// What they are taken from if no record names them.
+    pub(crate) assumed: Vec<AssumedGoods>,
     /// Their values, if we read its invoices or the prices of its orders.
     pub(crate) values: Option<GoodsValues>,
     /// Its trade documents, without a declaration.
@@ -139,7 +142,7 @@ impl Cargo {
                 .extend(payment_documents(pending, order, side, enclosed)?);
         }
         let mut waybill = waybill_document(pending, &subject, &shipment, &orders, side)?;
-        let mut goods = goods::lines_from_packages(pending, &shipment.packages)?;
+        let mut goods = goods::lines_from_packages(pending, &subject, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
             && let Some(list) = if_here(packing::query::packing_list(workspace, &subject))?
@@ -149,9 +152,14 @@ impl Cargo {
             goods::add_packed_masses(&mut goods, &list.lines);
         }
         documents.waybill = Some(waybill);
+        if shipment.packages.is_empty() {
+            goods = goods::lines_from_delivery(pending, &subject)?;
+        }
         documents.packed = goods.iter().map(packed_line).collect();
+        let mut assumed = Vec::new();
         if goods.is_empty() {
-            goods = goods::lines_from_orders(pending, &orders)?;
+            assumed = goods::left_of_orders(pending, &subject, &orders)?;
+            goods = goods::lines_from_assumed(pending, &assumed)?;
         }
         let values = if_here(values::of_goods(
             pending,
@@ -170,10 +178,26 @@ impl Cargo {
             shipment,
             shipment_orders: orders,
             goods,
+            assumed,
             values,
             documents,
             details: None,
         })
+    }
+
+    /// Takes what a person says that the shipment holds, where no record does.
+    pub(super) fn state_goods(&mut self, workspace: &Workspace, stated: &[AssumedGoods]) -> Result<()> {
+        if self.assumed.is_empty() {
+            return Err(ErrorCode::CustomsGoodsKnown.at("goods"));
+        }
+        let pending = &PendingView::new(workspace);
+        goods::restate(&mut self.assumed, stated)?;
+        self.goods = goods::lines_from_assumed(pending, &self.assumed)?;
+        let shipment = parse_subject(&self.shipment.subject)?;
+        let quantities = source::quantities(&self.goods)?;
+        self.values = if_here(values::of_goods(pending, &shipment, &self.shipment_orders, &quantities))?.flatten();
+        self.documents.certificates = goods_certificates(pending, &self.goods)?;
+        Ok(())
     }
 
     /// Adds the details of an export declaration. Their pallets go on the waybill, as an enclosed packing list would

@@ -38,6 +38,21 @@ pub struct FilingDraft {
     pub missing: Vec<String>,
     /// China export modes for each kind of sale.
     pub ways: Vec<ExportModes>,
+    /// The products of the orders, if no packing, file or receipt says what the shipment holds of them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<AssumedGoods>>", optional)]
+    pub assumed: Vec<AssumedGoods>,
+}
+
+/// How much of an ordered product a shipment is taken to hold.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct AssumedGoods {
+    /// As the order names it.
+    #[ts(type = "string")]
+    pub product: ledger::Subject,
+    /// Unless stated, what the order's other shipments leave.
+    pub quantity: systems::shared::goods::Quantity,
 }
 
 /// A prefilled cell of a declaration.

@@ -81,7 +81,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     let subject = parse_subject(shipment)?;
     let amends = open_filing(workspace, &subject, input.regime)?;
     let regime = input.regime.or(amends.as_ref().map(|filing| filing.declaration.regime));
-    let (mut draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime)?;
+    let (mut draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, None)?;
     let earlier = amends
         .as_ref()
         .map(|filing| details_of(workspace, filing))

@@ -1,5 +1,6 @@
 //! Builds the [`Consignment`] of an order, an invoice or a shipment from the ledger and the private fields that we read.
 
+pub mod carried;
 mod goods;
 mod invoice;
 pub(crate) mod order;

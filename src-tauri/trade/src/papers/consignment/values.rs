@@ -1,12 +1,12 @@
 //! Values the goods of a shipment for customs and for the documents on origin: by its invoices, or else by its orders.
 
+use super::carried::Carried;
+use crate::billing;
 use crate::billing::query::pro_rata;
 use crate::billing::types::{Billed, InvoiceSheet};
 use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use crate::pricing::{Calculation, FeeKind, Part, apportion};
 use crate::sales::query::order_calculation;
-use crate::{billing, packing};
-use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
@@ -111,28 +111,12 @@ fn part_for(whole: &Calculation, goods: &Quantities, earlier: &[Calculation]) ->
 
 /// An order's part in a shipment. Free goods travel last, so the shipments
 /// before it count.
-fn part_in(workspace: &Workspace, order: &OrderView, whole: Calculation, shipment: &Subject) -> Result<Calculation> {
-    let products = order
-        .lines
-        .iter()
-        .map(|line| parse_subject(&line.product))
-        .collect::<Result<Vec<_>>>()?;
+fn part_in(whole: &Calculation, carried: &Carried) -> Result<Calculation> {
     let mut earlier = Vec::new();
-    for shipped in packing::query::shipped_of(workspace, order)?.shipments {
-        let part = part_for(
-            &whole,
-            &products.iter().cloned().zip(shipped.quantities).collect(),
-            &earlier,
-        )?;
-        if shipped.shipment == *shipment {
-            return Ok(part);
-        }
-        earlier.push(part);
+    for goods in &carried.earlier {
+        earlier.push(part_for(whole, goods, &earlier)?);
     }
-    Ok(Calculation {
-        currency: whole.currency,
-        ..Calculation::default()
-    })
+    part_for(whole, &carried.own, &earlier)
 }
 
 /// `None` unless we read the prices of all orders, and they have one currency. Goods that nobody ordered have no value.
@@ -154,11 +138,17 @@ pub(super) fn by_orders(
         &sum_by_product(lines.map(|line| (&line.product, &line.quantity))),
         goods,
     ) {
-        let part = |(whole, order): (Calculation, &&OrderView)| match (orders.len(), order.shipments.len()) {
-            (1, 1) => part_for(&whole, goods, &[]),
-            _ => part_in(workspace, order, whole, shipment),
+        parts = match (orders, parts.as_slice()) {
+            ([order], [whole]) if order.shipments.len() == 1 => vec![part_for(whole, goods, &[])?],
+            _ => {
+                let carried = Carried::of_orders(workspace, orders, shipment, goods)?;
+                let shares = parts
+                    .iter()
+                    .zip(&carried)
+                    .map(|(whole, carried)| part_in(whole, carried));
+                shares.collect::<Result<_>>()?
+            }
         };
-        parts = parts.into_iter().zip(orders).map(part).collect::<Result<_>>()?;
     }
     // As one invoice for all of them would divide the fees.
     let parts = Calculation::joined(&parts).map_or(parts, |joined| vec![joined]);

@@ -2,6 +2,7 @@
 // chooses the regime, which opens the form prefilled from the ledger.
 
 import { Button } from "@mantine/core";
+import { useState } from "react";
 import type { FilingDraft, Regime } from "../../../api/generated";
 import { useCall, useCallMutation, useSubject } from "../../../api/hooks";
 import {
@@ -25,6 +26,7 @@ import { SubjectLinks } from "../../../shared/RecordBody";
 import { navigate } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { ExportDeclaration } from "../export-declaration/Export";
+import { AssumedGoodsInputs, statedGoods, type TypedQuantities } from "./AssumedGoods";
 import { useCellName } from "./names";
 
 const EU_REGIMES: Regime[] = ["eu-h7", "eu-h1"];
@@ -102,15 +104,19 @@ function RegimeChooser({ shipment }: { shipment: string }) {
   const open = ({ body, private: privateFields }: FilingDraft) =>
     openPrefilled("customs.filed", body as Body, { about: shipment, privateValues: privateFields as Body });
   const draftMutation = useCallMutation<"filing-draft">(open);
+  const [typed, setTyped] = useState<TypedQuantities>({});
   if (!first.isSuccess) return <QueryStatus query={first} />;
   const draft = first.data;
   const choose = (regime: Regime) => {
-    if (regime === draft.regime) open(draft);
-    else draftMutation.mutate({ call: "filing-draft", shipment, regime });
+    const goods = draft.assumed && statedGoods(draft.assumed, typed);
+    if (goods === null) return;
+    if (regime === draft.regime && !goods) open(draft);
+    else draftMutation.mutate({ call: "filing-draft", shipment, regime, goods });
   };
   return (
     <>
       <ExistingDeclarations shipment={shipment} />
+      {draft.assumed && <AssumedGoodsInputs assumed={draft.assumed} typed={typed} onChange={setTyped} />}
       <PrefillSummary draft={draft} />
       <ErrorBanner error={draftMutation.error} />
       <EuImportRegimes draft={draft} choose={choose} />

@@ -57,6 +57,19 @@ describe("declaring a shipment", () => {
     });
   });
 
+  it("asks for the goods of a shipment that has none recorded", async () => {
+    const ordered = { product: "product:did:key:z:HK-100", quantity: { value: 1_200, scale: 0, unit: "H87" } };
+    const transport = renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+      "filing-draft": () => ({ ...filingDraft(), assumed: [ordered] }),
+      "customs-check": mockCheck,
+    });
+    fireEvent.change(await screen.findByLabelText(/HK-100/), { target: { value: "700" } });
+    fireEvent.click(within(screen.getByTestId("way-eu-h1")).getByRole("button"));
+    await screen.findByTestId("review");
+    const stated = requestsOf(transport, "filing-draft").flatMap(({ goods }) => goods ?? []);
+    expect(stated).toEqual([{ ...ordered, quantity: { ...ordered.quantity, value: 700 } }]);
+  });
+
   it("links to the declarations that it already has", async () => {
     const detail = filingDetail("eu-h1");
     const view = { type: "shipment", filings: [{ filing: FILING }] } as never;
