@@ -5,7 +5,7 @@ use super::trade::{amend, order, order_input, total};
 use super::*;
 use crate::testing::network::TestNetwork;
 
-fn move_into(network: &TestNetwork, firm: &Machine) {
+pub(super) fn move_into(network: &TestNetwork, firm: &Machine) {
     network.vote(&firm.party, "admitted");
     let invitation = network.validators[0].call(json!({ "call": "invite" }))["file"]["content"].take();
     firm.call(json!({ "call": "move-start", "invitation": invitation }));
@@ -70,7 +70,7 @@ fn invoice(seller: &Machine, order: &Value, to: &Value) {
     );
 }
 
-fn deliver(firm: &Machine, shipment: &Value) {
+pub(super) fn deliver(firm: &Machine, shipment: &Value) {
     let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
     let mut body = json!({ "shipment": shipment, "place": place("Hamburg", "DEHAM"), "at": at });
     let mut arrived = body.clone();

@@ -2,8 +2,11 @@
 
 mod entered_invoices;
 mod goods_receipts;
+mod late_files;
 mod later_changes;
 mod meeting;
+mod member_articles;
+mod part_shipments;
 mod purchases;
 mod recalls;
 mod stock_places;

@@ -1,0 +1,259 @@
+//! A supplier's file that comes after its shipment or receipt was typed.
+
+use super::recalls::case;
+use super::trade::amend;
+use super::*;
+use base::convert::decode_base64;
+
+/// 1,200 pans at USD 8, which are the buyer's HK-100 and the seller's YK-28.
+pub(super) struct Deal {
+    pub seller: Machine,
+    pub buyer: Machine,
+    to_seller: Value,
+    to_buyer: Value,
+    purchase: Value,
+    sale: Option<Value>,
+}
+
+pub(super) fn pan_order(firm: &Machine, purpose: &str, number: &str, party: &Value, count: i64) -> Value {
+    json!({ "purpose": purpose, "number": number, "party": party, "currency": "USD",
+        "lines": [{ "product": { "known": firm.subject("product", "HK-100") }, "quantity": pieces(count), "price": 80_000 }],
+        "delivery": { "incoterm": "FOB", "place": place("Ningbo", "CNNBO"), "by": "2099-01-01T00:00:00.000Z" } })
+}
+
+pub(super) fn stock(firm: &Machine, product: &str) -> i64 {
+    let stock = firm.call(json!({ "call": "stock-on-hand", "subject": firm.subject("product", product) }));
+    stock["totals"][0]["value"].as_i64().unwrap_or(0)
+}
+
+impl Deal {
+    /// The order was placed without a file.
+    fn by_telephone() -> Self {
+        let seller = firm("Yongkang Pans", "CN");
+        let buyer = firm("Rhein Import", "DE");
+        let to_seller = partner(&buyer, "S", "Yongkang Pans", "CN");
+        let pan = product(&seller, "YK-28", "Pan");
+        make(&seller, "YA", &pan, 1_000);
+        make(&seller, "YB", &pan, 1_000);
+        product(&buyer, "HK-100", "Pfanne");
+        let input = pan_order(&buyer, "purchase", "P", &json!({ "partner": to_seller }), 1_200);
+        sign(&buyer, &buyer.call(json!({ "call": "order-review", "input": input })));
+        Self {
+            to_buyer: partner(&seller, "B", "Rhein Import", "DE"),
+            purchase: json!(buyer.subject("order", "P")),
+            sale: None,
+            to_seller,
+            seller,
+            buyer,
+        }
+    }
+
+    pub fn new() -> Self {
+        let mut deal = Self::by_telephone();
+        let code = deal.buyer.call(json!({ "call": "sender-code" }));
+        let choices = json!({ "code": code, "products": { "HK-100": "YK-28" } });
+        let file = send(&deal.buyer, &deal.purchase, &deal.to_seller);
+        let sale = import(&deal.seller, &file, &choices).unwrap()["entries"][0]["id"].take();
+        take(&deal.buyer, &deal.file_of(&sale));
+        deal.sale = Some(sale);
+        deal
+    }
+
+    fn file_of(&self, about: &Value) -> Value {
+        send(&self.seller, about, &self.to_buyer)
+    }
+
+    /// Returns the shipment's file.
+    pub fn dispatch(&self, number: &str, lots: &[(&str, i64)]) -> Value {
+        let shipment = plan(&self.seller, number, &self.to_buyer, self.sale.as_ref());
+        pack(&self.seller, &shipment, lots);
+        event(
+            &self.seller,
+            "logistics.departed.1",
+            json!({ "shipment": shipment, "mode": "vessel" }),
+        );
+        self.file_of(&json!(shipment))
+    }
+
+    pub fn type_shipment(&self, number: &str) -> Value {
+        let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+        let plan = json!({ "number": number, "consignor": { "partner": self.to_seller },
+            "consignee": { "party": self.buyer.party }, "legs": [leg], "orders": [self.purchase] });
+        self.buyer.sign("logistics.shipment-planned.1", plan, json!({}));
+        json!(self.buyer.subject("shipment", number))
+    }
+
+    pub fn receive(&self, shipment: Option<&Value>, lots: &[(&str, i64)]) {
+        let product = self.buyer.subject("product", "HK-100");
+        let line =
+            |(number, count): &(&str, i64)| json!({ "product": product, "number": number, "received": pieces(*count) });
+        let lines = Vec::from_iter(lots.iter().map(line));
+        let input = json!({ "order": self.purchase, "shipment": shipment, "origin": "CN", "lines": lines });
+        sign(
+            &self.buyer,
+            &self
+                .buyer
+                .call(json!({ "call": "review-goods-receipt", "input": input })),
+        );
+    }
+
+    fn resell(&self, lot: &str, count: i64) {
+        ship(
+            &self.buyer,
+            "OUT",
+            &partner(&self.buyer, "C", "Clausen", "DE"),
+            &[(lot, count)],
+        );
+    }
+
+    /// The buyer's notice of the seller's recall.
+    fn recall(&self, lot: &str) -> Value {
+        let id = super::meeting::recall_lot(&self.seller, lot);
+        case(&self.buyer, &take(&self.buyer, &self.file_of(&id))["entries"][0]["id"])
+    }
+
+    fn recalled_at_customer(&self, lot: &str) -> Value {
+        let impact = self
+            .buyer
+            .call(json!({ "call": "recall-impact", "scope": self.recall(lot)["scope"] }));
+        let mut holders = impact["holders"].as_array().unwrap().iter();
+        let customer = holders.find(|holder| holder.to_string().contains("Clausen"));
+        customer.map_or(json!(0), |holder| holder["totals"][0]["quantity"]["value"].clone())
+    }
+
+    fn is_taken_unattended(&self, file: &Value) -> bool {
+        let bytes = decode_base64(file.as_str().unwrap(), "file").unwrap();
+        let taken = ::partner_files::take_unattended(&self.buyer.app().workspace().unwrap(), "mail", bytes);
+        taken.unwrap().is_some()
+    }
+
+    fn deliveries(&self) -> usize {
+        open(&self.buyer, &self.purchase)["view"]["shipments"]
+            .as_array()
+            .unwrap()
+            .len()
+    }
+}
+
+#[test]
+fn a_short_receipt_without_numbers_stands_and_its_customer_is_found() {
+    let deal = Deal::new();
+    deal.receive(None, &[("", 680)]);
+    deal.resell("IN-P-1", 600);
+    let file = deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]);
+    assert!(!deal.is_taken_unattended(&file));
+    let report = take(&deal.buyer, &file);
+    assert_eq!(
+        outcomes(&report),
+        "shipment same, lot changed, partner-file.matched, partner-file.lot-mixed"
+    );
+    assert_eq!(report["shipment"]["chosen"], deal.buyer.subject("shipment", "IN-P-1"));
+    assert_eq!(outcomes(&take(&deal.buyer, &file)), "shipment same, lot same");
+    assert_eq!(deal.deliveries(), 1);
+    assert_eq!(stock(&deal.buyer, "HK-100"), 80);
+    assert_eq!(deal.recalled_at_customer("YB"), 600);
+    crate::testing::read_model::assert_equals_rebuilt(deal.buyer.app());
+}
+
+#[test]
+fn each_file_finds_its_own_receipt_which_can_still_be_corrected() {
+    let deal = Deal::new();
+    deal.receive(None, &[("YA", 400), ("YB", 280)]);
+    deal.receive(None, &[("", 500)]);
+    deal.resell("IN-P-2", 120);
+    let second = take(&deal.buyer, &deal.dispatch("S-2", &[("YB", 500)]));
+    assert_eq!(second["entries"][0]["number"], "IN-P-2");
+    assert_eq!(second["entries"][1]["number"], "YB");
+    let first = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));
+    assert_eq!(
+        outcomes(&first),
+        "shipment same, lot changed, lot changed, partner-file.matched"
+    );
+    assert_eq!(stock(&deal.buyer, "HK-100"), 1_060);
+    deal.receive(Some(&first["entries"][0]["id"]), &[("YA", 400), ("YB", 290)]);
+    assert_eq!(stock(&deal.buyer, "HK-100"), 1_070);
+    assert_eq!(deal.recalled_at_customer("YA"), 0);
+    assert_eq!(deal.recalled_at_customer("YB"), 120);
+}
+
+#[test]
+fn goods_typed_under_one_of_two_numbers_are_named_by_the_recall_of_the_other() {
+    let deal = Deal::new();
+    deal.receive(None, &[("YA", 700)]);
+    let report = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));
+    assert_eq!(
+        report["warnings"][1]["values"],
+        json!({ "number": "YA", "value": "YA, YB" })
+    );
+    assert_eq!(stock(&deal.buyer, "HK-100"), 700);
+    let notice = deal.recall("YB").to_string();
+    assert!(notice.contains(&deal.buyer.subject("lot", "YA")), "{notice}");
+}
+
+#[test]
+fn an_awaited_shipment_gets_the_lots_of_its_file() {
+    let deal = Deal::new();
+    let typed = deal.type_shipment("IN-1");
+    assert!(deal.is_taken_unattended(&deal.dispatch("S-1", &[("YA", 700)])));
+    assert_eq!(deal.deliveries(), 1);
+    assert_eq!(open(&deal.buyer, &typed)["view"]["stage"], "under-way");
+    deal.receive(None, &[("YA", 680)]);
+    assert_eq!(stock(&deal.buyer, "HK-100"), 680);
+}
+
+#[test]
+fn a_person_or_the_bill_of_lading_decides_between_equal_deliveries() {
+    let deal = Deal::new();
+    let typed = deal.type_shipment("IN-1");
+    amend(&deal.buyer, &typed, "bill_of_lading", "cosu 77");
+    deal.receive(None, &[("YA", 400)]);
+    let other = deal.dispatch("S-2", &[("YA", 400)]);
+    let refusal = import(&deal.buyer, &other, &json!({ "shipment": "IN-9" })).unwrap_err();
+    assert_eq!(refusal["code"], "partner-file.no-shipment");
+    let report = import(&deal.buyer, &other, &json!({ "shipment": "new" })).unwrap();
+    assert_eq!(outcomes(&report), "shipment new, lot new");
+
+    deal.dispatch("S-1", &[("YA", 400)]);
+    let sent = json!(deal.seller.subject("shipment", "S-1"));
+    amend(&deal.seller, &sent, "bill_of_lading", "COSU77");
+    amend(&deal.seller, &sent, "container", "CSQU3054383");
+    assert!(deal.is_taken_unattended(&deal.file_of(&sent)));
+    assert_eq!(deal.deliveries(), 2);
+    assert_eq!(open(&deal.buyer, &typed)["copies"][0]["number"], "S-1");
+}
+
+#[test]
+fn a_suppliers_first_file_is_matched_once_its_articles_are_ours() {
+    let deal = Deal::by_telephone();
+    deal.receive(None, &[("", 700)]);
+    deal.resell("IN-P-1", 600);
+    let file = deal.dispatch("S-1", &[("YA", 700)]);
+    let preview = deal.buyer.call(json!({ "call": "partner-file-preview", "file": file }));
+    assert_eq!(outcomes(&preview), "shipment new, lot new, partner-file.may-be-entered");
+    let choices = json!({ "code": preview["code"], "products": { "YK-28": "HK-100" } });
+    let report = import(&deal.buyer, &file, &choices).unwrap();
+    assert_eq!(outcomes(&report), "shipment same, lot changed, partner-file.matched");
+    assert_eq!(deal.recalled_at_customer("YA"), 600);
+}
+
+#[test]
+fn a_file_carries_the_carton_number_and_the_expiry_date() {
+    let deal = Deal::new();
+    deal.dispatch("S-1", &[("YA", 700)]);
+    for (number, day) in [("Y-1", "2098-05-31"), ("Y-2", "2098-06-30")] {
+        let details = json!({ "number": number, "expires": day });
+        let correction =
+            json!({ "call": "review-lot-correction", "lot": deal.seller.subject("lot", "YA"), "details": details });
+        sign(&deal.seller, &deal.seller.call(correction));
+        take(
+            &deal.buyer,
+            &deal.file_of(&json!(deal.seller.subject("shipment", "S-1"))),
+        );
+        let lines = deal
+            .buyer
+            .call(json!({ "call": "goods-receipt-draft", "order": deal.purchase }))["lines"]
+            .take();
+        assert_eq!(lines.as_array().unwrap().len(), 1);
+        assert_eq!([&lines[0]["number"], &lines[0]["expires"]], [number, day]);
+    }
+}

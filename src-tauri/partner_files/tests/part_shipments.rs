@@ -1,0 +1,67 @@
+//! The goods and value that are proposed to customs for a part of a purchase.
+
+use super::late_files::Deal;
+use super::*;
+
+fn request(shipment: &Value) -> Value {
+    json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" })
+}
+
+/// Asserts the only line of the draft, and that the checks agree with it.
+#[track_caller]
+pub(super) fn assert_declares(firm: &Machine, shipment: &Value, count: i64) {
+    let draft = firm.wait_until(&request(shipment), "the values", |draft| {
+        draft["private"]["values"].is_object()
+    });
+    let declaration = &draft["body"]["declaration"];
+    assert_eq!(declaration["lines"][0]["quantity"], pieces(count));
+    assert_eq!(declaration["lines"][0]["origin"], "CN");
+    assert_eq!(draft["private"]["values"]["lines"], json!([count * 800]));
+    assert_eq!(draft["assumed"], Value::Null);
+    let typed = json!({ "shipment": shipment, "declaration": declaration, "private": draft["private"] });
+    let case = firm.call(json!({ "call": "customs-check", "typed": typed }))[0].take();
+    assert_eq!(
+        case["agreed"].as_array().unwrap()[..3],
+        ["value", "quantity", "origin"],
+        "{}",
+        case["findings"]
+    );
+}
+
+#[test]
+fn a_file_gives_each_shipment_its_own_goods() {
+    let deal = Deal::new();
+    let first = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));
+    assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
+    let second = take(&deal.buyer, &deal.dispatch("S-2", &[("YB", 500)]));
+    assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
+    assert_declares(&deal.buyer, &second["entries"][0]["id"], 500);
+}
+
+#[test]
+fn a_typed_shipment_is_asked_about_until_it_is_received() {
+    let deal = Deal::new();
+    let buyer = &deal.buyer;
+    let first = deal.type_shipment("IN-1");
+    let second = deal.type_shipment("IN-2");
+    let goods =
+        |product: &str, count| json!([{ "product": buyer.subject("product", product), "quantity": pieces(count) }]);
+    assert_eq!(buyer.call(request(&first))["assumed"], goods("HK-100", 1_200));
+    let mut stated = request(&first);
+    stated["goods"] = goods("POT", 5);
+    assert_eq!(
+        buyer.app().call(stated.clone()).unwrap_err()["code"],
+        "customs.not-ordered"
+    );
+    stated["goods"] = goods("HK-100", 700);
+    let draft = buyer.call(stated.clone());
+    assert_eq!(draft["body"]["declaration"]["lines"][0]["quantity"], pieces(700));
+    assert_eq!(draft["private"]["values"]["lines"], json!([560_000]));
+
+    deal.receive(Some(&first), &[("YA", 400), ("YB", 300)]);
+    assert_declares(buyer, &first, 700);
+    assert_eq!(buyer.app().call(stated).unwrap_err()["code"], "customs.goods-known");
+    let rest = buyer.call(request(&second));
+    assert_eq!(rest["assumed"], goods("HK-100", 500));
+    assert_eq!(rest["private"]["values"]["lines"], json!([400_000]));
+}
