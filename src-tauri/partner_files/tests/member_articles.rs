@@ -153,8 +153,40 @@ fn a_member_that_buys_them_from_us_holds_them_as_its_article() {
     product(&retailer, "HK-100", "Bratpfanne");
     offer(&importer, &retailer, &importer.subject("product", "HK-100"));
     buy(&retailer, &importer, &Value::Null, 300);
-    resell(&retailer, 20);
+    let sale = resell(&retailer, 20);
     assert_eq!([&importer, &retailer].map(|firm| stock(firm, "HK-100")), [400, 280]);
+
+    let mut input = retailer.call(json!({ "call": "packing-draft", "subject": sale }))["input"].take();
+    let pan = retailer.subject("product", "HK-100");
+    let more = json!({ "product": pan, "cartons": 1, "per_carton": "10" });
+    input["rows"].as_array_mut().unwrap().push(more);
+    sign(
+        &retailer,
+        &retailer.call(json!({ "call": "packing-review", "input": input }))["review"],
+    );
+    assert_eq!(stock(&retailer, "HK-100"), 270);
+    event(
+        &retailer,
+        "logistics.departed.1",
+        json!({ "shipment": sale, "mode": "vessel" }),
+    );
+    let mut at_end = json!({ "shipment": sale, "place": place("Hamburg", "DEHAM"), "mode": "vessel",
+        "at": { "time": retailer.app().workspace().unwrap().clock.now(), "zone": "+01:00" } });
+    retailer.sign("logistics.arrived.1", at_end.clone(), json!({}));
+    at_end.as_object_mut().unwrap().remove("mode");
+    at_end["packages"] = json!(2);
+    retailer.sign("logistics.delivered.1", at_end, json!({}));
+    let order = retailer.subject("order", "R");
+    let mut back = retailer.call(json!({ "call": "returnable-lots", "order": order }))[0]["goods"].take();
+    back["quantity"] = pieces(5);
+    sign(
+        &retailer,
+        &retailer.call(json!({ "call": "return-review", "order": order, "goods": [back] })),
+    );
+    retailer.wait_until_sent();
+    assert_eq!(stock(&retailer, "HK-100"), 275);
+    let impact = retailer.call(json!({ "call": "recall-impact", "scope": { "subjects": [pan] } }));
+    assert_eq!(impact["lots"][0]["goods"]["product"], pan, "{impact}");
 }
 
 #[test]

@@ -167,7 +167,28 @@ pub fn stock_product(
             return Ok(ours);
         }
     }
+    // What a customer sends back is what we had bought.
+    if sold_as.is_none()
+        && received_in.owner() != goods.owner()
+        && let Some(sale) = taken_from(pending, received_in, goods)?.filter(|sale| sale.owner() == us)
+        && let Some(purchase) = taken_from(pending, &sale, goods)?
+        && let Some(bought_as) = packed_as(pending, &purchase, goods)?.or(packed_as(pending, &sale, goods)?)
+    {
+        return our_product(pending, &bought_as);
+    }
     Ok(sold_as.unwrap_or_else(|| product.clone()))
+}
+
+/// The shipment that had brought the goods which this one takes on.
+fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> Result<Option<Subject>> {
+    let records = pending.find_with_outbox(shipment)?.map(|found| found.records);
+    Ok(records.into_iter().flatten().find_map(|decoded| match decoded.payload {
+        Payload::Packed(packed) if packed.shipment == *shipment => {
+            let mut contents = packed.packages.into_iter().flat_map(|package| package.contents);
+            contents.find(|content| content.subject == *goods)?.received_in
+        }
+        _ => None,
+    }))
 }
 
 fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) -> Result<bool> {
@@ -196,7 +217,10 @@ pub fn shipped_product(
     if let Some(stated) = packed_as(pending, shipment, &content.subject)? {
         return Ok(stated);
     }
-    // Parcels and packings entered as plain records state nothing.
+    if shipment.owner() != Some(pending.workspace.party()) {
+        return Ok(product.clone());
+    }
+    // Our parcels and packings entered as plain records state nothing.
     let held = stock_product(pending, received_in, &content.subject, product)?;
     if held != *product && is_ordered(pending, shipment, &held)? && !is_ordered(pending, shipment, product)? {
         return Ok(held);

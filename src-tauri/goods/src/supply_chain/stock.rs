@@ -80,6 +80,17 @@ fn packable_amount(stock: &StockBalance) -> i64 {
     }
 }
 
+/// Other firms' lots that are or were stock of these products.
+pub fn bought_lots(workspace: &Workspace, products: &BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
+    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let mut lots = BTreeSet::new();
+    for product in products {
+        lots.extend(model.stock_balances(product, true)?.into_iter().map(|stock| stock.lot));
+    }
+    lots.retain(|lot| lot.owner() != Some(workspace.party()));
+    Ok(lots)
+}
+
 /// Widens a query for our own goods to those that were delivered to us.
 fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     let Some(kind) = query.type_filter.first() else {

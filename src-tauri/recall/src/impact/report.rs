@@ -188,11 +188,24 @@ impl<'a> Report<'a> {
         Ok(())
     }
 
+    /// Our product for a lot. A reseller may have sold it to us as another than the one that it names.
+    fn held_as(&self, lot: &Subject, named: &Subject) -> Result<Subject> {
+        let accounts = self
+            .balance
+            .lots
+            .get(lot)
+            .into_iter()
+            .flat_map(|booked| booked.accounts.keys());
+        for shipment in accounts.flatten().filter(|_| !self.snapshot.is_ours(lot)) {
+            let carrier = self.balance.shipments.get(shipment);
+            if carrier.is_some_and(|carrier| self.snapshot.is_us(&carrier.state.consignee)) {
+                return articles::stock_product(&self.pending, shipment, lot, named);
+            }
+        }
+        articles::our_product(&self.pending, named)
+    }
+
     fn goods(&self, subject: &Subject, product: Option<&Subject>) -> Result<ImpactGoods> {
-        let ours = product
-            .map(|product| articles::our_product(&self.pending, product))
-            .transpose()?;
-        let product = ours.as_ref();
         let state = product.map(|product| self.snapshot.state(product));
         let name = match state.transpose()?.flatten().as_deref() {
             Some(State::Product(product)) => product.name.clone(),
@@ -303,7 +316,8 @@ impl<'a> Report<'a> {
         }
         let state = lot.state.as_ref();
         let product = state.and_then(|state| link(&state.links, "product"));
-        let goods = self.goods(subject, product)?;
+        let ours = product.map(|named| self.held_as(subject, named)).transpose()?;
+        let goods = self.goods(subject, ours.as_ref())?;
         let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
         let unit = unit.unwrap_or(Unit::H87);
         let quantity = |amount: i64| Quantity::from_millionths(amount, unit);

@@ -10,6 +10,7 @@ use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::making;
 use goods::supply_chain::recall_types::RecallScope;
+use goods::supply_chain::stock;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
@@ -299,6 +300,12 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         {
             faulty.lots.insert(subject.clone());
         }
+    }
+    if is_alliance && !faulty.products.is_empty() {
+        // A reseller's goods name neither its product nor ours.
+        faulty
+            .lots
+            .extend(stock::bought_lots(snapshot.workspace, &faulty.products)?);
     }
     if is_open {
         let query = RowQuery {
