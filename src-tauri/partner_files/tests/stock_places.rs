@@ -1,6 +1,7 @@
 //! A short and partly rejected delivery gives the same stock, returns and recall in every channel.
 
 use super::*;
+use crate::testing::home_entry;
 use crate::testing::network::TestNetwork;
 use goods::supply_chain::receipts::{self, Receipt};
 use systems::RuleSet;
@@ -179,7 +180,25 @@ impl Bought {
         json!({ "call": "review", "payloads": [{ "kind": "logistics.packed.1", "body": body }] })
     }
 
-    fn sell_return_and_scrap(&self) {
+    /// Goods that have left for a member are unpacked only with its consent.
+    fn get_consent(&self, member: &Machine, record: &Value) {
+        self.enter(json!({ "call": "review-void-request", "record": record, "reason": "Not sent" }));
+        let task = |firm: &Machine, code: &str| {
+            let home = firm.wait_until(&json!({ "call": "home" }), code, |home| {
+                home_entry(home, code).is_some()
+            });
+            home_entry(&home, code).unwrap()["values"].clone()
+        };
+        let request = task(member, "consent-to-answer")["request"].take();
+        let answer = json!({ "call": "review-void-answer", "request": request, "agreed": true });
+        sign(
+            member,
+            &member.wait_until(&answer, "the answer", |review| review["problems"] == json!([])),
+        );
+        task(&self.buyer, "consent-given");
+    }
+
+    fn sell_return_and_scrap(&self, member: Option<&Machine>) {
         assert_eq!(self.places(), [70, 10, 0, 0]);
         self.plan_sale();
         assert_eq!(
@@ -197,6 +216,9 @@ impl Bought {
         let returnable = json!({ "call": "supplier-returnable", "order": self.order });
         let back = self.buyer.call(returnable.clone())["returns"][0].take();
         assert_eq!(back["goods"], json!([["YB", pieces(10)]]));
+        if let Some(member) = member {
+            self.get_consent(member, &back["record"]);
+        }
         self.enter(json!({ "call": "review-void", "record": back["record"] }));
         assert_eq!(self.places(), [40, 10, 0, 0]);
         assert_eq!(self.buyer.call(returnable)["returns"], json!([]));
@@ -226,7 +248,7 @@ impl Bought {
 fn typed_purchase() {
     let bought = Bought::typed();
     bought.receive();
-    bought.sell_return_and_scrap();
+    bought.sell_return_and_scrap(None);
 }
 
 #[test]
@@ -235,7 +257,7 @@ fn purchase_by_file() {
     assert_eq!(bought.places(), [0, 0, 0, 100]);
     bought.receive();
     assert_eq!(bought.recall(["not_received"]), [20]);
-    bought.sell_return_and_scrap();
+    bought.sell_return_and_scrap(None);
 }
 
 #[test]
@@ -259,7 +281,7 @@ fn purchase_from_a_member_awaits_its_delivery_under_set_3() {
     bought
         .buyer
         .wait_until(&stock, "the delivery", |stock| stock["totals"][0] == pieces(70));
-    bought.sell_return_and_scrap();
+    bought.sell_return_and_scrap(Some(&seller));
 }
 
 #[test]
@@ -273,7 +295,7 @@ fn purchase_from_a_member_is_usable_once_received_under_set_4() {
         json!({}),
     );
     bought.receive();
-    bought.sell_return_and_scrap();
+    bought.sell_return_and_scrap(Some(&seller));
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! Lays out, for the report, where the recalled goods are.
 
 use crate::impact::types::RecallBalance;
+use base::i18n::{Language, translate};
 use print::format::LocaleFormat;
-use print::page::{Cell, Section, Style};
+use print::page::{Cell, Section, Style, right_column};
 use systems::shared::goods::Quantity;
 
 /// The key of a heading, and its figure.
@@ -22,11 +23,15 @@ const COLUMNS: [Column; 10] = [
 ];
 
 /// A row for each lot number. Columns without any goods are left out.
-pub(super) fn table(f: &LocaleFormat, balances: &[RecallBalance]) -> Section {
+pub(super) fn table(f: &LocaleFormat, language: Language, balances: &[RecallBalance]) -> Section {
     let mut shown = COLUMNS.to_vec();
     shown.retain(|(_, figure)| balances.iter().any(|row| figure(row).value != 0));
     let mut columns = vec![f.left_column(1.5, "recall.lots")];
-    columns.extend(shown.iter().map(|(key, _)| f.right_column(1.0, key)));
+    columns.extend(
+        shown
+            .iter()
+            .map(|(key, _)| (right_column(1.0), translate(language, key, &[]))),
+    );
     let cells = |row: &RecallBalance| -> Vec<Cell> {
         let name =
             Cell::new(Style::Strong, row.goods.number.as_str()).with_line(Style::Compact, row.goods.article.as_str());

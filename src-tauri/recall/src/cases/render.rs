@@ -222,8 +222,8 @@ impl RecallPapers<'_> {
         }
         sheet.add_heading(f.message("recall.result"));
         sheet.add_table(self.result_table(f));
-        sheet.add_heading(f.message("recall.balance.title"));
-        sheet.add_table(super::balance_table::table(f, &page.holdings.balances));
+        sheet.add_heading(translate(language, "recall.balance.title", &[]));
+        sheet.add_table(super::balance_table::table(f, language, &page.holdings.balances));
         for holder in page.holdings.possible_holders.iter().flatten() {
             let title = translate(language, "unknown-lots.possible-holders", &[]);
             sheet.add_heading(format!("{} · {title}", f.localize(&holder.name)));

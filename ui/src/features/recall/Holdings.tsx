@@ -178,14 +178,14 @@ export function Holders({
 
 /** The parts of a lot's total, by their labels. */
 const PARTS = {
-  "paper.recall.balance.on-hand": "on_hand",
-  "paper.recall.balance.blocked": "blocked",
-  "paper.recall.balance.awaiting-delivery": "awaiting_delivery",
-  "paper.recall.balance.in-transit": "in_transit",
-  "paper.recall.balance.with-customers": "with_customers",
-  "paper.recall.balance.processed": "processed",
-  "paper.recall.balance.sent-back": "sent_back",
-  "paper.recall.balance.written-off": "written_off",
+  "recall.balance.on-hand": "on_hand",
+  "recall.balance.blocked": "blocked",
+  "recall.balance.awaiting-delivery": "awaiting_delivery",
+  "recall.balance.in-transit": "in_transit",
+  "recall.balance.with-customers": "with_customers",
+  "recall.balance.processed": "processed",
+  "recall.balance.sent-back": "sent_back",
+  "recall.balance.written-off": "written_off",
 } as const;
 
 function LotName({ balance: { goods, lots, not_received } }: { balance: RecallBalance }) {
@@ -204,7 +204,7 @@ function LotName({ balance: { goods, lots, not_received } }: { balance: RecallBa
         </Subline>
       )}
       {not_received.value > 0 && (
-        <Subline>{f.pair(t("paper.recall.balance.not-received"), f.quantity(not_received))}</Subline>
+        <Subline>{f.pair(t("recall.balance.not-received"), f.quantity(not_received))}</Subline>
       )}
     </th>
   );
@@ -214,7 +214,7 @@ export function AffectedLots({ holdings: { balances = [] } }: { holdings: Recall
   const { t, f } = useLocale();
   if (balances.length === 0) return null;
   const parts = Object.entries(PARTS).filter(([, name]) => balances.some((row) => row[name].value !== 0));
-  const labels = ["paper.recall.balance.total", ...parts.map(([label]) => label)];
+  const labels = ["recall.balance.total", ...parts.map(([label]) => label)];
   return (
     <Section title={t("recall.lots", { count: balances.length })} id="recall-lots">
       <table className="sr-recall-table" data-testid="recall-balance">
