@@ -1,11 +1,8 @@
 //! A short and partly rejected delivery gives the same stock, returns and recall in every channel.
 
 use super::*;
-use crate::testing::home_entry;
 use crate::testing::network::TestNetwork;
-use goods::supply_chain::receipts::{self, Receipt};
 use systems::RuleSet;
-use workspace::signing::review::sign_changes;
 
 /// A purchase of 100 lamps of lot YB.
 struct Bought {
@@ -20,6 +17,14 @@ fn now(firm: &Machine) -> Value {
     json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" })
 }
 
+fn home_entry(home: &Value, code: &str) -> Option<Value> {
+    home["now"]
+        .as_array()?
+        .iter()
+        .find(|entry| entry["code"] == code)
+        .cloned()
+}
+
 fn sea_leg() -> Value {
     json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" })
 }
@@ -28,7 +33,7 @@ impl Bought {
     fn typed() -> Self {
         let buyer = firm("Rhein Import", "DE");
         let supplier = partner(&buyer, "S", "Ningbo Lamps", "CN");
-        make(&buyer, "YB", &product(&buyer, "LAMP", "Lamp"), 80);
+        product(&buyer, "LAMP", "Lamp");
         let order = super::trade::order(&buyer, "purchase", &supplier, "LAMP");
         let plan = json!({ "number": "IN-1", "consignor": { "partner": supplier },
             "consignee": { "party": buyer.party }, "legs": [sea_leg()], "orders": [order] });
@@ -104,14 +109,12 @@ impl Bought {
 
     /// 80 arrive, of which 10 are rejected.
     fn receive(&self) {
-        let line =
-            json!({ "lot": self.lot, "received_in": self.received_in, "received": pieces(80), "rejected": pieces(10) });
-        let receipt = json!({ "order": self.order, "at": now(&self.buyer), "lines": [line] });
-        let receipt: Receipt = serde_json::from_value(receipt).unwrap();
-        let workspace = self.buyer.app().workspace().unwrap();
-        let delivery = self.delivery.as_str().unwrap().parse().unwrap();
-        sign_changes(&workspace, receipts::change(&workspace, &delivery, &receipt).unwrap()).unwrap();
-        self.buyer.wait_until_sent();
+        let draft = self
+            .buyer
+            .call(json!({ "call": "goods-receipt-draft", "order": self.order, "shipment": self.delivery }));
+        let line = json!({ "product": draft["lines"][0]["product"], "number": "YB", "received": pieces(80), "rejected": pieces(10) });
+        let input = json!({ "order": self.order, "shipment": self.delivery, "origin": "CN", "lines": [line] });
+        self.enter(json!({ "call": "review-goods-receipt", "input": input }));
     }
 
     fn stock(&self) -> Value {
@@ -293,6 +296,14 @@ fn purchase_from_a_member_is_usable_once_received_under_set_4() {
         "logistics.received.1",
         json!({ "shipment": bought.delivery }),
         json!({}),
+    );
+    let returnable = bought
+        .buyer
+        .call(json!({ "call": "supplier-returnable", "order": bought.order }));
+    assert_eq!(
+        returnable["goods"][0]["accepted"],
+        pieces(100),
+        "no receipt has lines yet"
     );
     bought.receive();
     bought.sell_return_and_scrap(Some(&seller));

@@ -2,6 +2,8 @@
 
 use super::shipment::numbered_after;
 use super::types::{PurchasedStock, SupplierReturn, SupplierReturnable};
+use crate::purchases::expected::goods_of;
+use crate::purchases::types::LotSource;
 use crate::sales::order::load_order;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -32,7 +34,15 @@ fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> 
     if let Some(receipt) = all.find(|receipt| receipt.order == *order) {
         return Ok(receipt.lines.iter().map(receipts::ReceiptLine::stock).collect());
     }
-    Ok(BTreeSet::new())
+    // Goods are stock by their delivery alone, and a stored receipt may have no lines.
+    let is_delivered = is_with_us(pending, delivery)?;
+    let mut goods = goods_of(pending.workspace, delivery)?;
+    goods.retain(|sent| sent.order.as_ref() == Some(order) && (is_delivered || sent.source == LotSource::Typed));
+    let stocks = goods.iter().filter_map(|sent| {
+        let received_in = (sent.source == LotSource::Packed).then_some(delivery);
+        Some(Stock::new(sent.lot.as_ref()?, received_in))
+    });
+    Ok(stocks.collect())
 }
 
 fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
