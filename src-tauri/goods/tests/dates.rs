@@ -305,3 +305,17 @@ fn one_count_covers_all_deliveries_of_a_lot() {
         ["A 100", "A 30", "A 35", ""]
     );
 }
+
+#[test]
+fn each_output_of_a_processing_has_its_expiry_date() {
+    let firm = Firm::with_lot(10);
+    let outputs =
+        ["X", "Y"].map(|number| json!({ "number": number, "product": firm.product(), "quantity": pieces(2) }));
+    let processing = json!({ "inputs": [{ "lot": firm.lot("A"), "quantity": pieces(4) }], "outputs": outputs,
+        "place": place("Changchun", "CNCGC"), "at": firm.0.at });
+    let call = |expires: Value| json!({ "call": "review-processing", "processing": processing, "expires": expires });
+    assert_eq!(firm.refusal(call(json!({ "Y": "2031-02-30" }))), "billing.day");
+    firm.sign(call(json!({ "Y": "2031-02-28" })));
+    let dates = ["X", "Y"].map(|number| firm.0.open(&firm.lot(number))["expires"].take());
+    assert_eq!(json!(dates), json!([null, "2031-02-28"]));
+}

@@ -119,3 +119,23 @@ fn slips_name_the_other_parts_and_a_replacement() {
         assert!(text.contains(expected), "{text}");
     }
 }
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
+fn the_pick_list_has_the_earliest_expiry_and_no_expired_lot() {
+    let shop = ShopFixture::new();
+    for (number, age, expires) in [("GONE", 30, "2020-01-31"), ("SOON", 1, "2098-03-31")] {
+        let lot = shop.lot(number, "LAMP", 2, age);
+        let review =
+            shop.call(json!({ "call": "review-lot-correction", "lot": lot, "details": { "expires": expires } }));
+        shop.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    }
+    let orders = [shop.order("#1", &[("LAMP", 2)])];
+    shop.call(json!({ "call": "parcels-ship", "orders": orders }));
+    let reply = shop.call(json!({ "call": "parcels-print", "orders": orders, "language": "en" }));
+    let text = read(&shop, &reply, "pick-list", TEXT);
+    assert!(
+        text.contains("SOON 2 ") && text.contains("expires 2098-03-31"),
+        "{text}"
+    );
+}

@@ -10,6 +10,7 @@ pub mod types;
 use crate::batch;
 use base::error::Result;
 use base::i18n::Language;
+use goods::supply_chain::expiry;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use print::format::LocaleFormat;
@@ -27,10 +28,17 @@ use workspace::query::view_types::View;
 
 type Products = BTreeMap<Subject, ProductView>;
 
+/// A lot as its cartons show it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct PickedLot {
+    number: String,
+    expires: Option<String>,
+}
+
 struct Parcel {
     order: ConsumerOrder,
-    /// Product, lot number and quantity. Lots are chosen by shipping.
-    goods: Vec<(Subject, Option<String>, Quantity)>,
+    /// Product, lot and quantity. Lots are chosen by shipping.
+    goods: Vec<(Subject, Option<PickedLot>, Quantity)>,
     is_replacement: bool,
     /// The goods in the order's other parcels.
     apart: String,
@@ -44,10 +52,15 @@ impl Parcel {
         (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
         order.histories.clear();
         let goods = if order.shipment.is_some() {
-            let packed = batch::contents(pending, &order)?.into_iter();
-            packed
-                .map(|one| Ok((one.product, Some(carton_number(pending, &one.lot)?), one.quantity)))
-                .collect::<Result<_>>()?
+            let mut goods = Vec::new();
+            for packed in batch::contents(pending, &order)? {
+                let lot = PickedLot {
+                    number: carton_number(pending, &packed.lot)?,
+                    expires: expiry::of(pending, &packed.lot)?.map(|day| day.to_string()),
+                };
+                goods.push((packed.product, Some(lot), packed.quantity));
+            }
+            goods
         } else {
             let ordered = consumers::ledger_lines(pending, &order.sale)?.into_iter();
             ordered.map(|line| (line.product, None, line.quantity)).collect()

@@ -1,7 +1,7 @@
 //! The pick list: how much to take of each product and lot.
 
 use super::printer::{CodedSheet, Printer};
-use super::{Parcel, Products};
+use super::{Parcel, PickedLot, Products};
 use base::error::Result;
 use formats::decimal::Decimal;
 use print::format::LocaleFormat;
@@ -21,6 +21,13 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Pr
             sum.1.insert(at);
         }
     }
+    let lot_cell = |lot: &PickedLot| {
+        let number = Cell::new(Style::Strong, lot.number.clone());
+        match &lot.expires {
+            Some(day) => number.with_line(Style::Muted, f.translate("expires", &[("date", day.as_str())])),
+            None => number,
+        }
+    };
     let rows = sums
         .into_iter()
         .map(|((number, product, lot, unit), (quantity, parcels))| {
@@ -28,7 +35,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Pr
             vec![
                 Cell::new(Style::Strong, number),
                 products.get(product).map_or("", |view| f.localize(&view.name)).into(),
-                Cell::new(Style::Strong, lot.clone().unwrap_or_default()),
+                lot.as_ref().map(lot_cell).unwrap_or_default(),
                 Cell::new(
                     Style::Strong,
                     format!("{quantity} {}", f.message(&format!("unit.{unit:?}"))),

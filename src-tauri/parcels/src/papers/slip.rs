@@ -157,7 +157,7 @@ impl Slips<'_> {
             };
             vec![
                 Cell::new(plain, name).with_line(small, number_of(product)),
-                Cell::new(plain, lot.clone().unwrap_or_default()),
+                Cell::new(plain, lot.as_ref().map(|lot| lot.number.clone()).unwrap_or_default()),
                 Cell::new(strong, f.decimal(quantity.value.into(), quantity.scale.into(), false)),
             ]
         });
