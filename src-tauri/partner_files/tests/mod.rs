@@ -3,6 +3,7 @@
 mod entered_invoices;
 mod goods_receipts;
 mod late_files;
+mod late_paperwork;
 mod later_changes;
 mod meeting;
 mod member_articles;

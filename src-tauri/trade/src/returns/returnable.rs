@@ -55,7 +55,11 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     let lot = lot_state(pending.workspace, &stock.lot)?;
     let withheld = receipts::withheld(pending, &stock)?;
     let held = receipts::ledger_balance(pending, &stock)? - withheld.missing;
-    if lot.void || held <= 0 {
+    let entries = stock.entries(pending)?;
+    let is_counted_short = entries
+        .iter()
+        .any(|(_, entry)| entry.counted.is_some() && entry.taken() > 0);
+    if lot.void || held < 0 || (held == 0 && !is_counted_short) {
         return Ok(None);
     }
     let rejected = withheld.rejected.min(held);
@@ -68,6 +72,7 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
         rejected: Quantity::from_millionths(rejected, lot.unit),
         accepted: Quantity::from_millionths(held - rejected, lot.unit),
         awaits_delivery: stock.received_in.is_some() && !is_with_us(pending, delivery)?,
+        counted_short: is_counted_short.then_some(true),
         lot: stock.lot,
         received_in: stock.received_in,
     }))

@@ -6,6 +6,7 @@ use super::types::{PurchasedStock, SupplierReturnLine};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::counts::{Stock, lot_state};
+use goods::supply_chain::late_entries::missed_since;
 use goods::supply_chain::receipts;
 use goods::supply_chain::rejected::{self, Disposal};
 use ledger::Subject;
@@ -68,7 +69,12 @@ fn all_rejected(held: &PurchasedStock) -> SupplierReturnLine {
 }
 
 /// Checks the lines against what we hold. At least one is returned.
-fn leaving(workspace: &Workspace, order: &OrderView, lines: Option<Vec<SupplierReturnLine>>) -> Result<Vec<Leaving>> {
+fn leaving(
+    workspace: &Workspace,
+    order: &OrderView,
+    lines: Option<Vec<SupplierReturnLine>>,
+    day: Option<&str>,
+) -> Result<Vec<Leaving>> {
     let mut held = held_goods(&PendingView::new(workspace), order)?;
     let lines = lines.unwrap_or_else(|| held.iter().map(all_rejected).collect());
     let mut found = Vec::new();
@@ -82,7 +88,13 @@ fn leaving(workspace: &Workspace, order: &OrderView, lines: Option<Vec<SupplierR
                 .at(&field)
                 .with("value", number_of(&line.lot))
         };
-        let known = held.swap_remove(position.ok_or_else(unknown)?);
+        let mut known = held.swap_remove(position.ok_or_else(unknown)?);
+        if let Some(day) = day.filter(|_| line.accepted.as_ref().is_some_and(|accepted| accepted.value != 0)) {
+            let stock = Stock::new(&known.lot, known.received_in.as_ref());
+            let missed = missed_since(workspace, &stock, parse_day(day, "day")?)?;
+            let unit = known.accepted.unit;
+            known.accepted = Quantity::from_millionths(known.accepted.millionths_in(unit) + missed, unit);
+        }
         let rejected = amount_of(
             line.rejected.as_ref(),
             &known.rejected,
@@ -145,7 +157,7 @@ pub(super) fn review_return(
     day: Option<&str>,
 ) -> Result<Review> {
     let view = load_purchase(workspace, order)?;
-    let goods = leaving(workspace, &view, lines)?;
+    let goods = leaving(workspace, &view, lines, day)?;
     let first = goods.first().ok_or(ErrorCode::BadRecord)?;
     let delivery = shipment_view(&PendingView::new(workspace), &first.delivery)?;
     let (_, subject) = shipment::numbered_after(workspace, order)?;
@@ -181,7 +193,7 @@ pub(super) fn review_scrap(
     if workspace.node.rule_status().current < RuleSet::Three {
         return Err(ErrorCode::StockRuleSet.into());
     }
-    let goods = leaving(workspace, &load_purchase(workspace, order)?, lines)?;
+    let goods = leaving(workspace, &load_purchase(workspace, order)?, lines, day)?;
     let earliest = time_on(workspace, day, &goods)?;
     let mut steps = Correction::begin(None)?;
     for one in goods {

@@ -35,6 +35,10 @@ pub struct PurchasedStock {
     pub accepted: Quantity,
     /// The rules do not let it leave until its shipment is delivered.
     pub awaits_delivery: bool,
+    /// True if a count has missed some, which a return of an earlier day may explain.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub counted_short: Option<bool>,
 }
 
 /// A shipment back to the supplier.

@@ -110,7 +110,7 @@ calls!(
         super::returned_goods::returnable(workspace, &order)
     }
 
-    /// Review the shipment by which such lots have come back today. It closes an order that is delivered.
+    /// Review the shipment by which such lots have come back. It closes an order that is delivered.
     fn return_review(
         workspace: &Workspace,
         /// The order.
@@ -118,8 +118,11 @@ calls!(
         order: ledger::Subject,
         /// The `goods` of returnable lots, with the quantities that are back.
         goods: Vec<systems::logistics::records::Content>,
+        /// The day on which they came back; without it, today.
+        #[ts(optional)]
+        day: Option<String>,
     ) -> Result<Review> {
-        super::returned_goods::review(workspace, &order, &goods)
+        super::returned_goods::review(workspace, &order, &goods, day.as_deref())
     }
 
     /// The amounts of a quotation or order that is being written; none without prices.

@@ -11,14 +11,17 @@ use crate::packing::query::shipped_of;
 use crate::returns::shipment::{self, Return};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::State;
 use systems::logistics::records::Content;
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
 use workspace::open_ledger::Workspace;
+use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
@@ -94,7 +97,26 @@ fn check_goods(goods: &[Content], returnable: &[ReturnableLot]) -> Result<()> {
     Ok(())
 }
 
-pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content]) -> Result<Review> {
+/// When goods came back on a day, which is not before the shipments that took them had arrived.
+fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Result<EventTime> {
+    let today = today(workspace);
+    let day = day.map_or(Ok(today), |day| parse_day(day, "day"))?;
+    if day == today {
+        return shipment::now(workspace);
+    }
+    let mut at = start_of(day)?;
+    for source in goods.iter().filter_map(|content| content.received_in.as_ref()) {
+        if let Some(State::Shipment(state)) = workspace.pending_state(source)?.as_deref() {
+            at.time = state.last.map_or(at.time, |last| last.max(at.time));
+        }
+    }
+    if day > today || booking_day(&at) > day {
+        return Err(ErrorCode::StockReturnDay.at("day").with("value", day));
+    }
+    Ok(at)
+}
+
+pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], day: Option<&str>) -> Result<Review> {
     check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
@@ -102,7 +124,7 @@ pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content]) 
     let status = names::row(workspace, order)?.status;
     let back = Return {
         plan: shipment::plan_to_seller(&view, &sent, next_number(workspace)?)?,
-        at: shipment::now(workspace)?,
+        at: time_on(workspace, day, goods)?,
         package_kind: "CT",
         goods: goods.to_vec(),
         notes: Vec::new(),

@@ -94,6 +94,20 @@ pub(super) fn short_count(workspace: &Workspace, stock: &Stock, day: NaiveDate) 
     }
 }
 
+/// What a movement of a past day may take beyond what is left, because the next count missed that much and included it.
+/// Without an answer it is nothing, and the caller is asked.
+pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<i64> {
+    let Some(stored) = short_count(workspace, stock, day)?.filter(|_| day < today(workspace)) else {
+        return Ok(0);
+    };
+    late_entry::ask(stored.describe(workspace)?);
+    Ok(if late_entry::answer() == Some(true) {
+        stored.entry.taken()
+    } else {
+        0
+    })
+}
+
 /// The later counts that have left too little for these records.
 fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<StoredCount>> {
     let mut wanted = BTreeMap::new();

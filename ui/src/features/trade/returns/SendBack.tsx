@@ -32,7 +32,7 @@ function quantityOf(typed: Typed, stock: PurchasedStock, part: Part): Quantity |
 function PartInput(props: { stock: PurchasedStock; part: Part; typed: Typed; set(typed: Typed): void }) {
   const { t, f } = useLocale();
   const { stock, part, typed } = props;
-  if (stock[part].value === 0) return null;
+  if (stock[part].value === 0 && !(part === "accepted" && stock.counted_short)) return null;
   const text = textOf(typed, stock, part);
   const error =
     parseAmount(text) === "ambiguous"

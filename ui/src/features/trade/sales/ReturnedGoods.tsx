@@ -6,6 +6,7 @@ import type { Detail, ReturnableLot } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { parseDate } from "../../../shared/form/dates";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
@@ -50,6 +51,8 @@ function ReturnForm({ detail }: { detail: Detail }) {
   const order = detail.row.subject;
   const lots = useCall({ call: "returnable-lots", order });
   const [typed, setTyped] = useState<Record<string, string>>({});
+  const [typedDay, setTypedDay] = useState("");
+  const day = parseDate(typedDay)?.day ?? (typedDay.trim() || undefined);
   const { mutate, reset, data: review, error, isPending } = useCallMutation<"return-review">();
   const after = ["subject", order];
   if (review)
@@ -74,12 +77,18 @@ function ReturnForm({ detail }: { detail: Detail }) {
           set={(text) => setTyped({ ...typed, [keyOf(lot)]: text })}
         />
       ))}
+      <TextInput
+        label={t("stock.returned-on")}
+        placeholder={t("forms.day-hint")}
+        value={typedDay}
+        onChange={(event) => setTypedDay(event.currentTarget.value)}
+      />
       <ErrorBanner error={error} />
       <ButtonRow>
         <Button
           disabled={!goods.length || parsed.length < entered.length}
           loading={isPending}
-          onClick={() => mutate({ call: "return-review", order, goods })}
+          onClick={() => mutate({ call: "return-review", order, goods, day })}
           data-testid="review"
         >
           {t("forms.review")}
