@@ -5,6 +5,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::volumes::{Factory, sign_all};
 use crate::testing::{call_error_code, product_payload};
 use base::convert::decode_base64;
+use calamine::Reader as _;
 use chrono::{NaiveDate, TimeDelta};
 use serde_json::{Value, json};
 use workspace::query::days::{start_of, today};
@@ -163,11 +164,11 @@ fn a_dated_count_leaves_later_movements_and_counts_right() {
 
     let file = firm.call(json!({ "call": "stock-list-export", "day": firm.day(-4), "language": "de" }));
     assert_eq!(file["name"], format!("stock-{}.xlsx", firm.day(-4)));
-    assert!(
-        decode_base64(file["content"].as_str().unwrap(), "")
-            .unwrap()
-            .starts_with(b"PK")
-    );
+    let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+    let mut book = calamine::Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
+    let sheet = book.worksheet_range("Nach Charge").unwrap();
+    let rows = Vec::from_iter(sheet.rows().map(|row| format!("{} {} {}", row[1], row[5], row[3])));
+    assert_eq!(rows, ["Artikelnummer Charge Vorhanden", "P-0 A 80"]);
 }
 
 #[test]
