@@ -3036,6 +3036,64 @@ goods?: Array<SupplierReturnLine>,
  * The day on which it was scrapped; without it, today.
  */
 day?: string, }
+| { "call": "goods-receipt-draft", 
+/**
+ * Our purchase.
+ */
+order: string, 
+/**
+ * Without it, the next delivery.
+ */
+shipment?: string, }
+| { "call": "goods-receipts", 
+/**
+ * Our purchase.
+ */
+order: string, }
+| { "call": "review-goods-receipt", 
+/**
+ * What has arrived.
+ */
+input: GoodsReceiptInput, }
+| { "call": "review-goods-receipt-void", 
+/**
+ * Our purchase.
+ */
+order: string, 
+/**
+ * The shipment that was received.
+ */
+shipment: string, 
+/**
+ * Why it was wrong.
+ */
+reason?: string, }
+| { "call": "goods-receipt-keep-stock", 
+/**
+ * Our purchase.
+ */
+order: string, 
+/**
+ * The shipment that was received.
+ */
+shipment: string, }
+| { "call": "review-purchase-receipt", 
+/**
+ * The body of `marketplace.received.1`.
+ */
+receipt: GoodsReceived, 
+/**
+ * Its private fields: name → value.
+ */
+private?: Record<string, unknown>, 
+/**
+ * How many packages came, if the shipment does not say.
+ */
+packages?: number, 
+/**
+ * Books the goods as new lots, unless the shipment has lots of their product.
+ */
+stock?: ReceiptStock, }
 | { "call": "order-draft", 
 /**
  * What is being written.
@@ -3189,6 +3247,33 @@ mark: ParcelMark, }
  * Its code says which; an empty one adds a shop.
  */
 shop: Shop, }
+| { "call": "unknown-lots", 
+/**
+ * Only this product, and what was packed with it.
+ */
+product?: string, }
+| { "call": "unknown-lots-total", 
+/**
+ * The product.
+ */
+product: string, }
+| { "call": "unknown-lots-settle", 
+/**
+ * Shipments and orders, as `unknown-lots` lists them.
+ */
+subjects: Array<string>, 
+/**
+ * What is known of them.
+ */
+answer: UnknownLotAnswer, 
+/**
+ * Several of one product are used up in this order. A product without any keeps the lots of the pick list.
+ */
+lots?: Array<NamedLot>, 
+/**
+ * Of goods sent elsewhere, only these products.
+ */
+products?: Array<string>, }
 | { "call": "bulk-draft", 
 /**
  * The shipments.
@@ -4401,23 +4486,6 @@ number: string,
  */
 id: string, }
 | { "call": "sender-code", }
-| { "call": "review-purchase-receipt", 
-/**
- * The body of `marketplace.received.1`.
- */
-receipt: GoodsReceived, 
-/**
- * Its private fields: name → value.
- */
-private?: Record<string, unknown>, 
-/**
- * How many packages came, if the shipment does not say.
- */
-packages?: number, 
-/**
- * Books the accepted goods as new lots, unless the shipment has lots.
- */
-stock?: ReceiptStock, }
 | { "call": "partner-mail-answer", 
 /**
  * The entry's value `id`.
@@ -5896,7 +5964,7 @@ consumer: Consumer | null, numbers: ParcelNumbers,
  */
 conflicts: Array<ParcelConflict>, 
 /**
- * Its packed shipment.
+ * The shipment of its parcel.
  */
 shipment: string | null, shipped_at: string | null, 
 /**
@@ -10310,6 +10378,160 @@ remarks: Array<string>,
  */
 replaces?: Array<string>, };
 
+export type GoodsReceiptDraft = { 
+/**
+ * None if the receipt will make one.
+ */
+shipment: string | null, 
+/**
+ * The purchase's shipments that have no receipt.
+ */
+open_shipments: Array<string>, 
+/**
+ * How far it is booked.
+ */
+status: GoodsReceiptStatus, 
+/**
+ * Its first count on the order, whose void takes the receipt back.
+ */
+record: string | null, 
+/**
+ * When the goods arrived.
+ */
+day: string, 
+/**
+ * The country of origin of new lots.
+ */
+origin: string | null, 
+/**
+ * Whether the shipment lacks its number of packages.
+ */
+lacks_packages: boolean, 
+/**
+ * By product and lot.
+ */
+lines: Array<GoodsReceiptRow>, 
+/**
+ * Its note.
+ */
+note: string | null, 
+/**
+ * Where the stock does not follow it.
+ */
+differences: Array<ReceiptDifference>, 
+/**
+ * Changes with every receipt of the purchase.
+ */
+version: string, };
+
+export type GoodsReceiptInput = { 
+/**
+ * The purchase.
+ */
+order: string, 
+/**
+ * Without it: the purchase's open shipment, or else a new one.
+ */
+shipment?: string, 
+/**
+ * When the goods arrived. Without it: today, or the day of the receipt that is corrected.
+ */
+day?: string, 
+/**
+ * The country of origin of new lots.
+ */
+origin?: string, 
+/**
+ * The day on which new lots were made; without it, that of the receipt.
+ */
+made_on?: string, 
+/**
+ * How many packages came, if the shipment does not say; without it, one.
+ */
+packages?: number, 
+/**
+ * Makes no lot for a product that has none in this delivery, because its lots were entered in another way.
+ */
+without_lots?: boolean, 
+/**
+ * A lot that is left out did not arrive.
+ */
+lines: Array<GoodsReceiptLine>, 
+/**
+ * The supplier reads it too.
+ */
+note?: string, 
+/**
+ * From the draft. Refuses the receipt if the purchase has got another since.
+ */
+version?: string, };
+
+export type GoodsReceiptLine = { 
+/**
+ * Our product, or the one that the purchase names.
+ */
+product: string, 
+/**
+ * The lot number on the cartons. Without it: the product's only lot, or a new one with the shipment's number.
+ */
+number?: string, 
+/**
+ * From the draft. With another `number`, a lot that the receipt has made is renumbered.
+ */
+lot?: string, 
+/**
+ * Rejected goods included.
+ */
+received: Quantity, 
+/**
+ * The part that is blocked until it is sent back or scrapped.
+ */
+rejected?: Quantity, 
+/**
+ * The expiry date; an empty text removes it.
+ */
+expires?: string, };
+
+export type GoodsReceiptRow = { 
+/**
+ * Our product.
+ */
+product: string, 
+/**
+ * The product as the purchase names it.
+ */
+ordered_as: string, 
+/**
+ * The lot, if it exists.
+ */
+lot: string | null, 
+/**
+ * The number on its cartons.
+ */
+number: string, 
+/**
+ * Who has named it.
+ */
+source: LotSource, 
+/**
+ * What the supplier has sent, or else what a new receipt may expect of the product.
+ */
+expected: Quantity | null, 
+/**
+ * Rejected goods included.
+ */
+received: Quantity, 
+/**
+ * Also what has gone back since.
+ */
+rejected: Quantity, 
+/**
+ * The expiry date.
+ */
+expires: string | null, };
+
+export type GoodsReceiptStatus = "new" | "awaiting-delivery" | "awaiting-arrival" | "to-complete" | "booked";
+
 export type GoodsReceived = { 
 /**
  * The order.
@@ -13128,6 +13350,8 @@ quantity: Quantity,
  */
 net_grams?: number, };
 
+export type LotSource = "typed" | "advised" | "packed" | "untracked";
+
 export type LotToMake = { 
 /**
  * Its number.
@@ -13764,6 +13988,12 @@ name: string,
  */
 address: string, };
 
+export type NamedLot = { product: string, 
+/**
+ * Its number.
+ */
+lot: string, };
+
 export type NamesakeMarks = { 
 /**
  * Of the party or partner whose row it is.
@@ -14359,6 +14589,10 @@ export type OrderDeclined = {
 order: string, };
 
 export type OrderDraft = { 
+/**
+ * Of a purchase: whether the supplier is in our country.
+ */
+is_domestic_supplier?: boolean, 
 /**
  * Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
  */
@@ -16035,7 +16269,7 @@ earlier: Array<EarlierDeclaration>, };
 
 export type ParcelBorder = "export" | "import";
 
-export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased";
+export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "lot-unknown" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased";
 
 export type ParcelConflict = { 
 /**
@@ -16485,7 +16719,19 @@ products: Array<Row>,
 /**
  * Changes with the sale and the address.
  */
-version: string, };
+version: string, 
+/**
+ * What became of each line.
+ */
+counts?: Array<ShopLineCount>, 
+/**
+ * Whether any of its goods have left with their lot unknown.
+ */
+is_lot_unknown?: boolean, 
+/**
+ * Further shipments with their numbers: a second parcel, and those that book goods sent elsewhere.
+ */
+shipments?: Array<[string, string]>, };
 
 export type ParcelShortage = { product: string, 
 /**
@@ -18409,7 +18655,11 @@ own: RecallHolding,
 /**
  * Our direct customers, by name.
  */
-customers: Array<RecallHolding>, };
+customers: Array<RecallHolding>, 
+/**
+ * Who got goods of these products whose lot is unknown.
+ */
+possible_holders?: Array<ImpactHolder>, };
 
 export type RecallImpact = { 
 /**
@@ -18684,6 +18934,20 @@ remedies?: Array<RecallRemedy>,
  * Where consumers can ask, 1–300 code points; from rule set 2 on.
  */
 contact?: string, };
+
+export type ReceiptDifference = { 
+/**
+ * Our article number.
+ */
+article: string, 
+/**
+ * By the receipt.
+ */
+accepted: Quantity, 
+/**
+ * By the stock.
+ */
+booked: Quantity, };
 
 export type ReceiptInput = { 
 /**
@@ -19239,6 +19503,12 @@ export type Replies = {
 "supplier-returnable": SupplierReturnable,
 "review-supplier-return": Review,
 "review-rejected-scrap": Review,
+"goods-receipt-draft": GoodsReceiptDraft,
+"goods-receipts": Array<GoodsReceiptDraft>,
+"review-goods-receipt": Review,
+"review-goods-receipt-void": Review,
+"goods-receipt-keep-stock": SignResult,
+"review-purchase-receipt": Review,
 "order-draft": OrderDraft,
 "order-review": Review,
 "order-correction-review": Review,
@@ -19260,6 +19530,9 @@ export type Replies = {
 "parcels-mark": ParcelsMarked,
 "shops": Array<ShopEntry>,
 "shop-save": ShopEntry,
+"unknown-lots": UnknownLots,
+"unknown-lots-total": Quantity,
+"unknown-lots-settle": UnknownLotsSettled,
 "bulk-draft": BulkDraft,
 "trains": Array<Train>,
 "train-page": TrainPage,
@@ -19396,7 +19669,6 @@ export type Replies = {
 "supplier-posting-add": SignResult,
 "supplier-posting-remove": SignResult,
 "sender-code": string,
-"review-purchase-receipt": Review,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
@@ -20686,6 +20958,8 @@ text: LocalText,
  */
 time: string, };
 
+export type SentAhead = { sku: string, title: string, product: string, };
+
 export type SerialAlarm = "second-claim" | "sale-after-destruction" | "impossible-travel" | "never-made";
 
 export type SerialCheck = { 
@@ -21610,6 +21884,40 @@ net: number, vat: number,
  */
 is_added?: boolean, set?: ShopSet, };
 
+export type ShopLineCount = { product: string | null, sold: number, 
+/**
+ * Yet to be shipped.
+ */
+open: number, 
+/**
+ * In this order's parcel.
+ */
+here: number, 
+/**
+ * In further parcels, which count for themselves.
+ */
+split_off: number, 
+/**
+ * Sent by the shop or its warehouse, or collected.
+ */
+elsewhere: number, 
+/**
+ * Refunded or cancelled before they were sent.
+ */
+refunded: number, 
+/**
+ * Not to be shipped, such as a gift card.
+ */
+left_out: number, 
+/**
+ * Left out by an earlier version, perhaps because the shop had sent them.
+ */
+unexplained: number, 
+/**
+ * Of those that were sent.
+ */
+returned: number, };
+
 export type ShopSale = { 
 /**
  * The shop's number, as exported.
@@ -21650,7 +21958,11 @@ page_token: string,
 /**
  * Set if this is a further parcel of another order.
  */
-follows?: ParcelFollows, };
+follows?: ParcelFollows, 
+/**
+ * Which of the lines without a product the shop has sent itself. Earlier versions did not store this.
+ */
+sent_ahead?: Array<SentAhead>, };
 
 export type ShopSet = { sku: string, title: string, 
 /**
@@ -23237,6 +23549,54 @@ number: string,
  * The article number of the product.
  */
 product: string, };
+
+export type UnknownLotAnswer = "named" | "stayed" | "deducted" | "not-deducted";
+
+export type UnknownLotCause = "rejected" | "elsewhere" | "unexplained";
+
+export type UnknownLotProduct = { product: string, number: string, name: LocalText, 
+/**
+ * The numbers of the lots that can be named, with what is on hand.
+ */
+lots: Array<[string, Quantity]>, };
+
+export type UnknownLotRow = { 
+/**
+ * The shipment, or the order if there is none.
+ */
+subject: string, number: string, customer: LocalText, day: string, cause: UnknownLotCause, product: string, quantity: Quantity, 
+/**
+ * The numbers of the lots on the pick list.
+ */
+picked: Array<string>, 
+/**
+ * Whether the stock of the lots still includes it. It does not after a later count.
+ */
+is_in_stock: boolean, 
+/**
+ * Somebody has said that it does not.
+ */
+is_deducted: boolean, };
+
+export type UnknownLots = { 
+/**
+ * Oldest first.
+ */
+rows: Array<UnknownLotRow>, 
+/**
+ * The products of the rows.
+ */
+products: Array<UnknownLotProduct>, };
+
+export type UnknownLotsSettled = { 
+/**
+ * How many shipments and orders were changed.
+ */
+settled: number, 
+/**
+ * The others.
+ */
+problems: Array<ParcelProblem>, };
 
 export type UnlistedRows = { 
 /**
