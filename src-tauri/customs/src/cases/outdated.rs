@@ -56,7 +56,15 @@ impl Details for Differences {
 }
 
 impl Differences {
-    fn lines(&self, language: Language) -> Vec<String> {
+    /// The carton number of each lot in `origins`.
+    fn lot_numbers(&self, pending: &PendingView<'_>) -> Result<Vec<String>> {
+        self.origins
+            .iter()
+            .map(|(lot, _)| names::shown_number(pending, lot))
+            .collect()
+    }
+
+    fn lines(&self, language: Language, lot_numbers: &[String]) -> Vec<String> {
         let line = |what: &str, [declared, now]: [String; 2]| {
             translate(
                 language,
@@ -79,8 +87,8 @@ impl Differences {
             .quantities
             .iter()
             .map(|(article, declared, now)| line(article, [declared, now].map(quantity)));
-        let origins = self.origins.iter().map(|(lot, both)| {
-            let what = format.translate("lot-number", &[("number", &names::number_of(lot))]);
+        let origins = self.origins.iter().zip(lot_numbers).map(|((_, both), number)| {
+            let what = format.translate("lot-number", &[("number", number.as_str())]);
             line(&what, both.each_ref().map(|code| format.country(code)))
         });
         value.chain(goods).chain(origins).collect()
@@ -308,7 +316,10 @@ pub(super) fn describe(
         "origin" => found.origins.is_empty(),
         _ => true,
     });
-    Ok(Some(in_each_language(|language| found.lines(language).join("\n"))))
+    let lots = found.lot_numbers(pending)?;
+    Ok(Some(in_each_language(|language| {
+        found.lines(language, &lots).join("\n")
+    })))
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<()> {
@@ -368,7 +379,9 @@ pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<
         for view in load_filings(workspace, subscribers(&pending, shipment, "filing")?)? {
             let Some(found) = find(&pending, &view)? else { continue };
             if Correction::before(|| find(&PendingView::new(workspace), &view))?.as_ref() != Some(&found) {
-                let first = in_each_language(|language| found.lines(language).into_iter().next().unwrap_or_default());
+                let lots = found.lot_numbers(&pending)?;
+                let first =
+                    in_each_language(|language| found.lines(language, &lots).into_iter().next().unwrap_or_default());
                 effects.push(
                     effect_message("consequence.filing-outdated", [("what", first)]).with_value("number", &view.number),
                 );

@@ -1,5 +1,6 @@
 //! Sealed details about suppliers on other ledgers: which of our lots came from theirs, and their recall notices.
 
+use super::lot_identity::has_number;
 use super::lot_records::LotRecords;
 use super::recall_types::{RecallStatus, RecallTerms};
 use crate::serials::query::{item_subject, product_of};
@@ -105,7 +106,9 @@ fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
 pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<Option<Subject>> {
     let ours = own_subject(workspace, "lot", &names::number_of(lot))?;
     let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
-    Ok((maker_of(workspace, &ours)? == Some(supplier)).then_some(ours))
+    let is_same = maker_of(workspace, &ours)? == Some(supplier)
+        && has_number(&PendingView::new(workspace), &ours, &names::number_of(lot))?;
+    Ok(is_same.then_some(ours))
 }
 
 /// Our lots that hold goods of a supplier's lot.
