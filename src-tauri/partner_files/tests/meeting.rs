@@ -23,7 +23,7 @@ pub(super) fn listed(firm: &Machine, table: &str, is_right: impl Fn(&Value) -> b
 }
 
 #[track_caller]
-fn accept(firm: &Machine, code: &str) {
+pub(super) fn accept(firm: &Machine, code: &str) {
     let find = |home: &Value| {
         home["now"]
             .as_array()?

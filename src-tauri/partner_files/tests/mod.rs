@@ -10,9 +10,9 @@ mod member_articles;
 mod part_shipments;
 mod purchases;
 mod recalls;
+mod same_lot;
 mod stock_places;
 mod trade;
-mod typed_lots;
 
 use crate::testing::TestFolder;
 use crate::testing::network::{Machine, profile};
