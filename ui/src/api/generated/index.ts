@@ -323,6 +323,16 @@ exposures: Array<LendingExposure>,
  */
 inquiry: string | null, };
 
+export type AssumedGoods = { 
+/**
+ * As the order names it.
+ */
+product: string, 
+/**
+ * Unless stated, what the order's other shipments leave.
+ */
+quantity: Quantity, };
+
 export type AttachedFile = { 
 /**
  * The id to pass to `review`.
@@ -3107,12 +3117,43 @@ party?: PartyRef, }
 /**
  * The document.
  */
-input: OrderInput, }
+input: OrderInput, 
+/**
+ * In a purchase from a member, its products by our article numbers; they are remembered.
+ */
+articles?: Record<string, string>, }
 | { "call": "order-correction-review", 
 /**
  * The whole document as it should be. Without `party` or `delivery`, these stay.
  */
-input: OrderInput, }
+input: OrderInput, 
+/**
+ * In a purchase from a member, its products by our article numbers; they are remembered.
+ */
+articles?: Record<string, string>, }
+| { "call": "supplier-articles", 
+/**
+ * The member.
+ */
+seller: string, 
+/**
+ * Our article numbers.
+ */
+numbers: Array<string>, }
+| { "call": "our-article", 
+/**
+ * The member's product.
+ */
+product: string, }
+| { "call": "our-article-save", 
+/**
+ * The member's product.
+ */
+product: string, 
+/**
+ * Our article number; none: it is a product of its own again.
+ */
+ours?: string, }
 | { "call": "order-step-review", 
 /**
  * The orders, 1–100.
@@ -3139,7 +3180,11 @@ order: string,
 /**
  * The `goods` of returnable lots, with the quantities that are back.
  */
-goods: Array<Content>, }
+goods: Array<Content>, 
+/**
+ * The day on which they came back; without it, today.
+ */
+day?: string, }
 | { "call": "order-amounts", 
 /**
  * Only its purpose, lines, currency, freight, discount, fees and VAT are read.
@@ -3534,7 +3579,11 @@ shipment: string,
 /**
  * The customs regime; none: the best fit.
  */
-regime: Regime | null, }
+regime: Regime | null, 
+/**
+ * What the shipment holds, in place of the draft's `assumed`.
+ */
+goods?: Array<AssumedGoods>, }
 | { "call": "customs-check", 
 /**
  * The draft declaration.
@@ -4494,7 +4543,11 @@ id: string,
 /**
  * False leaves our data as it is.
  */
-accept: boolean, }
+accept: boolean, 
+/**
+ * As in the choices of `partner-file-import`.
+ */
+shipment?: string, }
 | { "call": "feeds", }
 | { "call": "feeds-check", }
 | { "call": "feed-file", 
@@ -8617,6 +8670,28 @@ delivery: Delivery,
  */
 group?: string, };
 
+export type EnteredShipment = { 
+/**
+ * Its subject.
+ */
+shipment: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The numbers of its purchases.
+ */
+orders: Array<string>, 
+/**
+ * The day of its delivery.
+ */
+delivered: string | null, 
+/**
+ * What was received, by article number.
+ */
+goods: Array<[string, Quantity]>, };
+
 export type EntryContested = { 
 /**
  * Our own number, 1–60 code points.
@@ -9650,7 +9725,11 @@ missing: Array<string>,
 /**
  * China export modes for each kind of sale.
  */
-ways: Array<ExportModes>, };
+ways: Array<ExportModes>, 
+/**
+ * The products of the orders, if no packing, file or receipt says what the shipment holds of them.
+ */
+assumed?: Array<AssumedGoods>, };
 
 export type FilingFormat = "wco" | "dms" | "sheet" | "ens" | "ens-sheet";
 
@@ -16867,7 +16946,11 @@ products?: { [key in string]: string },
 /**
  * Whether new lots get our numbers instead of the sender's; none: as with its last file.
  */
-own_lot_numbers?: boolean, };
+own_lot_numbers?: boolean, 
+/**
+ * The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
+ */
+shipment?: string, };
 
 export type PartnerFileEntry = { 
 /**
@@ -16963,7 +17046,11 @@ events: number,
 /**
  * True if new lots get our own numbers.
  */
-own_lot_numbers?: boolean, };
+own_lot_numbers?: boolean, 
+/**
+ * Present if we may have entered its shipment before.
+ */
+shipment?: ShipmentMatch, };
 
 export type PartnerLinked = { 
 /**
@@ -18373,7 +18460,11 @@ accepted: Quantity,
 /**
  * The rules do not let it leave until its shipment is delivered.
  */
-awaits_delivery: boolean, };
+awaits_delivery: boolean, 
+/**
+ * True if a count has missed some, which a return of an earlier day may explain.
+ */
+counted_short?: boolean, };
 
 export type Purpose = "trade" | "finance" | "guarantee";
 
@@ -19512,6 +19603,9 @@ export type Replies = {
 "order-draft": OrderDraft,
 "order-review": Review,
 "order-correction-review": Review,
+"supplier-articles": Array<SupplierArticle>,
+"our-article": string | null,
+"our-article-save": SignResult,
 "order-step-review": Review,
 "returnable-lots": Array<ReturnableLot>,
 "return-review": Review,
@@ -21506,6 +21600,16 @@ open: number,
  */
 late: number, };
 
+export type ShipmentMatch = { 
+/**
+ * Null if a new one is entered.
+ */
+chosen: string | null, 
+/**
+ * The likeliest first.
+ */
+candidates: Array<EnteredShipment>, };
+
 export type ShipmentOutlook = { 
 /**
  * None once it has arrived, or if neither plan nor history gives a time.
@@ -22656,6 +22760,20 @@ collects: boolean,
 changes: Array<RowFieldChange>, };
 
 export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
+
+export type SupplierArticle = { 
+/**
+ * Our article number.
+ */
+ours: string, 
+/**
+ * The member's product; null if a person must name it.
+ */
+theirs: string | null, 
+/**
+ * It was tied to ours before. Otherwise it only has the same GTIN or number.
+ */
+is_remembered: boolean, };
 
 export type SupplierClaimGap = { 
 /**
