@@ -200,8 +200,19 @@ fn joining_midway_splits_no_stock() {
     let asked = json!({ "call": "supplier-articles", "seller": deal.seller.party, "numbers": ["HK-100"] });
     deal.buyer
         .wait_until(&asked, "the link", |all| all[0]["is_remembered"] == true);
-    buy(&deal.buyer, &deal.seller, &Value::Null, 500);
+    let shipment = buy(&deal.buyer, &deal.seller, &Value::Null, 500);
     assert_eq!(stock(&deal.buyer, "HK-100"), 1_200);
     resell(&deal.buyer, 900);
     assert_eq!(stock(&deal.buyer, "HK-100"), 300);
+
+    let line = json!({ "product": deal.buyer.subject("product", "HK-100"), "number": "YB", "received": pieces(180) });
+    let whole = json!({ "product": line["product"], "number": "YA", "received": pieces(300) });
+    let input = json!({ "order": deal.buyer.subject("order", "M"), "lines": [whole, line] });
+    sign(
+        &deal.buyer,
+        &deal
+            .buyer
+            .call(json!({ "call": "review-goods-receipt", "input": input })),
+    );
+    assert_declares(&deal.buyer, &shipment, 480);
 }

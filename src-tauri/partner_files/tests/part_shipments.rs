@@ -36,6 +36,14 @@ fn a_file_gives_each_shipment_its_own_goods() {
     let second = take(&deal.buyer, &deal.dispatch("S-2", &[("YB", 500)]));
     assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
     assert_declares(&deal.buyer, &second["entries"][0]["id"], 500);
+
+    let short = &first["entries"][0]["id"];
+    deal.receive(Some(short), &[("YA", 400), ("YB", 280)]);
+    assert_declares(&deal.buyer, short, 680);
+    assert_eq!(
+        deal.buyer.call(request(short))["sent"],
+        json!([["HK-100", pieces(700)]])
+    );
 }
 
 #[test]

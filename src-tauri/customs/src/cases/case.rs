@@ -78,7 +78,10 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
     declared.number.clone_from(&input.number);
     declared.date = Some(Day::from_time(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
-    let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    let mut cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    if side == BorderSide::Europe {
+        cargo.follow_receipt(workspace, Some(&super::source::typed_quantities(&input.declaration)))?;
+    }
     let cargo = cargo.with_details(serde_json::from_value(member(cases::trade_documents::DETAILS_FIELD)).ok());
     let documents = cargo.documents_with_declaration(workspace, declared)?;
     Ok((cargo, documents))

@@ -22,7 +22,7 @@ use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
-use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::Prices;
 use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
@@ -79,6 +79,13 @@ pub(crate) fn prefill(
     if let Some(goods) = goods {
         cargo.state_goods(workspace, goods)?;
     }
+    let sent = source::quantities(&cargo.goods)?.into_iter();
+    let mut sent: Vec<(String, Quantity)> = sent
+        .map(|(product, quantity)| (names::number_of(&product), quantity))
+        .collect();
+    if side == BorderSide::China || !cargo.follow_receipt(workspace, None)? {
+        sent.clear();
+    }
     let packs = rule_files::packs(workspace)?;
     let regime = match regime {
         Some(regime) => regime,
@@ -123,6 +130,7 @@ pub(crate) fn prefill(
         body,
         private: private.collect(),
         ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now()), &packs),
+        sent,
         assumed: builder.cargo.assumed.clone(),
         cells: builder.cells,
         missing: builder.missing,

@@ -14,7 +14,7 @@ use systems::view::{OrderView, ProductView};
 use systems::{Payload, State};
 use trade::packing::types::PackedLine;
 use trade::papers::consignment::carried::left_for;
-use trade::purchases::expected::goods_of;
+use trade::purchases::expected::{SentGoods, arrived_goods, goods_of};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -193,9 +193,24 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
 
 /// Builds the lines of a shipment to us from the goods that the supplier's file or our receipt has named.
 pub(super) fn lines_from_delivery(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
-    let mut lines = Vec::new();
     // A computer that lacks these details asks the declarant.
-    for sent in if_here(goods_of(pending.workspace, shipment))?.unwrap_or_default() {
+    lines_from_lots(
+        pending,
+        if_here(goods_of(pending.workspace, shipment))?.unwrap_or_default(),
+    )
+}
+
+/// Builds the lines of what has arrived, rejected goods included; none before our receipt.
+pub(super) fn lines_from_receipt(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Goods>> {
+    lines_from_lots(
+        pending,
+        if_here(arrived_goods(pending.workspace, shipment))?.unwrap_or_default(),
+    )
+}
+
+fn lines_from_lots(pending: &PendingView<'_>, lots: Vec<SentGoods>) -> Result<Vec<Goods>> {
+    let mut lines: Vec<Goods> = Vec::new();
+    for sent in lots {
         let of_lot = sent
             .lot
             .as_ref()

@@ -22,7 +22,7 @@ use systems::view::OrderView;
 use systems::{KindId, Payload};
 use trade::papers::consignment::values;
 use trade::papers::issued::{affected_subjects, shipments_of_lot};
-use trade::papers::render::consignment::{Quantities, is_same_quantity, sum_by_product};
+use trade::papers::render::consignment::{Quantities, are_same_goods, is_same_quantity, sum_by_product};
 use trade::papers::render::wording::{Languages, in_each_language};
 use workspace::hooks::effects::{effect_message, prices_total};
 use workspace::hooks::home_entries::home_entry;
@@ -200,6 +200,12 @@ impl<'a> Filed<'a> {
         source::quantities(&lines).map(Some)
     }
 
+    /// Whether our receipt has found just these goods.
+    fn has_arrived(&self, declared: &Quantities) -> Result<bool> {
+        let arrived = goods::lines_from_receipt(self.pending, &self.shipment)?;
+        Ok(are_same_goods(&source::quantities(&arrived)?, declared))
+    }
+
     /// The differences in quantities and value.
     fn figures(&self) -> Result<Differences> {
         let (pending, later, mut found) = (self.pending, self.later_records()?, Differences::default());
@@ -220,6 +226,7 @@ impl<'a> Filed<'a> {
         );
         let held = match (is_repacked, packages.is_empty()) {
             (true, _) => source::quantities(&goods::lines_from_packages(pending, &self.shipment, &packages)?)?,
+            (false, true) if self.has_arrived(&declared)? => declared.clone(),
             // Goods may be declared before they are packed.
             (false, true) => self.unpacked_goods(&orders)?.unwrap_or_else(|| declared.clone()),
             (false, false) => declared.clone(),

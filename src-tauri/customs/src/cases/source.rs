@@ -102,6 +102,22 @@ pub(super) fn quantities(goods: &[Goods]) -> Result<Quantities> {
     ))
 }
 
+/// The quantities of a declaration that is being typed, as far as its lines are complete.
+pub(super) fn typed_quantities(declaration: &serde_json::Value) -> Quantities {
+    let read = |line: &serde_json::Value| -> Option<(ledger::Subject, Quantity)> {
+        let quantity: Quantity = serde_json::from_value(line["quantity"].clone()).ok()?;
+        quantity.check_positive("quantity").ok()?;
+        Some((line["product"].as_str()?.parse().ok()?, quantity))
+    };
+    let lines: Vec<_> = declaration["lines"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(read)
+        .collect();
+    sum_by_product(lines.iter().map(|(product, quantity)| (product, quantity)))
+}
+
 /// The prices of the lines for these goods; `None` unless every product has a value.
 pub(super) fn line_prices(values: &GoodsValues, goods: &[Goods]) -> Option<Prices> {
     let mut lines = lines(&Consignment::default(), goods);

@@ -30,6 +30,7 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Money, Prices, minor_digits};
 use systems::view::OrderView;
 use trade::papers::consignment::values::{self, GoodsValues};
+use trade::papers::render::consignment::{Quantities, are_same_goods};
 use trade::pricing::{Calculation, FeeKind, ProductValue};
 use trade::sales::query::{TERMS_FIELD, calculation_of};
 use trade::sales::types::OrderTerms;
@@ -193,6 +194,38 @@ impl Cargo {
         let pending = &PendingView::new(workspace);
         goods::restate(&mut self.assumed, stated)?;
         self.goods = goods::lines_from_assumed(pending, &self.assumed)?;
+        self.revalue(pending)
+    }
+
+    /// Takes what our receipt has found in place of what was sent, unless other quantities are `declared`. Returns
+    /// whether that is a difference.
+    pub(super) fn follow_receipt(&mut self, workspace: &Workspace, declared: Option<&Quantities>) -> Result<bool> {
+        let pending = &PendingView::new(workspace);
+        let arrived = goods::lines_from_receipt(pending, &parse_subject(&self.shipment.subject)?)?;
+        let found = source::quantities(&arrived)?;
+        if arrived.is_empty()
+            || are_same_goods(&found, &source::quantities(&self.goods)?)
+            || declared.is_some_and(|declared| !are_same_goods(&found, declared))
+        {
+            return Ok(false);
+        }
+        self.documents.packed = arrived.iter().map(packed_line).collect();
+        self.goods = arrived;
+        self.revalue(pending)?;
+        if let Some(prices) = self
+            .values
+            .as_ref()
+            .and_then(|values| source::line_prices(values, &self.goods))
+        {
+            for (packed, value) in self.documents.packed.iter_mut().zip(&prices.lines) {
+                packed.value = Some(money_decimal(*value, &prices.currency));
+            }
+        }
+        Ok(true)
+    }
+
+    /// Brings values and certificates in line with other goods.
+    fn revalue(&mut self, pending: &PendingView<'_>) -> Result<()> {
         let shipment = parse_subject(&self.shipment.subject)?;
         let quantities = source::quantities(&self.goods)?;
         self.values = if_here(values::of_goods(pending, &shipment, &self.shipment_orders, &quantities))?.flatten();

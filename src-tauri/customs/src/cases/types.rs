@@ -42,6 +42,10 @@ pub struct FilingDraft {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<AssumedGoods>>", optional)]
     pub assumed: Vec<AssumedGoods>,
+    /// What the supplier states, by article number, if the lines follow a goods receipt that differs.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<(String, systems::shared::goods::Quantity)>>", optional)]
+    pub sent: Vec<(String, systems::shared::goods::Quantity)>,
 }
 
 /// How much of an ordered product a shipment is taken to hold.

@@ -211,17 +211,43 @@ pub fn goods_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoo
         let delivery = Delivery::load(workspace, purchase, shipment)?;
         let is_typed = |article: &&Article| delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed);
         for article in purchase.articles.iter().filter(is_typed) {
-            let lines = delivery.standing_lines(article).into_iter();
-            found.extend(lines.filter(|line| line.received.value > 0).map(|line| SentGoods {
-                order: Some(purchase.subject.clone()),
-                product: line.product,
-                our_product: article.our_product.clone(),
-                lot: line.lot,
-                number: line.number,
-                sent: line.received,
-                source: LotSource::Typed,
-            }));
+            found.extend(received_of(&delivery, article));
         }
     }
     Ok(found)
+}
+
+fn received_of(delivery: &Delivery<'_>, article: &Article) -> Vec<SentGoods> {
+    let lines = delivery.standing_lines(article).into_iter();
+    let received = lines.filter(|line| line.received.value > 0).map(|line| SentGoods {
+        order: Some(delivery.purchase.subject.clone()),
+        product: line.product,
+        our_product: article.our_product.clone(),
+        lot: line.lot,
+        number: line.number,
+        sent: line.received,
+        source: LotSource::Typed,
+    });
+    received.collect()
+}
+
+/// Like [`goods_of`], with what our receipts have found in place of what was sent. Empty before the first receipt.
+pub fn arrived_goods(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoods>> {
+    let mut found: Option<Vec<SentGoods>> = None;
+    for purchase in &purchases_of(workspace, shipment)? {
+        let delivery = Delivery::load(workspace, purchase, shipment)?;
+        if delivery.arrived().is_none() {
+            continue;
+        }
+        let mut all = match found.take() {
+            Some(all) => all,
+            None => goods_of(workspace, shipment)?,
+        };
+        all.retain(|one| one.order.as_ref() != Some(&purchase.subject));
+        for article in &purchase.articles {
+            all.extend(received_of(&delivery, article));
+        }
+        found = Some(all);
+    }
+    Ok(found.unwrap_or_default())
 }

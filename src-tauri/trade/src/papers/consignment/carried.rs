@@ -1,8 +1,8 @@
 //! Says what each shipment carries of an order: what is packed in it, or else what a file or a receipt has named.
 
 use crate::packing::query::shipped_of;
-use crate::papers::render::consignment::{Quantities, sum_by_product};
-use crate::purchases::expected::goods_of;
+use crate::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
+use crate::purchases::expected::{arrived_goods, goods_of};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
@@ -59,6 +59,7 @@ impl Carried {
     }
 
     /// One for each order. If nothing is known of the shipment, `goods` fill the orders in turn.
+    /// If they are what our receipts have found, each order has its own receipt.
     pub fn of_orders(
         workspace: &Workspace,
         orders: &[&OrderView],
@@ -67,6 +68,15 @@ impl Carried {
     ) -> Result<Vec<Self>> {
         let all = orders.iter().map(|order| Self::read(workspace, order, shipment));
         let mut all = all.collect::<Result<Vec<_>>>()?;
+        let arrived = if_here(arrived_goods(workspace, shipment))?.unwrap_or_default();
+        let found = sum_by_product(arrived.iter().map(|one| (&one.product, &one.sent)));
+        if !found.is_empty() && are_same_goods(&found, goods) {
+            for (carried, order) in all.iter_mut().zip(orders) {
+                let subject = Some(parse_subject(&order.subject)?);
+                let own = arrived.iter().filter(|one| one.order == subject);
+                carried.own = sum_by_product(own.map(|one| (&one.product, &one.sent)));
+            }
+        }
         if all.iter().any(|one| !one.own.is_empty()) {
             return Ok(all);
         }

@@ -272,7 +272,7 @@ pub(crate) fn packed_quantities(packing: &PackingList) -> Quantities {
     sum_by_product(packing.lines.iter().map(|line| (&line.product, &line.quantity)))
 }
 
-pub(crate) fn are_same_goods(goods: &Quantities, others: &Quantities) -> bool {
+pub fn are_same_goods(goods: &Quantities, others: &Quantities) -> bool {
     let mut pairs = goods.values().zip(others.values());
     goods.keys().eq(others.keys()) && pairs.all(|(quantity, other)| is_same_quantity(quantity, other))
 }

@@ -99,6 +99,13 @@ function ExistingDeclarations({ shipment }: { shipment: string }) {
   );
 }
 
+function SentOtherwise({ draft }: { draft: FilingDraft }) {
+  const { t, f } = useLocale();
+  if (!draft.sent) return null;
+  const goods = f.list(draft.sent.map(([article, quantity]) => f.pair(article, f.quantity(quantity))));
+  return <Banner tone="late" title={t("customs.as-received", { goods })} id="as-received" />;
+}
+
 function RegimeChooser({ shipment }: { shipment: string }) {
   const first = useCall({ call: "filing-draft", shipment, regime: null });
   const open = ({ body, private: privateFields }: FilingDraft) =>
@@ -117,6 +124,7 @@ function RegimeChooser({ shipment }: { shipment: string }) {
     <>
       <ExistingDeclarations shipment={shipment} />
       {draft.assumed && <AssumedGoodsInputs assumed={draft.assumed} typed={typed} onChange={setTyped} />}
+      <SentOtherwise draft={draft} />
       <PrefillSummary draft={draft} />
       <ErrorBanner error={draftMutation.error} />
       <EuImportRegimes draft={draft} choose={choose} />
