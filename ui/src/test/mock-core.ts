@@ -356,6 +356,8 @@ function cannedReply(request: Call, session: Session): unknown {
       return session;
     case "settings":
       return { language: "en", scheme: "light", sounds: false };
+    case "unknown-lots-total":
+      return { value: 0, scale: 0, unit: "H87" };
     case "our-article":
       return null;
     case "supplier-articles":
