@@ -207,6 +207,8 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     let limit = check_limit(limit, 100)?;
     let query = parse_query(normalize_query(text));
     let text = gs1::without_symbology(normalize_query(text));
+    // After an update the tables are rebuilt, and would find nothing.
+    workspace.node.wait_for_views();
     let mut resolved = query.resolve(workspace)?;
     let mut exact = resolved.exact_subject().map(ToString::to_string);
     let mut rows = Vec::new();
@@ -234,10 +236,8 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
             // A firm's own number may look like a code.
             found.extend(search_pages(tables, text, limit)?);
         }
-        Ok(found
-            .into_iter()
-            .map(|row| row.for_reader(&workspace.party()))
-            .collect::<Vec<Row>>())
+        let us = workspace.party();
+        Ok(Vec::from_iter(found.into_iter().map(|row| row.for_reader(&us))))
     })?;
     add_lots(workspace, &query, limit, &mut found)?;
     twins::remove(workspace, &mut found, |row| row)?;
