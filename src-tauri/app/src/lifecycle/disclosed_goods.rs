@@ -144,6 +144,7 @@ impl Refresher {
             readable.extend(is_readable(workspace, subject)?.then(|| subject.clone()));
         }
         publish(workspace, &unknown, &readable)?;
+        self.restore(workspace, &unknown, audience)?;
         for covered in self.held.values().flat_map(|held| &held.goods) {
             withheld.remove(covered);
         }
@@ -152,17 +153,38 @@ impl Refresher {
             sources.extend(self.source_for(workspace, goods)?);
         }
         for source in sources {
-            let is_new = !self.held.contains_key(&source) && !self.failed.contains_key(&source);
-            let stored = is_new.then(|| disclosures::stored(workspace, &source, audience));
-            match stored.transpose()?.flatten() {
-                Some(file) => {
-                    self.adopt(workspace, &file)?;
-                    self.unchecked.push(source);
-                }
-                None => drop(self.wanted.insert(source)),
+            if !self.adopt_stored(workspace, &source, audience)? {
+                self.wanted.insert(source);
             }
         }
         Ok(())
+    }
+
+    /// Shows goods again that rebuilt views lack, without a validator. Any of their shipments may have disclosed them.
+    fn restore(&mut self, workspace: &Workspace, unknown: &[DisclosedGoods], audience: &Audience) -> Result<()> {
+        let mut sources = BTreeSet::new();
+        for goods in unknown {
+            let holders = workspace.node.derived_from(&goods.subject)?.into_iter();
+            sources.extend(holders.filter(|holder| holder.type_name() == "shipment"));
+            sources.insert(goods.subject.clone());
+        }
+        for source in &sources {
+            self.adopt_stored(workspace, source, audience)?;
+        }
+        Ok(())
+    }
+
+    /// Adopts the disclosure that an earlier run has stored, and has it checked. False if there is none left to try.
+    fn adopt_stored(&mut self, workspace: &Workspace, source: &Subject, audience: &Audience) -> Result<bool> {
+        if self.held.contains_key(source) || self.failed.contains_key(source) {
+            return Ok(false);
+        }
+        let Some(file) = disclosures::stored(workspace, source, audience)? else {
+            return Ok(false);
+        };
+        self.adopt(workspace, &file)?;
+        self.unchecked.push(source.clone());
+        Ok(true)
     }
 
     /// The subject whose disclosure is likely to cover these goods: a shipment that holds them, or else they themselves.
