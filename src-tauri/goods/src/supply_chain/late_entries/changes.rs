@@ -153,6 +153,8 @@ fn compare(
         let order = match places.get(&(moved.kind, moved.day)) {
             Some(order) => *order,
             None if moved.day < today => None,
+            // The findings of a corrected receipt keep the place of its first version.
+            None if matches!(moved.kind, "missing" | "rejected") => Some(moved.signed),
             // What happens today follows the counts that are entered already.
             None => continue,
         };
