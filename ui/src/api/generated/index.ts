@@ -9729,7 +9729,11 @@ ways: Array<ExportModes>,
 /**
  * The products of the orders, if no packing, file or receipt says what the shipment holds of them.
  */
-assumed?: Array<AssumedGoods>, };
+assumed?: Array<AssumedGoods>, 
+/**
+ * What the supplier states, by article number, if the lines follow a goods receipt that differs.
+ */
+sent?: Array<[string, Quantity]>, };
 
 export type FilingFormat = "wco" | "dms" | "sheet" | "ens" | "ens-sheet";
 
