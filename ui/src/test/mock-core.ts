@@ -350,18 +350,25 @@ function cannedKeysReply(request: Call): unknown {
   }
 }
 
-function cannedReply(request: Call, session: Session): unknown {
+function cannedGoodsReply(request: Call): unknown {
   switch (request.call) {
-    case "session":
-      return session;
-    case "settings":
-      return { language: "en", scheme: "light", sounds: false };
     case "unknown-lots-total":
       return { value: 0, scale: 0, unit: "H87" };
     case "our-article":
       return null;
     case "supplier-articles":
       return [];
+    default:
+      return cannedLedgerReply(request);
+  }
+}
+
+function cannedReply(request: Call, session: Session): unknown {
+  switch (request.call) {
+    case "session":
+      return session;
+    case "settings":
+      return { language: "en", scheme: "light", sounds: false };
     case "change-settings":
       return request.settings;
     case "home":
@@ -423,7 +430,7 @@ function cannedReply(request: Call, session: Session): unknown {
     case "sign":
       return { records: [[ENTRY.id, "signed"]] };
     default:
-      return cannedLedgerReply(request);
+      return cannedGoodsReply(request);
   }
 }
 
