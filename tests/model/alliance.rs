@@ -40,8 +40,7 @@ pub fn admit(operator: Office, clerk: &mut Clerk, dice: u64) -> Outcome {
     let former = std::mem::replace(&mut firm.party, root.as_str().unwrap().to_owned());
     clerk.invoices = serde_json::from_str(&json!(clerk.invoices).to_string().replace(&former, &firm.party)).unwrap();
     let folder = firm.stop();
-    let vote = json!({ "party": firm.party, "standing": "admitted", "reason": "known to us" });
-    operator.record("alliance.member-voted", &vote)?;
+    operator.admit(&firm.party)?;
     let height = || -> Value { operator.call(json!({ "call": "session" })).unwrap()["height"].take() };
     operator.wait_until_sent();
     let admitted = height();

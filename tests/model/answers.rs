@@ -16,7 +16,7 @@ pub fn compare(office: &Office, books: &Books, invoices: &[Value]) -> Outcome {
     sales(office, books)
 }
 
-fn same<T: PartialEq + Debug + Copy>(what: impl Debug, shown: T, modelled: T) -> Outcome {
+pub fn same<T: PartialEq + Debug>(what: impl Debug, shown: T, modelled: T) -> Outcome {
     match shown == modelled {
         true => Ok(()),
         false => Err(format!("{what:?}: the product says {shown:?}, the model {modelled:?}")),
@@ -24,7 +24,7 @@ fn same<T: PartialEq + Debug + Copy>(what: impl Debug, shown: T, modelled: T) ->
 }
 
 /// Replies leave out amounts of zero.
-fn whole(number: &Value) -> i64 {
+pub fn whole(number: &Value) -> i64 {
     number.as_i64().unwrap_or_default()
 }
 

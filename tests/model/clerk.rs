@@ -12,11 +12,11 @@ pub struct Clerk {
     pub invoices: Vec<Value>,
 }
 
-fn pieces(count: i64) -> Value {
+pub fn pieces(count: i64) -> Value {
     json!({ "value": count, "scale": 0, "unit": "H87" })
 }
 
-fn place(locode: &str) -> Value {
+pub fn place(locode: &str) -> Value {
     json!({ "name": locode, "country": locode[..2], "locode": locode })
 }
 
@@ -24,12 +24,12 @@ fn on_day(day: u8) -> Value {
     json!({ "time": format!("2026-01-{day:02}T04:00:00.000Z"), "zone": "+08:00" })
 }
 
-fn number(position: usize) -> String {
+pub fn number(position: usize) -> String {
     format!("N{position}")
 }
 
 /// A unit price has four decimals.
-const fn unit_price(cents: i64) -> i64 {
+pub const fn unit_price(cents: i64) -> i64 {
     cents * 100
 }
 

@@ -6,23 +6,34 @@ mod alliance;
 mod answers;
 mod books;
 mod clerk;
+mod dice;
+mod goods;
 mod office;
 mod steps;
 
 use books::Books;
 use clerk::Clerk;
-use office::Office;
+use dice::Choice;
+use office::{Office, Outcome};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use steps::{Choice, Step};
+use steps::Step;
 
 /// The steps of one firm.
 const STEPS_PER_FIRM: usize = 50;
 /// The deals that a firm has finished before it joins an alliance.
 const FINISHED_DEALS: usize = 2;
+
+/// How often each kind of step was taken.
+type Counts = BTreeMap<String, usize>;
+
+fn count_step(counts: &mut Counts, step: &str) {
+    let name = step.chars().take_while(char::is_ascii_alphabetic).collect();
+    *counts.entry(name).or_default() += 1;
+}
 
 fn setting(name: &str, default: u32) -> u32 {
     std::env::var(name).map_or(default, |value| value.parse().unwrap())
@@ -30,12 +41,7 @@ fn setting(name: &str, default: u32) -> u32 {
 
 /// Plays one firm, and counts its steps by name. A step that the model allows and the product refuses fails too.
 /// With `dice`, the firm applies to an alliance at the step that they choose, and is admitted three steps later.
-fn play(
-    office: Office,
-    dice: Option<u64>,
-    choices: &[Choice],
-    counts: &mut BTreeMap<String, usize>,
-) -> Result<(), String> {
+fn play(office: Office, dice: Option<u64>, choices: &[Choice], counts: &mut Counts) -> Result<(), String> {
     let (mut clerk, mut books, mut story) = (Clerk::new(office)?, Books::default(), Vec::new());
     let stride = setting("SEALROAD_STRIDE", 1) as usize;
     let (applies_at, mut operator) = (dice.map(|dice| 5 + dice as usize % (STEPS_PER_FIRM - 10)), None);
@@ -54,9 +60,7 @@ fn play(
             continue;
         }
         let text = format!("{step:?}");
-        *counts
-            .entry(text.chars().take_while(char::is_ascii_alphabetic).collect())
-            .or_default() += 1;
+        count_step(counts, &text);
         story.push(text);
         books = next;
         let outcome = clerk.take(&step, &books).and_then(|()| match step {
@@ -90,8 +94,17 @@ fn play(
     answers::compare(&clerk.office, &books, &clerk.invoices)
 }
 
-fn run(firms: u32, set_up: fn() -> Office, joins: bool) -> BTreeMap<String, usize> {
-    let (seed, counts) = (setting("SEALROAD_SEED", 1), RefCell::default());
+fn run(firms: u32, set_up: fn() -> Office, joins: bool) -> Counts {
+    play_firms(firms, 1, |choices, counts| {
+        let dice = joins.then(|| BuildHasherDefault::<DefaultHasher>::default().hash_one(format!("{choices:?}")));
+        play(set_up(), dice, choices, counts)
+    })
+}
+
+/// Plays each firm with choices of its own.
+fn play_firms(firms: u32, default_seed: u32, play: impl Fn(&[Choice], &mut Counts) -> Outcome) -> Counts {
+    let seed = setting("SEALROAD_SEED", default_seed);
+    let counts = RefCell::default();
     let mut runner = TestRunner::new(Config {
         cases: firms,
         rng_seed: RngSeed::Fixed(seed.into()),
@@ -106,8 +119,7 @@ fn run(firms: u32, set_up: fn() -> Office, joins: bool) -> BTreeMap<String, usiz
     );
     let outcome = runner.run(&choices, |choices| {
         let choices = Vec::from_iter(choices.into_iter().flatten());
-        let dice = joins.then(|| BuildHasherDefault::<DefaultHasher>::default().hash_one(format!("{choices:?}")));
-        play(set_up(), dice, &choices, &mut counts.borrow_mut()).map_err(TestCaseError::fail)
+        play(&choices, &mut counts.borrow_mut()).map_err(TestCaseError::fail)
     });
     let counts = counts.into_inner();
     println!("seed {seed}: {} steps, {counts:?}", counts.values().sum::<usize>());

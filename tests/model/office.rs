@@ -66,9 +66,14 @@ impl Office {
     }
 
     pub fn alone() -> Self {
+        Self::named("Lamps")
+    }
+
+    /// A firm on a ledger of its own.
+    pub fn named(name: &str) -> Self {
         let folder = TempFolder::new("model");
         let app = open(&folder);
-        app.call(json!({ "call": "set-up", "profile": profile("Lamps"), "passphrase": PASSPHRASE }))
+        app.call(json!({ "call": "set-up", "profile": profile(name), "passphrase": PASSPHRASE }))
             .unwrap();
         Self::new(app, folder)
     }
@@ -90,6 +95,23 @@ impl Office {
         drop((data, store));
         let invitation = base::convert::encode_base64(invitation.to_text().as_bytes());
         (Self::new(unlock(open(&first)), first), invitation)
+    }
+
+    /// The desktop of a firm that this operator admits.
+    pub fn new_member(&self, name: &str, invitation: &str) -> Self {
+        let folder = TempFolder::new("model");
+        let app = open(&folder);
+        let set_up =
+            json!({ "call": "set-up", "profile": profile(name), "passphrase": PASSPHRASE, "invitation": invitation });
+        app.call(set_up).unwrap();
+        let session = app.call(json!({ "call": "session" })).unwrap();
+        self.admit(session["party"].as_str().unwrap()).unwrap();
+        Self::new(app, folder)
+    }
+
+    pub fn admit(&self, party: &str) -> Outcome {
+        let vote = json!({ "party": party, "standing": "admitted", "reason": "known to us" });
+        self.record("alliance.member-voted", &vote).map(drop)
     }
 
     pub fn of_two() -> Self {
@@ -162,6 +184,13 @@ impl Office {
             }
         }
         Ok(())
+    }
+
+    /// Goes on at the other computer, which does not learn what was done at this one.
+    pub fn change_desk_apart(&mut self) {
+        self.app = None;
+        std::mem::swap(&mut self.folder, self.other.as_mut().unwrap());
+        self.restart();
     }
 
     /// If there is another computer, lets it catch up until it passes the check, and goes on there.

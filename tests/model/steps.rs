@@ -1,9 +1,7 @@
 //! Turns random numbers into the steps that the model allows, and applies them to it.
 
 use crate::books::{Allocation, Books, Holder, Invoice, Load, Lot, Order, PRODUCTS, Shipment, Stage};
-
-/// Random numbers: the first selects the kind of step, the others its details.
-pub type Choice = [u16; 12];
+use crate::dice::{Choice, Dice};
 
 /// What a clerk does. What it does not name is in the books after it.
 #[derive(Clone, Debug)]
@@ -45,28 +43,6 @@ pub struct Receipt {
     pub charges: i64,
 }
 
-struct Dice(std::array::IntoIter<u16, 12>);
-
-impl Dice {
-    fn below(&mut self, count: usize) -> Option<usize> {
-        usize::from(self.0.next()?).checked_rem(count)
-    }
-
-    fn among<T: Copy>(&mut self, values: &[T]) -> Option<T> {
-        Some(values[self.below(values.len())?])
-    }
-
-    fn such(&mut self, count: usize, fits: impl Fn(usize) -> bool) -> Option<usize> {
-        self.among(&Vec::from_iter((0..count).filter(|at| fits(*at))))
-    }
-
-    /// From 1 to `most`, and every other time `most`.
-    fn up_to(&mut self, most: i64) -> Option<i64> {
-        let roll = i64::from(self.0.next()?);
-        (most > 0).then(|| (1 + roll * most / 32_768).min(most))
-    }
-}
-
 /// Few lots, orders and shipments, so that corrections meet each other.
 const MOST_OF_A_KIND: usize = 5;
 
@@ -91,13 +67,9 @@ const MOVES: &[(usize, Move)] = &[
 
 /// The step that a choice stands for and the books after it, unless it is impossible now.
 pub fn choose(books: &Books, choice: Choice) -> Option<(Step, Books)> {
-    let (mut next, mut dice) = (books.clone(), Dice(choice.into_iter()));
-    let weighted = Vec::from_iter(
-        MOVES
-            .iter()
-            .flat_map(|(weight, step)| std::iter::repeat_n(*step, *weight)),
-    );
-    let step = dice.among(&weighted)?(&mut next, &mut dice)?;
+    let mut next = books.clone();
+    let mut dice = Dice::new(choice);
+    let step = dice.weighted(MOVES)?(&mut next, &mut dice)?;
     let is_small = next.lots.len().max(next.orders.len()).max(next.shipments.len()) <= MOST_OF_A_KIND;
     (is_small && next.is_sound()).then_some((step, next))
 }
@@ -144,7 +116,7 @@ pub fn finished_deal(mut books: Books) -> Vec<(Step, Books)> {
         books.shipments[at].stage = stage;
         steps.push((step, books.clone()));
     }
-    let billed = invoice(&mut books, &mut Dice([1; 12].into_iter())).unwrap();
+    let billed = invoice(&mut books, &mut Dice::new([1; 12])).unwrap();
     steps.push((billed, books.clone()));
     let (customer, parts) = (books.orders[at].customer, vec![(Holder::Invoice(at), books.open(at))]);
     steps.push((Step::Receive(book(&mut books, customer, parts, 0, at)), books));

@@ -1,0 +1,103 @@
+//! Five short stories in which a recall easily misses a holder. They use only the calls of release 0.2.0.
+
+use super::answers;
+use super::book::{Book, Channel, Delivery, Load, Lot, Purchase, Sale, TODAY};
+use super::clerk::Clerk;
+use super::steps::Step;
+use crate::office::Office;
+use serde_json::json;
+
+/// Buys 60 pieces of lot 0, takes the steps, and recalls that lot by the address on its first labels.
+fn recall_after(office: Office, channel: Channel, steps: &[Step]) {
+    let mut clerk = Clerk::new(office).unwrap();
+    let mut book = Book::default();
+    let lot = Lot {
+        supplier: Some(channel),
+        ..Lot::default()
+    };
+    let is_typed = channel == Channel::Typed;
+    let purchase = [
+        Step::Order(Purchase {
+            channel,
+            product: 0,
+            cents: 800,
+        }),
+        dispatch(vec![lot], 60, !is_typed),
+        Step::ReceiveByProduct {
+            delivery: 0,
+            has_number: is_typed,
+        },
+    ];
+    for step in purchase.iter().chain(steps) {
+        book.apply(step);
+        clerk.take(step, &book).unwrap();
+    }
+    let impact = answers::impact(&clerk, 0, &json!(clerk.office.subject("lot", 0))).unwrap();
+    answers::holders(&clerk, &book, 0, &impact).unwrap();
+}
+
+fn dispatch(new_lots: Vec<Lot>, pieces: i64, is_file_late: bool) -> Step {
+    let loads = vec![Load { lot: 0, pieces }];
+    Step::Dispatch(
+        new_lots,
+        Delivery {
+            purchase: 0,
+            loads,
+            is_file_late,
+        },
+    )
+}
+
+const fn sell(retailer: usize, pieces: i64) -> Step {
+    let sale = Sale {
+        retailer,
+        load: Load { lot: 0, pieces },
+        day: TODAY,
+    };
+    Step::Sell {
+        sale,
+        is_in_count: false,
+    }
+}
+
+#[test]
+fn a_recall_finds_both_deliveries_of_a_lot() {
+    let receive = Step::ReceiveByProduct {
+        delivery: 1,
+        has_number: true,
+    };
+    let steps = [dispatch(Vec::new(), 40, false), receive, sell(0, 60), sell(1, 30)];
+    recall_after(Office::alone(), Channel::Typed, &steps);
+}
+
+#[test]
+fn a_recall_finds_goods_that_were_sold_before_their_file_came() {
+    recall_after(
+        Office::alone(),
+        Channel::File,
+        &[sell(0, 50), Step::LateFile(0), Step::SupplierRecall(0)],
+    );
+}
+
+#[test]
+fn a_recall_finds_a_lot_by_its_former_number() {
+    recall_after(Office::alone(), Channel::Typed, &[sell(0, 50), Step::Renumber(0)]);
+}
+
+#[test]
+fn a_recall_lists_goods_that_the_shop_sent_ahead() {
+    recall_after(
+        Office::alone(),
+        Channel::Typed,
+        &[Step::SentAhead { product: 0, pieces: 2 }],
+    );
+}
+
+#[test]
+fn a_recall_lists_the_parcels_of_two_desks_that_picked_one_lot() {
+    recall_after(
+        Office::of_two(),
+        Channel::Typed,
+        &[Step::TwoDesks { product: 0, pieces: 5 }],
+    );
+}
