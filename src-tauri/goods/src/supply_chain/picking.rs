@@ -31,7 +31,8 @@ pub enum Obstacle {
 pub struct Priority {
     /// What a later count has missed comes first, since it shows which lots did leave.
     is_still_booked: bool,
-    is_in_transit: bool,
+    /// On the day of the movement it was in transit, or still with a customer.
+    is_elsewhere: bool,
     /// The last of all days for a lot without an expiry date.
     expires: NaiveDate,
     pub made: Time,
@@ -42,7 +43,7 @@ impl Priority {
     pub const fn of_lot(made: Time) -> Self {
         Self {
             is_still_booked: true,
-            is_in_transit: false,
+            is_elsewhere: false,
             expires: NaiveDate::MAX,
             made,
         }
@@ -123,7 +124,7 @@ fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDat
         }
     };
     let priority = Priority {
-        is_in_transit: awaited_in(pending, &stock.lot)?.is_some(),
+        is_elsewhere: awaited_in(pending, &stock.lot)?.is_some(),
         expires: expires.unwrap_or(NaiveDate::MAX),
         ..Priority::of_lot(lot.at)
     };
@@ -150,9 +151,14 @@ pub fn candidates(
         stocks.insert(Stock::new(&held.lot, held.received_in.as_ref()), held.millionths);
     }
     let mut short_counts = BTreeMap::new();
-    if day < today(workspace) {
+    let mut held_then = BTreeSet::new();
+    let is_backdated = day < today(workspace);
+    if is_backdated {
         let model = stock_model(workspace)?;
         for product in products {
+            let balances = model.stock_balances_on(day, Some(product), false)?.into_iter();
+            let held = balances.filter(|balance| balance.millionths > 0);
+            held_then.extend(held.map(|balance| Stock::new(&balance.lot, balance.received_in.as_ref())));
             for (lot, received_in) in model.counted_since(Some(product), day)? {
                 let stock = Stock { lot, received_in };
                 if let Some(stored) = late_entries::short_count(workspace, &stock, day)? {
@@ -178,6 +184,7 @@ pub fn candidates(
             }
             one.short_count = Some(stored.describe(workspace)?);
         }
+        one.priority.is_elsewhere |= is_backdated && !held_then.contains(&one.stock);
         found.push(one);
     }
     found.sort_by_key(|one| one.priority);

@@ -239,13 +239,18 @@ impl ReadModel<'_> {
             "SELECT {STOCK_NAMES}, sum(model.held), sum(model.in_transit), sum(model.awaiting_delivery), sum(model.blocked)
              FROM {stocks} CROSS JOIN stock_moves AS model USING(lot, received_in)
              WHERE stocks.product IS NOT NULL AND model.day <= ?2
-             GROUP BY stocks.lot, stocks.received_in HAVING ?3 OR sum(model.held) > 0 ORDER BY 3, 1, 2"
+             GROUP BY stocks.lot, stocks.received_in HAVING ?3 OR sum(model.held) != 0 ORDER BY 3, 1, 2"
         );
         self.0.read(|views| {
             views.query_all(
                 &sql,
                 params![goods.map(Subject::as_str), day_number(day), with_spent],
-                read_balance,
+                |row| {
+                    // What was taken before a delivery came is missing from the other deliveries of its lot.
+                    let mut balance = read_balance(row)?;
+                    balance.millionths += row.get::<_, i64>(4)?.min(0);
+                    Ok(balance)
+                },
             )
         })
     }

@@ -11,6 +11,7 @@ pub(super) mod recount;
 
 use super::booking::booking_day;
 use super::counts::{Stock, stock_model};
+use super::lot_identity::carton_number;
 use super::receipts;
 use base::error::Result;
 use changes::StockChanges;
@@ -21,18 +22,44 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
+use workspace::signing::types::SigningEffect;
 
 /// Asks about the counts that follow an entry, and acts on the answer.
 pub struct LateEntries;
 
 impl BusinessSystem for LateEntries {
+    /// Names the goods that a movement takes before the day on which they came.
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let workspace = signing.workspace;
+        let Some(day) = stated_day(signing.payload).filter(|day| *day < today(workspace)) else {
+            return Ok(Vec::new());
+        };
+        let taken = uses(signing.payload);
+        let lots = taken.iter().filter(|one| one.goods.type_name() == "lot");
+        let mut warnings = Vec::new();
+        for stock in BTreeSet::from_iter(lots.map(|one| Stock::new(one.goods, one.received_in))) {
+            let model = stock_model(workspace)?;
+            let later = model.moves_since(&stock.lot, stock.received_in.as_ref(), day)?;
+            if let Some(arrival) = later
+                .iter()
+                .find(|moved| matches!(moved.kind.as_str(), "received" | "made") && moved.day > day)
+            {
+                let number = carton_number(&PendingView::new(workspace), &stock.lot)?;
+                let warning = effect_message("consequence.stock-came-later", []);
+                warnings.push(warning.with_value("lot", number).with_value("date", arrival.day));
+            }
+        }
+        Ok(warnings)
+    }
+
     fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
         for stored in counts_in_the_way(workspace, payloads)? {
             if late_entry::answer() == Some(true) {
