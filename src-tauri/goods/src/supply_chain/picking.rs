@@ -182,7 +182,7 @@ pub fn candidates(
                 missed.priority.is_still_booked = false;
                 found.push(missed);
             }
-            one.short_count = Some(stored.describe(workspace)?);
+            one.short_count = Some(stored.describe_whole_lot(workspace)?);
         }
         one.priority.is_elsewhere |= is_backdated && !held_then.contains(&one.stock);
         found.push(one);

@@ -66,7 +66,7 @@ impl BusinessSystem for LateEntries {
                 correction.take_back(workspace, &stored.record)?;
                 correction.displaced_counts.push(stored.record);
             }
-            late_entry::ask(stored.describe(workspace)?);
+            late_entry::ask(stored.describe_whole_lot(workspace)?);
         }
         Ok(())
     }
@@ -92,7 +92,7 @@ impl BusinessSystem for LateEntries {
             return affected.iter().try_for_each(|one| one.ask(workspace));
         }
         for stored in counts_in_the_way(workspace, payloads)? {
-            late_entry::ask(stored.describe(workspace)?);
+            late_entry::ask(stored.describe_whole_lot(workspace)?);
         }
         Ok(())
     }
@@ -127,7 +127,7 @@ pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Res
     let Some(stored) = short_count(workspace, stock, day)?.filter(|_| day < today(workspace)) else {
         return Ok(0);
     };
-    late_entry::ask(stored.describe(workspace)?);
+    late_entry::ask(stored.describe_whole_lot(workspace)?);
     Ok(if late_entry::answer() == Some(true) {
         stored.entry.taken()
     } else {
@@ -178,7 +178,7 @@ impl Affected {
     fn ask(&self, workspace: &Workspace) -> Result<()> {
         self.counts
             .iter()
-            .try_for_each(|stored| stored.describe(workspace).map(late_entry::ask))
+            .try_for_each(|stored| stored.describe_whole_lot(workspace).map(late_entry::ask))
     }
 
     fn include(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {

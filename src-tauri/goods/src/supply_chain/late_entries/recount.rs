@@ -1,8 +1,8 @@
 //! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
 
 use crate::supply_chain::booking::shifted;
-use crate::supply_chain::counts::{Count, Stock, lot_state};
-use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::counts::{Count, Stock, lot_state, stock_model};
+use crate::supply_chain::lot_identity::{carton_number, same_lots};
 use crate::supply_chain::receipts::withheld;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
@@ -41,7 +41,7 @@ impl StoredCount {
         Stock::of(&self.entry)
     }
 
-    pub(in crate::supply_chain) fn describe(&self, workspace: &Workspace) -> Result<LaterCount> {
+    pub(super) fn describe(&self, workspace: &Workspace) -> Result<LaterCount> {
         let unit = self.entry.change.unit;
         Ok(LaterCount {
             lot: carton_number(&PendingView::new(workspace), &self.entry.lot)?,
@@ -49,6 +49,27 @@ impl StoredCount {
             counted: Quantity::from_millionths(self.count.counted, unit),
             booked: Quantity::from_millionths(self.count.booked, unit),
         })
+    }
+
+    /// With the other deliveries of its lot that were counted on that day, as the clerk has typed it.
+    pub(in crate::supply_chain) fn describe_whole_lot(&self, workspace: &Workspace) -> Result<LaterCount> {
+        let model = stock_model(workspace)?;
+        let day = self.count.day();
+        let mut whole = self.clone();
+        for same in same_lots(workspace, [&self.entry.lot])? {
+            for (lot, received_in) in model.counted_since(Some(&same), day)? {
+                let stock = Stock { lot, received_in };
+                if stock.lot != same || stock == self.stock() {
+                    continue;
+                }
+                let mut counts = Self::all(workspace, &stock)?.into_iter();
+                if let Some(other) = counts.find(|other| other.count.day() == day) {
+                    whole.count.counted += other.count.counted;
+                    whole.count.booked += other.count.booked;
+                }
+            }
+        }
+        whole.describe(workspace)
     }
 
     /// False once what it found has been used, or what it missed of a processed lot has been found again.
