@@ -74,6 +74,11 @@ fn a_late_receipt_and_a_return_to_the_supplier_leave_the_count() {
     trader.count(70, -2);
     let back = json!({ "call": "review-supplier-return", "order": trader.purchase, "day": trader.date(-4).to_string(),
         "goods": [{ "lot": trader.lot(), "accepted": pieces(20) }] });
+    let (Ok(asked) | Err(asked)) = trader.firm.app().call(back.clone());
+    let counts = asked["values"]["later_counts"].as_str();
+    let counts: Value = counts.map_or_else(|| asked["later_counts"].clone(), |text| text.parse().unwrap());
+    assert_eq!(counts[0]["counted"], pieces(70));
+    assert_eq!(counts[0]["booked"], pieces(90));
     assert_eq!(trader.include(back), pieces(70));
 }
 
@@ -107,4 +112,20 @@ fn a_customers_late_return_leaves_the_count() {
         |day| json!({ "call": "return-review", "order": sale, "goods": goods, "day": trader.date(day).to_string() });
     assert_eq!(firm.app().call(back(-11)).unwrap_err()["code"], "stock.return-day");
     assert_eq!(trader.include(back(-4)), pieces(75));
+
+    // A packing dated before the return takes its goods.
+    let stocks = firm.call(json!({ "call": "stock-on-hand", "subject": trader.product }))["stocks"].take();
+    let returned = stocks
+        .as_array()
+        .unwrap()
+        .iter()
+        .find_map(|stock| stock["received_in"].as_str());
+    let content = json!({ "subject": trader.lot(), "quantity": pieces(3), "received_in": returned });
+    let packed = json!({ "shipment": plan(firm, "OUT-2", &customer, None), "place": place("Hamburg", "DEHAM"),
+        "at": start_of(trader.date(-8)).unwrap(), "packages": [{ "mark": "1", "kind": "CT", "contents": [content] }] });
+    let review = firm.call(json!({ "call": "review", "payloads": [{ "kind": "logistics.packed.1", "body": packed }] }));
+    assert!(review.to_string().contains("consequence.stock-came-later"), "{review}");
+    sign(firm, &review);
+    let list = firm.call(json!({ "call": "stock-list", "day": trader.date(-6).to_string() }));
+    assert_eq!(list["products"][0]["on_hand"], json!([pieces(67)]));
 }
