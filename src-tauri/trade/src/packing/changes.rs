@@ -235,6 +235,10 @@ fn pack(
     }
     kept.extend(cartons.iter().flat_map(|range| stock.pack(range)));
     let packages: Vec<Package> = kept.into_values().collect();
+    let contents = packages.iter().flat_map(|package| &package.contents);
+    for lot in BTreeSet::from_iter(contents.map(|content| &content.subject)) {
+        target.catalogue.add_carton_number(&pending, lot)?;
+    }
     at.time = stock.youngest().map_or(at.time, |made| made.max(at.time));
     planned.changes.push(public(Payload::Packed(Packed {
         shipment: planned.shipment.clone(),

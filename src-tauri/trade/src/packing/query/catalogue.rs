@@ -63,16 +63,21 @@ impl Catalogue {
         Ok(())
     }
 
+    pub(crate) fn add_carton_number(&mut self, pending: &PendingView<'_>, goods: &Subject) -> Result<()> {
+        let number = carton_number(pending, goods)?;
+        if number != number_of(goods) {
+            self.carton_numbers.insert(goods.clone(), number);
+        }
+        Ok(())
+    }
+
     /// Adds the contents of packages with their products.
     pub(crate) fn add_packages(&mut self, pending: &PendingView<'_>, packages: &[Package]) -> Result<()> {
         for content in packages.iter().flat_map(|package| &package.contents) {
             if self.goods.contains_key(&content.subject) {
                 continue;
             }
-            let number = carton_number(pending, &content.subject)?;
-            if number != number_of(&content.subject) {
-                self.carton_numbers.insert(content.subject.clone(), number);
-            }
+            self.add_carton_number(pending, &content.subject)?;
             // A correction of the origin may be unconfirmed.
             let state = match pending.signed_state(&content.subject)? {
                 None => pending.try_state(&content.subject)?,
