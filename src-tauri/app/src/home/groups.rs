@@ -3,6 +3,7 @@
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use serde::Deserialize;
+use std::collections::BTreeSet;
 use ts_rs::TS;
 use workspace::hooks::home_types::{Home, HomeEntry, HomeGroup};
 use workspace::hooks::system::HomeColumn;
@@ -69,6 +70,18 @@ fn groups_of(stored: Vec<(String, u32)>, entries: Vec<HomeEntry>) -> Vec<Group> 
     groups
 }
 
+/// Leaves one entry for the recalled deliveries of a lot, which would all read the same.
+fn join_deliveries(entries: &mut Vec<HomeEntry>) {
+    let mut seen = BTreeSet::new();
+    entries.retain(|entry| match &entry.row {
+        Some(row) if entry.code == "recall" && row.r#type == "lot" => {
+            let name: Vec<String> = row.name.texts().map(str::to_owned).collect();
+            seen.insert((row.number.clone(), name, entry.values.get("hazard").cloned()))
+        }
+        _ => true,
+    });
+}
+
 /// Completes Home with at most `limit` entries of each group but the `expanded` one.
 pub(super) fn arrange(workspace: &Workspace, home: &mut Home, limit: u32, expanded: Option<&GroupPage>) -> Result<()> {
     let (model, mut groups) = (workspace.node.read_model(), Vec::new());
@@ -107,7 +120,13 @@ pub(super) fn arrange(workspace: &Workspace, home: &mut Home, limit: u32, expand
     workspace
         .node
         .with_outbox(|tables| names::refresh_rows(workspace, tables, rows))?;
-    for (column, entries, stored) in pages {
+    for ((column, entries, mut stored), group) in pages.into_iter().zip(groups.iter_mut()) {
+        // The offsets of a group with several pages count every delivery.
+        if group.shown == group.total {
+            join_deliveries(&mut stored);
+            group.shown = saturating_u32((entries.len() + stored.len()) as u64);
+            group.total = group.shown;
+        }
         home.column(column).extend(entries.into_iter().chain(stored));
     }
     home.groups = Some(groups);
