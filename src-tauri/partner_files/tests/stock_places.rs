@@ -108,13 +108,17 @@ impl Bought {
     }
 
     /// 80 arrive, of which 10 are rejected.
-    fn receive(&self) {
+    fn receipt(&self) -> Value {
         let draft = self
             .buyer
             .call(json!({ "call": "goods-receipt-draft", "order": self.order, "shipment": self.delivery }));
         let line = json!({ "product": draft["lines"][0]["product"], "number": "YB", "received": pieces(80), "rejected": pieces(10) });
         let input = json!({ "order": self.order, "shipment": self.delivery, "origin": "CN", "lines": [line] });
-        self.enter(json!({ "call": "review-goods-receipt", "input": input }));
+        json!({ "call": "review-goods-receipt", "input": input })
+    }
+
+    fn receive(&self) {
+        self.enter(self.receipt());
     }
 
     fn stock(&self) -> Value {
@@ -336,6 +340,47 @@ fn a_shortage_that_was_counted_before_the_receipt_is_deducted_once() {
     bought.enter(json!({ "call": "review-stock-entry", "reason": "count", "lines": [line] }));
     bought.receive();
     assert_eq!(bought.places(), [70, 10, 0, 0]);
+}
+
+#[test]
+fn the_review_of_a_packing_names_picked_lots_by_carton_number() {
+    let bought = Bought::typed();
+    let buyer = &bought.buyer;
+    bought.receive();
+    bought.enter(json!({ "call": "review-lot-correction", "lot": bought.lot, "details": { "number": "YC" } }));
+    bought.plan_sale();
+    let mut sale = super::trade::order_input(buyer, "sale", "LAMP", 70);
+    sale["number"] = json!("SO");
+    sale["party"] = json!({ "partner": buyer.subject("partner", "K") });
+    bought.enter(json!({ "call": "order-review", "input": sale }));
+    let mut input =
+        buyer.call(json!({ "call": "packing-draft", "subject": buyer.subject("order", "SO") }))["input"].take();
+    input["legs"] = json!([sea_leg()]);
+    input["rows"][0]["per_carton"] = json!("10");
+    let reply = buyer.call(json!({ "call": "packing-review", "input": input }));
+    assert_eq!(
+        reply["list"]["ranges"][0]["contents"][0]["lot_numbers"],
+        json!([[bought.lot, "YC"]])
+    );
+}
+
+#[test]
+fn a_receipt_warns_of_goods_that_were_recalled_in_transit() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let (bought, _) = Bought::by_file(&seller);
+    let review = || bought.buyer.call(bought.receipt()).to_string();
+    assert!(!review().contains("consequence.recall-"));
+    let terms = json!({ "hazard": "serious", "reason": { "en": "It burns" }, "instruction": { "en": "Stop" } });
+    let scope = json!({ "subjects": [seller.subject("lot", "YB")] });
+    let id = recalls::recall(
+        &seller,
+        json!({ "call": "recall-review", "scope": scope, "terms": terms }),
+    );
+    take(
+        &bought.buyer,
+        &send(&seller, &id, &json!(seller.subject("partner", "B"))),
+    );
+    assert!(review().contains("consequence.recall-covers"));
 }
 
 #[test]

@@ -357,3 +357,41 @@ fn a_recall_asks_about_uncertain_lots_and_includes_them_later() {
     assert_eq!(customers(&firm.call(page(&id))), json!([["Hansa", 15, 0]]));
     assert_eq!(dealer.open(&lot)["view"]["recalls"].as_array().unwrap().len(), 1);
 }
+
+#[test]
+fn reviews_home_and_the_stock_list_show_what_a_recall_covers_or_may_cover() {
+    let dealer = Dealer::new();
+    let firm = &dealer.firm;
+    let lot = dealer.receive("J-14", 60);
+    dealer.receive("J-14", 40);
+    let sound = dealer.receive("K-1", 5);
+    start(firm, json!({ "subjects": [lot] }));
+    let on_home = |code: &str| {
+        let home = firm.call(json!({ "call": "home" }));
+        let entries = home["watch"].as_array().unwrap();
+        entries.iter().filter(|entry| entry["code"] == code).count()
+    };
+    assert_eq!(on_home("recall"), 1);
+    assert_eq!(on_home("recall-uncertain"), 0);
+    let list = firm.call(json!({ "call": "stock-list" }));
+    assert_eq!(
+        column(&list["products"][0]["lots"], "/recalled/value"),
+        json!([100, null])
+    );
+
+    let warns = |review: &Value| review.to_string().contains("consequence.recall-may-cover");
+    let workspace = firm.app().workspace().unwrap();
+    let making = dealer.making("j14", "PAN", 50, &dealer.supplier);
+    let mut steps = Correction::begin(None).unwrap();
+    steps.add(&workspace, vec![making]).unwrap();
+    let arrival = json!(steps.review(&workspace).unwrap());
+    assert!(warns(&arrival));
+    sign_review(firm, &arrival);
+    assert_eq!(on_home("recall-uncertain"), 1);
+    let shipment = plan(firm, "S-1", &dealer.hansa);
+    for (packed, is_uncertain) in [(firm.subject("lot", "j14"), true), (sound, false)] {
+        let cargo = packing(firm, &shipment, content(&packed, 1));
+        let review = firm.call(json!({ "call": "review", "payloads": [cargo] }));
+        assert_eq!(warns(&review), is_uncertain);
+    }
+}

@@ -31,7 +31,8 @@ import {
   awaitedShipments,
   containerWarnings,
   expiryWarnings,
-  recalledLots,
+  isRecallWarning,
+  recallWarnings,
   SIGN_KEY_QUIET_MS,
   sanctionsWarnings,
   useSigning,
@@ -197,11 +198,12 @@ function CorrectionSummary({ review }: { review: Review }) {
   const voided = review.records.flatMap((record) => voidedPayload(record.payload) ?? []);
   const main = voided.filter((payload) => !payload.kind.includes(".annotated."));
   const titles = main.map((payload) => kindName(t, payload));
-  if (!main.length && !review.correction?.length) return null;
+  const effects = (review.correction ?? []).filter((effect) => !isRecallWarning(effect));
+  if (!main.length && !effects.length) return null;
   return (
     <article className="sr-card" data-testid="review-correction">
       <h2>{t("correct.changes")}</h2>
-      <SigningEffects effects={review.correction ?? []} />
+      <SigningEffects effects={effects} />
       {main.length > 0 && <Hint>{t("correct.voids", { records: f.list(counted(titles)) })}</Hint>}
     </article>
   );
@@ -299,8 +301,12 @@ export function ReviewScreen(props: ReviewProps) {
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
       ))}
-      {recalledLots(review).map((number) => (
-        <Banner key={number} tone="refused" title={t("consequences.supplier-recalled", { number })} />
+      {recallWarnings(review).map((effect, n) => (
+        <Banner
+          key={n}
+          tone="refused"
+          title={t(effect.code.replace("consequence.", "consequences."), f.values(effect))}
+        />
       ))}
       {awaitedShipments(review).map((number) => (
         <Banner key={number} tone="late" title={t("consequences.stock-under-way", { number })} id="review-under-way">

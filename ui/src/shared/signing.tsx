@@ -31,11 +31,14 @@ export function awaitedShipments(review: Review) {
   return [...new Set(awaited.map(({ values }) => values.number))];
 }
 
-/** The lots that a review takes although their supplier has recalled them. */
-export function recalledLots(review: Review) {
-  const effects = review.records.flatMap((record) => record.consequences);
-  const recalled = effects.filter(({ code }) => code === "consequence.supplier-recalled");
-  return [...new Set(recalled.map(({ values }) => values.number))];
+const RECALL_WARNING = /^consequence\.(supplier-recalled|lot-recalled-already|recall-covers|recall-may-cover)$/;
+
+export const isRecallWarning = ({ code }: { code: string }) => RECALL_WARNING.test(code);
+
+/** What a review says of lots that a recall covers or may cover, each once. */
+export function recallWarnings(review: Review) {
+  const effects = [...(review.correction ?? []), ...review.records.flatMap((record) => record.consequences)];
+  return [...new Map(effects.filter(isRecallWarning).map((effect) => [JSON.stringify(effect), effect])).values()];
 }
 
 /** The warnings of containers that are under way with another shipment. */
@@ -55,7 +58,7 @@ const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequenc
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
-  if (recalledLots(review).length > 0) return true;
+  if (recallWarnings(review).length > 0) return true;
   if (expiryWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);

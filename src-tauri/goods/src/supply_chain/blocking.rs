@@ -125,7 +125,8 @@ fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>
     Ok(&same_lots(workspace, &named)? - &named)
 }
 
-fn stemming_from<'a>(
+/// Those of these goods that are among `named`, or made from them.
+pub fn stemming_from<'a>(
     pending: &PendingView<'_>,
     goods: impl IntoIterator<Item = &'a Subject>,
     named: &BTreeSet<Subject>,
@@ -154,10 +155,10 @@ fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subje
     Ok(false)
 }
 
-/// Whoever enters a record by hand with goods under a supplier's notice decides for these goods, and is told so.
-pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+/// The goods that a record packs, processes or dispatches, and when.
+pub fn taken_goods(signing: &SigningContext<'_>) -> Result<Option<(BTreeSet<Subject>, Time)>> {
     let workspace = signing.workspace;
-    let (goods, at): (BTreeSet<Subject>, _) = match signing.payload {
+    let taken: (BTreeSet<Subject>, Time) = match signing.payload {
         Payload::Packed(Packed { at, .. }) | Payload::Processed(Processed { at, .. }) => (
             uses(signing.payload).iter().map(|one| one.goods.clone()).collect(),
             at.time,
@@ -166,7 +167,16 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
             let state = workspace.pending_state(&departed.shipment)?;
             (state.iter().flat_map(|state| state.links()).collect(), departed.at.time)
         }
-        _ => return Ok(Vec::new()),
+        _ => return Ok(None),
+    };
+    Ok(Some(taken))
+}
+
+/// Whoever enters a record by hand with goods under a supplier's notice decides for these goods, and is told so.
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let workspace = signing.workspace;
+    let Some((goods, at)) = taken_goods(signing)? else {
+        return Ok(Vec::new());
     };
     let pending = PendingView::new(workspace);
     let mut warnings = Vec::new();

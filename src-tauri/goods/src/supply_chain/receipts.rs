@@ -20,6 +20,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
+use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details, DetailsReader};
 use workspace::records::private::read_private_field;
 
@@ -185,6 +186,17 @@ pub fn change(workspace: &Workspace, shipment: &Subject, receipt: &Receipt) -> R
     }
     changes.push(details::change(workspace, shipment, &stored)?);
     Ok(changes)
+}
+
+/// The lots of which something arrived, if these are the private fields of a [`change`].
+pub fn received_lots(private: &PrivateValues) -> Vec<Subject> {
+    let value = private.get(StoredReceipt::NAME).cloned();
+    let stored = value.and_then(|value| serde_json::from_value::<StoredReceipt>(value).ok());
+    let lines = stored.into_iter().flat_map(|stored| stored.receipt.lines);
+    lines
+        .filter(|line| line.received.value > 0)
+        .map(|line| line.lot)
+        .collect()
 }
 
 /// The shipment that brings a stock, or has brought it. None for what we have made, or entered without a shipment.

@@ -1,5 +1,6 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
+use super::blocking::recalled_at;
 use super::counts::{Stock, stock_model};
 use super::expiry;
 use super::shelves::{self, Shelf};
@@ -56,6 +57,10 @@ pub struct ListedLot {
     /// The earliest expiry date.
     pub expires: Option<String>,
     pub on_hand: Quantity,
+    /// How much of what is on hand a recall blocks today. Zero if it blocks only goods in other places.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled: Option<Quantity>,
     /// Rejected at the goods receipt.
     pub blocked: Quantity,
     /// Received, but not usable until the shipment is delivered.
@@ -103,7 +108,7 @@ impl Selection {
     }
 }
 
-fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf) -> Result<Option<ListedLot>> {
+fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf, recalled: &BTreeSet<Subject>) -> Result<Option<ListedLot>> {
     let any = shelf
         .balances
         .first()
@@ -118,12 +123,17 @@ fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf) -> Result<Option<ListedL
     let sum = |part: fn(&StockBalance) -> i64| {
         Quantity::from_millionths(shelf.balances.iter().map(part).fold(0, i64::saturating_add), shelf.unit)
     };
+    let under_recall = shelf.balances.iter().filter(|balance| recalled.contains(&balance.lot));
+    let under_recall = under_recall
+        .map(|balance| balance.millionths)
+        .reduce(i64::saturating_add);
     Ok(Some(ListedLot {
         lot: stock.lot.to_string(),
         received_in: stock.received_in.as_ref().map(Subject::to_string),
         number: shelf.number.clone(),
         expires: days.first().map(NaiveDate::to_string),
         on_hand: sum(|balance| balance.millionths),
+        recalled: under_recall.map(|millionths| Quantity::from_millionths(millionths, shelf.unit)),
         blocked: sum(|balance| balance.blocked),
         awaiting_delivery: sum(|balance| balance.awaiting_delivery),
         in_transit: sum(|balance| balance.in_transit),
@@ -159,12 +169,14 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
     }
     let total = saturating_u32(by_product.len() as u64);
     let pending = PendingView::new(workspace);
+    let listed = by_product.values().skip(offset).take(limit).flatten();
+    let recalled = recalled_at(workspace, listed.map(|balance| &balance.lot), workspace.clock.now())?;
     let mut products = Vec::new();
     for ((number, product), balances) in by_product.into_iter().skip(offset).take(limit) {
         let mut lots = Vec::new();
         for shelf in shelves::group(&pending, balances)? {
             if selection.lot().is_none_or(|lot| shelf.holds(lot)) {
-                lots.extend(listed_lot(&pending, &shelf)?);
+                lots.extend(listed_lot(&pending, &shelf, &recalled)?);
             }
         }
         let state = pending.signed_state(&product)?;
@@ -229,7 +241,15 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
     let mut book = Workbook::new();
 
     let sheet = book.add_worksheet().set_name(text("by-lot"))?;
-    let more = ["lot", "expires", "blocked", "awaiting_delivery", "in_transit"].map(text);
+    let more = [
+        "lot",
+        "expires",
+        "blocked",
+        "awaiting_delivery",
+        "in_transit",
+        "recalled",
+    ]
+    .map(text);
     sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
     let lots = list
         .products
@@ -246,6 +266,7 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
             7,
             [&lot.blocked, &lot.awaiting_delivery, &lot.in_transit].map(number),
         )?;
+        sheet.write_number(row, 10, lot.recalled.as_ref().map_or(0.0, number))?;
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
 

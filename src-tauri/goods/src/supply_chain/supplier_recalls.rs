@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
 
 /// Our product for a supplier's article number: the one that is tied to it, or else ours of that number.
 fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Result<Option<Subject>> {
@@ -28,20 +29,48 @@ fn products_of(index: &mut LotIndex<'_>, lots: &BTreeSet<Subject>) -> Result<BTr
     Ok(products)
 }
 
-/// Our lots of one lot in a notice, whether they came by file or were typed.
-pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Matches> {
-    let mut index = LotIndex::open(workspace)?;
-    let (_, filed) = Deliveries::read(workspace, &notice.supplier, lot)?;
-    let mut matches = index.matches(filed.0.values())?;
+/// What a notice says of one of its lots, without the product.
+fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Identity> {
     let stated = notice.recall.cartons.iter().find(|one| one.lot == *lot);
-    let mut identity = Identity {
+    Ok(Identity {
         supplier: names::resolve(workspace, &PartyRef::Partner(notice.supplier.clone()))?,
         product: None,
         number: stated.map_or_else(|| number_of(lot), |stated| stated.number.clone()),
         stored_by_supplier: Some(number_of(lot)),
         possible: stated.iter().flat_map(|stated| stated.former.clone()).collect(),
         is_unnumbered: false,
+    })
+}
+
+/// Whether one of these notices may mean a lot of ours, also one that is only planned.
+pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subject) -> Result<bool> {
+    let Some(ours) = Identity::read(&PendingView::new(workspace), ours)? else {
+        return Ok(false);
     };
+    for notice in notices {
+        for lot in &notice.recall.lots {
+            let mut identity = stated_identity(workspace, notice, lot)?;
+            // Without a number, only the product tells.
+            if ours.is_unnumbered
+                && let Some(stated) = notice.recall.cartons.iter().find(|one| one.lot == *lot)
+            {
+                identity.product = product_for(workspace, &notice.supplier, &stated.article)?;
+            }
+            if identity.may_be_in(&ours) {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// Our lots of one lot in a notice, whether they came by file or were typed.
+pub fn deliveries_of(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject) -> Result<Matches> {
+    let mut index = LotIndex::open(workspace)?;
+    let (_, filed) = Deliveries::read(workspace, &notice.supplier, lot)?;
+    let mut matches = index.matches(filed.0.values())?;
+    let stated = notice.recall.cartons.iter().find(|one| one.lot == *lot);
+    let mut identity = stated_identity(workspace, notice, lot)?;
     let mut products = products_of(&mut index, &matches.same)?;
     if products.is_empty() {
         let mut by_number = Matches::default();

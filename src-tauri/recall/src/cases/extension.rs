@@ -1,7 +1,7 @@
 //! Extends a recall that has begun: to a lot that a person includes, and to a later delivery of a recalled lot.
 
 use super::types::RecallReview;
-use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled};
+use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled, warnings};
 use crate::impact::impact;
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use base::convert::parse_subject;
@@ -14,7 +14,7 @@ use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
@@ -22,6 +22,7 @@ use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::correction::Correction;
 use workspace::signing::review::review_changes;
+use workspace::signing::types::SigningEffect;
 
 /// Whether a `recalled` record was signed for a case: at its start, or later on its terms unless it started another.
 pub(super) fn belongs_to(workspace: &Workspace, id: &Hash, case: &Case, all: &[Case]) -> Result<bool> {
@@ -99,7 +100,7 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> 
 }
 
 /// The lots that get a number or a supplier in these steps.
-fn identified_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Subject> {
+pub(super) fn identified_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Subject> {
     let lots = correction.added.iter().filter_map(|step| match &step.payload {
         Payload::LotMade(made) if made.maker.is_some() => Subject::owned("lot", &workspace.party(), &made.number).ok(),
         Payload::Published(published) if published.topic == LotNumber::TOPIC => Some(published.about.clone()),
@@ -109,10 +110,18 @@ fn identified_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<S
     lots.collect()
 }
 
-/// Recalls a further delivery of a recalled lot in the steps that enter it.
+/// Recalls a further delivery of a recalled lot in the steps that enter it, and warns of lots that may be one.
 pub struct LaterDeliveries;
 
 impl BusinessSystem for LaterDeliveries {
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        warnings::of_use(signing)
+    }
+
+    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+        warnings::of_arrival(workspace, correction)
+    }
+
     fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
         let lots = identified_lots(workspace, correction);
         if lots.is_empty() {

@@ -17,6 +17,7 @@ mod render;
 mod templates;
 pub mod types;
 pub mod untraced;
+mod warnings;
 pub mod wording;
 
 use crate::impact::impact;

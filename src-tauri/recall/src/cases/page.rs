@@ -2,7 +2,7 @@
 
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
-use super::{customers, extension, file_answers, holdings};
+use super::{customers, extension, file_answers, holdings, warnings};
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use crate::impact::{impact, impact_keeping_apart};
 use base::convert::saturating_u32;
@@ -31,7 +31,7 @@ fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
     })
 }
 
-fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a Notice> {
+pub(super) fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a Notice> {
     notices
         .iter()
         .find(|notice| Some(&notice.id) == case.details.notice.as_ref())
@@ -252,5 +252,5 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         }
         column.insert(0, entry);
     }
-    Ok(())
+    warnings::add_home_entries(workspace, home)
 }

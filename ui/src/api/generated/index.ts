@@ -12892,6 +12892,10 @@ number: string,
  */
 expires: string | null, on_hand: Quantity, 
 /**
+ * How much of what is on hand a recall blocks today. Zero if it blocks only goods in other places.
+ */
+recalled?: Quantity, 
+/**
  * Rejected at the goods receipt.
  */
 blocked: Quantity, 

@@ -69,11 +69,11 @@ function Lines({ holder }: { holder: RecallHolding }) {
   );
 }
 
-function withReturns({ affected, taken_back }: RecallAmount): Quantity {
-  if (!taken_back) return affected;
-  const scale = Math.max(affected.scale, taken_back.scale);
-  const scaled = (part: Quantity) => part.value * 10 ** (scale - part.scale);
-  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) };
+/** With what customers have returned, and without what has `gone` back to the supplier. */
+function withReturns({ affected, taken_back }: RecallAmount, gone?: Quantity): Quantity {
+  const scale = Math.max(affected.scale, taken_back?.scale ?? 0, gone?.scale ?? 0);
+  const scaled = (part?: Quantity | null) => (part ? part.value * 10 ** (scale - part.scale) : 0);
+  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) - scaled(gone) };
 }
 
 interface HolderProps {
@@ -114,7 +114,9 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
             )}
           </td>
           <td className="sr-recall-figure">
-            <strong>{amount && f.quantity(withReturns(amount))}</strong>
+            <strong>
+              {amount && f.quantity(withReturns(amount, isOwn && !actions ? amount.recovered : undefined))}
+            </strong>
           </td>
           {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
           {actions && n === 0 && (

@@ -81,6 +81,9 @@ function usePapers(id: string) {
   return { made, save, inLanguages };
 }
 
+/** Lots that the head of the page names. */
+const MAX_NAMED_LOTS = 3;
+
 interface FrameProps {
   page: RecallPage;
   buttons: ReactNode;
@@ -93,7 +96,10 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions,
   const { t, f } = useLocale();
   const { supplier } = summary;
   const name = f.local(supplier?.name);
-  const subtitle = joinParts(supplier && t("recall.from-supplier", { name }), f.day(summary.since));
+  const faulty = holdings.lots.filter((lot) => lot.tier === 0);
+  const goods = [...new Set(faulty.map((lot) => `${f.local(lot.goods.name)} ${lot.goods.number}`))];
+  const named = goods.length > MAX_NAMED_LOTS ? [...goods.slice(0, MAX_NAMED_LOTS), "…"] : goods;
+  const subtitle = joinParts(named.join(", "), supplier && t("recall.from-supplier", { name }), f.day(summary.since));
   const withFile = (one: RecallHolding) => (
     <>
       {actions?.(one)}

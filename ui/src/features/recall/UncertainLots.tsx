@@ -1,5 +1,6 @@
 // Asks whether a recall is to include the lots that may hold its goods.
 
+import { Stack } from "@mantine/core";
 import type { ImpactGap } from "../../api/generated";
 import { ButtonRow, Link, SecondaryButton, Warning } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
@@ -12,8 +13,9 @@ export const isUncertainLot = ({ code }: ImpactGap) => code === "possibly-same-l
 export function UncertainLots({ gaps, onInclude }: { gaps: ImpactGap[]; onInclude?: IncludeLots }) {
   const { t } = useLocale();
   const lots = gaps.filter(isUncertainLot);
+  if (lots.length === 0) return null;
   return (
-    <>
+    <Stack gap="sm" mb="md">
       {lots.map(({ code, subject, number }) => (
         <div key={subject} data-testid="recall-uncertain">
           <Warning>
@@ -35,6 +37,6 @@ export function UncertainLots({ gaps, onInclude }: { gaps: ImpactGap[]; onInclud
           </SecondaryButton>
         </ButtonRow>
       )}
-    </>
+    </Stack>
   );
 }

@@ -138,7 +138,7 @@ impl Identity {
     }
 
     /// Whether the other lot may hold goods of this one. Case and punctuation are easily mistyped.
-    pub(super) fn may_be_in(&self, other: &Self) -> bool {
+    pub(crate) fn may_be_in(&self, other: &Self) -> bool {
         let is_shared = |ours: &String| other.numbers().any(|theirs| number_key(theirs) == number_key(ours));
         self.is_same_kind(other) && (other.is_unnumbered || self.numbers().any(is_shared))
     }

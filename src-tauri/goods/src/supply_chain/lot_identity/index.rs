@@ -142,6 +142,19 @@ impl<'a> LotIndex<'a> {
         Ok(())
     }
 
+    /// Whether a lot, also one that is only planned, may hold goods of one of these.
+    pub fn may_hold_any(&mut self, lot: &Subject, goods: &BTreeSet<Subject>) -> Result<bool> {
+        let Some(identity) = self.identity(lot)? else {
+            return Ok(false);
+        };
+        for one in goods.iter().filter(|one| one.type_name() == "lot") {
+            if self.identity(one)?.is_some_and(|other| other.may_be_in(&identity)) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     /// These goods with all other deliveries of the lots among them.
     pub fn matches<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
         let mut matches = Matches::default();

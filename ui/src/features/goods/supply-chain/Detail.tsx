@@ -39,6 +39,7 @@ import { TraceView } from "../trace/Trace";
 import { ConsumerRecall } from "./ConsumerRecall";
 import { DisclosedDetail } from "./DisclosedDetail";
 import { GoodsActions } from "./GoodsActions";
+import { OtherDeliveries } from "./OtherDeliveries";
 import { OurArticle } from "./OurArticle";
 import { StockSection } from "./Stock";
 
@@ -219,6 +220,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
         {hasExpired(detail.expires) && <Warning role="status">{t("stock.expired")}</Warning>}
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
+        {view.type === "lot" && view.maker && <OtherDeliveries lot={view} />}
         <GoodsFacts detail={detail} />
         {row.type === "product" && <OurArticle key={row.subject} product={row.subject} />}
       </DetailTop>

@@ -13,7 +13,7 @@ export function StockDayField(props: { label: string; text: string; set(text: st
     <TextInput
       label={props.label}
       description={t("stock.entry-day-why")}
-      placeholder={t("forms.day-hint")}
+      placeholder={t("stock.entry-day-now")}
       value={props.text}
       error={isMistypedDay(props.text) && errorMessage(t, { code: "not-a-day" })}
       onChange={(event) => props.set(event.currentTarget.value)}

@@ -11,21 +11,24 @@ import { parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format";
 import { Pager } from "../../../shared/Pager";
 import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
 import { saveFile } from "../../../shared/saving";
 import { STOCK_PAGE_SIZE } from "./Stock";
 import { isMistypedDay, StockDayField } from "./StockDayField";
+import { UnknownLots } from "./UnknownLots";
 import "./stock.css";
 
 const OTHER_PLACES = ["blocked", "awaiting_delivery", "in_transit"] as const;
 type Place = "on_hand" | (typeof OTHER_PLACES)[number];
 
 function ProductRows({ product, places, day }: { product: ProductStock; places: Place[]; day: string }) {
-  const { f } = useLocale();
+  const { t, f } = useLocale();
   return (
     <tbody>
       <tr>
         <th colSpan={3} scope="rowgroup">
           <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
+          <UnknownLots product={product.product} />
         </th>
         {places.map((place) => (
           <td key={place} className="sr-right">
@@ -37,7 +40,10 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
         <tr key={lot.lot}>
           <td />
           <td>
-            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>
+            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link> {lot.recalled && <StateChip state="recalled" />}
+            {lot.recalled && lot.recalled.value > 0 && (
+              <Hint>{f.pair(t("stock.list.recalled"), f.quantity(lot.recalled))}</Hint>
+            )}
           </td>
           <td>
             <ExpiryDate expires={lot.expires} day={day} />
