@@ -248,6 +248,45 @@ impl Bought {
         assert_eq!(moves["rows"][0]["kind"], "scrapped");
         self.enter(json!({ "call": "review-void", "record": moves["rows"][0]["record"] }));
         assert_eq!(self.places(), [35, 4, 0, 0]);
+        self.take_back_from_the_customer();
+        self.send_the_customers_return_back();
+    }
+
+    fn deliver(&self, shipment: &str) {
+        let port = place("Hamburg", "DEHAM");
+        let at = now(&self.buyer);
+        let arrived = json!({ "shipment": shipment, "place": port, "at": at, "mode": "vessel", "reported": true });
+        self.buyer.sign("logistics.arrived.1", arrived, json!({}));
+        let delivered = json!({ "shipment": shipment, "place": port, "at": at, "packages": 1 });
+        self.buyer.sign("logistics.delivered.1", delivered, json!({}));
+    }
+
+    /// 12 of the 30 come back.
+    fn take_back_from_the_customer(&self) {
+        let buyer = &self.buyer;
+        let sale = buyer.subject("shipment", "OUT");
+        self.deliver(&sale);
+        let planned = json!({ "number": "BACK", "consignor": { "partner": buyer.subject("partner", "K") },
+            "consignee": { "party": buyer.party }, "legs": [sea_leg()] });
+        buyer.sign("logistics.shipment-planned.1", planned, json!({}));
+        let back = buyer.subject("shipment", "BACK");
+        let content = json!({ "subject": self.lot, "received_in": sale, "quantity": pieces(12) });
+        let packed = json!({ "shipment": back, "packages": [{ "mark": "1", "kind": "CT", "contents": [content] }] });
+        event(buyer, "logistics.packed.1", packed);
+        self.deliver(&back);
+    }
+
+    fn send_the_customers_return_back(&self) {
+        let offered = self
+            .buyer
+            .call(json!({ "call": "supplier-returnable", "order": self.order }));
+        let returned = &offered["goods"][1];
+        assert_eq!(returned["accepted"], pieces(12));
+        let goods = json!([{ "lot": self.lot, "received_in": self.received_in, "accepted": pieces(5) },
+            { "lot": self.lot, "received_in": returned["received_in"], "accepted": pieces(12) }]);
+        self.enter(json!({ "call": "review-supplier-return", "order": self.order, "goods": goods }));
+        assert_eq!(self.places(), [30, 4, 0, 0]);
+        assert_eq!(self.recall(["total", "with_customers", "sent_back"]), [80, 18, 28]);
     }
 }
 

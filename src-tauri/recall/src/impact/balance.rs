@@ -229,26 +229,30 @@ impl Balance {
         })
     }
 
-    /// The bought-in lots of ours that go back to their supplier, each with the shipment.
+    /// The lots that go back to their supplier from our stock or from customers' returns, each with the shipment.
     fn supplier_returns(&self, snapshot: &Snapshot<'_>, transfers: &Transfers) -> Result<BTreeSet<(Subject, Subject)>> {
         let pending = PendingView::new(snapshot.workspace);
         let mut shipped = BTreeMap::<&Subject, BTreeMap<&PartyRef, Vec<(&Subject, &ShipmentState)>>>::new();
-        for (lot, _, to) in transfers
-            .keys()
-            .filter(|(lot, from, _)| from.is_none() && snapshot.is_ours(lot))
-        {
-            if let Some(Carrier { state, .. }) = self.shipments.get(to) {
-                shipped
-                    .entry(lot)
-                    .or_default()
-                    .entry(&state.consignee)
-                    .or_default()
-                    .push((to, state));
+        let mut senders = BTreeMap::<&Subject, BTreeSet<&PartyRef>>::new();
+        for (lot, from, to) in transfers.keys() {
+            let Some(Carrier { state, .. }) = self.shipments.get(to) else {
+                continue;
+            };
+            if !snapshot.is_us(&state.consignee) {
+                let consignees = shipped.entry(lot).or_default();
+                consignees.entry(&state.consignee).or_default().push((to, state));
+            } else if !self.comes_back(snapshot, lot, from.as_ref(), to) {
+                senders.entry(lot).or_default().insert(&state.consignor);
             }
         }
         let mut found = BTreeSet::new();
         for (lot, consignees) in shipped {
-            let suppliers = suppliers_of(snapshot, &pending, lot)?;
+            let suppliers = if snapshot.is_ours(lot) {
+                suppliers_of(snapshot, &pending, lot)?
+            } else {
+                let firms = senders.remove(lot).unwrap_or_default().into_iter();
+                firms.map(|who| firm_of(snapshot, who)).collect::<Result<Vec<_>>>()?
+            };
             for (consignee, shipments) in consignees {
                 if suppliers.is_empty() || !suppliers.contains(&firm_of(snapshot, consignee)?) {
                     continue;
@@ -276,9 +280,10 @@ impl Balance {
         }
         for ((lot, from, to), transfer) in transfers {
             let comes_back = self.comes_back(snapshot, &lot, from.as_ref(), &to);
+            let is_to_supplier = to_suppliers.contains(&(lot.clone(), to.clone()));
             let goes_back = match &from {
                 Some(from) => self.goes_back(snapshot, from, &to),
-                None => to_suppliers.contains(&(lot.clone(), to.clone())),
+                None => is_to_supplier,
             };
             let Some(source) = self.account(&lot, from.as_ref()) else {
                 if snapshot.is_ours(&lot) {
@@ -287,7 +292,7 @@ impl Balance {
                 continue;
             };
             // What a customer returned and then gets again is sold anew.
-            let goes_back = goes_back && !source.is_return;
+            let goes_back = if source.is_return { is_to_supplier } else { goes_back };
             match comes_back || goes_back {
                 true => source.returned = source.returned.saturating_add(transfer.amount),
                 false => source.passed_on = source.passed_on.saturating_add(transfer.amount),

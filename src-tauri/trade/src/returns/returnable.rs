@@ -10,15 +10,17 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::articles::stock_product;
 use goods::supply_chain::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::stock::on_hand;
 use goods::supply_chain::{inbound, receipts};
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
 
 pub(super) fn load_purchase(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
     let view = load_order(workspace, order)?;
@@ -65,26 +67,64 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     let rejected = withheld.rejected.min(held);
     let product = lot.links.iter().find(|link| link.type_name() == "product");
     let product = product.map(|product| stock_product(pending, delivery, &stock.lot, product));
+    let awaits_delivery = match &stock.received_in {
+        Some(shipment) => !is_with_us(pending, shipment)?,
+        None => false,
+    };
     Ok(Some(PurchasedStock {
         delivery: delivery.clone(),
         number: carton_number(pending, &stock.lot)?,
         article: product.transpose()?.as_ref().map(number_of).unwrap_or_default(),
         rejected: Quantity::from_millionths(rejected, lot.unit),
         accepted: Quantity::from_millionths(held - rejected, lot.unit),
-        awaits_delivery: stock.received_in.is_some() && !is_with_us(pending, delivery)?,
+        awaits_delivery,
         counted_short: is_counted_short.then_some(true),
         lot: stock.lot,
         received_in: stock.received_in,
     }))
 }
 
+/// Whether a shipment has brought back goods of a lot that we had sent out.
+fn is_customer_return(pending: &PendingView<'_>, lot: &Subject, shipment: &Subject) -> Result<bool> {
+    let us = pending.workspace.party();
+    if lot.owner() == Some(us) {
+        return Ok(true);
+    }
+    let view = shipment_view(pending, shipment)?;
+    for content in view.packages.iter().flat_map(|package| &package.contents) {
+        if content.subject == *lot
+            && let Some(source) = &content.received_in
+            && let Some(State::Shipment(sent)) = pending.try_state(source)?.as_deref()
+            && sent.consignor == PartyRef::Party(us)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// What is left of each delivery, then what customers have returned of its lots.
 pub(super) fn held_goods(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<PurchasedStock>> {
     let subject = parse_subject(&order.subject)?;
     let mut found = Vec::new();
+    let mut deliveries = BTreeMap::<Subject, Subject>::new();
+    let mut delivered = BTreeSet::<Stock>::new();
     for tracked in &order.shipments {
         let delivery = parse_subject(&tracked.subject)?;
         for stock in stocks_of(pending, &subject, &delivery)? {
+            deliveries.insert(stock.lot.clone(), delivery.clone());
+            delivered.insert(stock.clone());
             found.extend(describe(pending, &delivery, stock)?);
+        }
+    }
+    for held in on_hand(pending.workspace, deliveries.keys())? {
+        let stock = Stock::new(&held.lot, held.received_in.as_ref());
+        if !delivered.contains(&stock)
+            && let Some(shipment) = &held.received_in
+            && let Some(delivery) = deliveries.get(&held.lot)
+            && is_customer_return(pending, &held.lot, shipment)?
+        {
+            found.extend(describe(pending, delivery, stock)?);
         }
     }
     Ok(found)

@@ -10,10 +10,10 @@ use goods::supply_chain::late_entries::missed_since;
 use goods::supply_chain::receipts;
 use goods::supply_chain::rejected::{self, Disposal};
 use ledger::Subject;
-use systems::RuleSet;
 use systems::logistics::records::Content;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::view::OrderView;
+use systems::{RuleSet, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
@@ -143,6 +143,13 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Leaving]) -> Resul
         is_early |= received.iter().map(|receipt| booking_day(&receipt.at)).min() > Some(day);
         // The lot may have been made in the course of that day.
         at.time = at.time.max(lot_state(workspace, &one.stock.lot)?.at);
+        // What a customer has returned cannot leave before it came back.
+        if let Some(source) = &one.stock.received_in
+            && *source != one.delivery
+            && let Some(State::Shipment(state)) = workspace.pending_state(source)?.as_deref()
+        {
+            at.time = state.last.map_or(at.time, |last| last.max(at.time));
+        }
     }
     if is_early || day > today || booking_day(&at) > day {
         return Err(ErrorCode::StockReturnDay.at("day").with("value", day));

@@ -19,7 +19,7 @@ pub struct SupplierReturnable {
 pub struct PurchasedStock {
     #[ts(type = "string")]
     pub lot: Subject,
-    /// The delivery, if the lot was packed in it.
+    /// The delivery, if the lot was packed in it, or the shipment in which a customer has returned it.
     #[ts(type = "string | null")]
     pub received_in: Option<Subject>,
     /// The shipment that brought it.

@@ -18442,7 +18442,7 @@ outdated: PassportChange | null, };
 
 export type PurchasedStock = { lot: string, 
 /**
- * The delivery, if the lot was packed in it.
+ * The delivery, if the lot was packed in it, or the shipment in which a customer has returned it.
  */
 received_in: string | null, 
 /**

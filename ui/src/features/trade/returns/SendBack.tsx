@@ -16,7 +16,9 @@ type Part = "rejected" | "accepted";
 /** What the user has typed, by `keyOf`. */
 type Typed = Record<string, string>;
 
-const keyOf = (stock: PurchasedStock, part: Part) => `${stock.delivery} ${stock.lot} ${part}`;
+/** The supplier's delivery, or a customer's return. */
+const shipmentOf = (stock: PurchasedStock) => stock.received_in ?? stock.delivery;
+const keyOf = (stock: PurchasedStock, part: Part) => `${shipmentOf(stock)} ${stock.lot} ${part}`;
 
 function textOf(typed: Typed, stock: PurchasedStock, part: Part): string {
   const isProposed = part === "rejected" && !stock.awaits_delivery;
@@ -38,16 +40,17 @@ function PartInput(props: { stock: PurchasedStock; part: Part; typed: Typed; set
     parseAmount(text) === "ambiguous"
       ? t("errors.ambiguous-number", ambiguousNumberError(text).values)
       : !quantityOf(typed, stock, part) && t("errors.not-a-number");
-  const held = t(`send-back.${part}`, { quantity: f.quantity(stock[part]) });
+  const name = shipmentOf(stock) === stock.delivery ? part : "returned";
+  const held = t(`send-back.${name}`, { quantity: f.quantity(stock[part]) });
   return (
     <TextInput
       inputMode="decimal"
-      label={joinParts(stock.article, `${t("types.lot")} ${stock.number}`, shortId(stock.delivery), held)}
+      label={joinParts(stock.article, `${t("types.lot")} ${stock.number}`, shortId(shipmentOf(stock)), held)}
       disabled={stock.awaits_delivery}
       value={text}
       error={error}
       onChange={(event) => props.set({ ...typed, [keyOf(stock, part)]: event.currentTarget.value })}
-      data-testid={`send-back-${part}-${stock.number}`}
+      data-testid={`send-back-${name}-${stock.number}`}
     />
   );
 }
