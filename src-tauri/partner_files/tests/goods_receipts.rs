@@ -264,6 +264,21 @@ fn a_shipped_lot_gets_another_number_day_and_expiry_date_but_not_less_than_has_l
 }
 
 #[test]
+fn too_small_a_receipt_of_a_counted_lot_is_refused_with_its_packing() {
+    let purchase = Purchase::typed();
+    let buyer = &purchase.buyer;
+    purchase.receive(&[("YA", 60, 0)]);
+    ship(buyer, "OUT", &partner(buyer, "C", "Shop", "DE"), &[("YA", 50)]);
+    let lines = json!([{ "lot": buyer.subject("lot", "YA"), "quantity": pieces(8) }]);
+    purchase.submit(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
+    let error = buyer.app().call(purchase.request(&[("YA", 40, 0)])).unwrap_err();
+    assert_eq!(error["code"], "purchase.used");
+    assert_eq!(error["values"]["value"], "YA");
+    assert_eq!(error["values"]["expected"], "50 H87");
+    assert_eq!(error["values"]["blocker_number"], "OUT");
+}
+
+#[test]
 fn bad_lines_are_refused_at_their_field() {
     let purchase = Purchase::by_file();
     let refusal = |lots: &[_]| purchase.refusal(purchase.request(lots));

@@ -8,7 +8,7 @@ use super::entry::{Entry, Line};
 use super::purchase::{Amounts, Article};
 use super::types::LotSource;
 use crate::packing::query::catalogue::lot_origin;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::corrections::{redate_lot, restate_lot};
 use goods::supply_chain::counts::{Stock, lot_state};
 use goods::supply_chain::expiry;
@@ -18,6 +18,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::goods::{EventTime, Quantity};
+use systems::shared::stock::uses;
 use systems::supply_chain::records::LotMade;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -25,7 +26,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::correction::{Correction, Step};
 
 struct Booking<'a> {
     workspace: &'a Workspace,
@@ -103,7 +104,13 @@ impl Booking<'_> {
         let quantity = Quantity::from_millionths(received.millionths_in(state.unit), state.unit);
         // What was corrected on the lot's own page stays, unless the receipt changes it too.
         let origin = self.entry.origin.clone().filter(|_| self.entry.origin != before.origin);
-        restate_lot(workspace, self.plan, lot, Some(quantity), origin)?;
+        if let Err(error) = restate_lot(workspace, self.plan, lot, Some(quantity), origin) {
+            // The rule that refuses too small a quantity does not name the lot.
+            let Some(gone) = error.values.get("gone").cloned() else {
+                return Err(error);
+            };
+            return Err(used_refusal(workspace, &Stock::new(lot, None), &line.number, &gone)?);
+        }
         let made = self.entry.made.as_ref().unwrap_or(self.at);
         if Some(made) != before.made.as_ref().or_else(|| self.delivery.arrived()) {
             redate_lot(workspace, self.plan, lot, made.clone())?;
@@ -176,6 +183,24 @@ impl Booking<'_> {
         }
         Ok(())
     }
+}
+
+/// The refusal to accept less than the quantity `used`. It names the last record that took from the stock.
+pub(super) fn used_refusal(workspace: &Workspace, stock: &Stock, number: &str, used: &str) -> Result<UserError> {
+    let error = ErrorCode::PurchaseUsed
+        .at("lines")
+        .with("value", number)
+        .with("expected", used);
+    let history = PendingView::new(workspace).history(stock.received_in.as_ref().unwrap_or(&stock.lot))?;
+    for decoded in history.iter().rev() {
+        let takes_from_stock = uses(&decoded.payload)
+            .iter()
+            .any(|taken| Stock::new(taken.goods, taken.received_in) == *stock);
+        if takes_from_stock && matches!(decoded.payload, Payload::Packed(_) | Payload::Processed(_)) {
+            return Step::read(workspace, &decoded.stored.record.id())?.in_the_way(workspace, error);
+        }
+    }
+    Ok(error)
 }
 
 pub(super) fn void(workspace: &Workspace, plan: &mut Correction, lot: &Subject) -> Result<()> {

@@ -44,19 +44,23 @@ pub(super) fn find_overdrawn(
             continue;
         }
         let mut used = 0_i64;
+        let mut first_stock = None;
         for lot in delivery.lots_of(article).filter(|lot| lot.number == before.number) {
             let Some(stock) = &lot.stock else { continue };
             // A count says what is there, whatever the receipt says.
             if warnings::is_counted(&pending, stock)? {
                 continue 'lots;
             }
+            first_stock = first_stock.or(Some(stock));
             let unit = lot_state(workspace, &stock.lot)?.unit;
             let usable = Quantity::from_millionths(receipts::usable(&pending, stock)?, unit);
             used += lot.booked() - usable.millionths_in(article.unit);
         }
-        if used > after.accepted() {
-            let error = ErrorCode::PurchaseUsed.at("lines").with("value", &before.number);
-            return Ok(Some(error.with("expected", article.quantity(used))));
+        if used > after.accepted()
+            && let Some(stock) = first_stock
+        {
+            let used = article.quantity(used).to_string();
+            return lots::used_refusal(workspace, stock, &before.number, &used).map(Some);
         }
     }
     Ok(None)
