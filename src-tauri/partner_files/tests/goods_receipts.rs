@@ -203,6 +203,13 @@ fn a_members_goods_are_usable_before_their_delivery() {
     let (purchase, _seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));
     purchase.receive_and_correct();
     assert_eq!(purchase.receipts()[0]["status"], "booked");
+
+    // In an alliance another product needs another lot, which would release the rejected piece.
+    purchase.receive(&[("YA", 50, 0), ("YD", 7, 1)]);
+    let details = json!({ "product": product(&purchase.buyer, "POT", "Pot") });
+    let lot = purchase.buyer.subject("lot", "YD");
+    let correction = json!({ "call": "review-lot-correction", "lot": lot, "details": details });
+    assert_eq!(purchase.refusal(correction)[0], "stock.withheld");
 }
 
 #[test]

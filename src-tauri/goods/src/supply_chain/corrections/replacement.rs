@@ -4,14 +4,16 @@ use super::details::{blank, current_making};
 use super::{add, goods_of};
 use crate::history;
 use crate::publications::Publication as _;
-use crate::supply_chain::counts::lot_state;
+use crate::supply_chain::counts::{Stock, lot_state};
 use crate::supply_chain::lot_identity::{self, LotNumber, all_numbers, carton_number};
+use crate::supply_chain::receipts;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::Quantity;
 use systems::shared::reservation::expand;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, Corrected, Recalled};
@@ -104,6 +106,20 @@ fn enter_again(workspace: &Workspace, correction: &mut Correction, step: &Step, 
     }
 }
 
+/// A goods receipt does not name a lot's successor, in which missing and rejected goods would become usable.
+fn check_nothing_withheld(workspace: &Workspace, lot: &Subject) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let withheld = receipts::withheld(&pending, &Stock::new(lot, None))?.total();
+    if withheld == 0 {
+        return Ok(());
+    }
+    let state = lot_state(workspace, lot)?;
+    let usable = Quantity::from_millionths((state.left - withheld).max(0), state.unit);
+    Err(ErrorCode::StockWithheld
+        .with("value", carton_number(&pending, lot)?)
+        .with("left", usable))
+}
+
 /// Enters again what rested on replaced goods, apart from counts, and returns the new numbers.
 pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Result<Successors> {
     let Some(target) = replaced(workspace, correction)? else {
@@ -122,6 +138,9 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
         new.iter().filter(|goods| !old.contains(goods)),
     );
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
+    for lot in successors.keys().filter(|goods| goods.type_name() == "lot") {
+        Correction::before(|| check_nothing_withheld(workspace, lot))?;
+    }
     let (voided, mut entered) = (correction.voided.clone(), 0_u32);
     for step in voided.iter().rev() {
         let is_use = match &step.payload {
