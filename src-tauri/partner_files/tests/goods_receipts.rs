@@ -286,6 +286,23 @@ fn too_small_a_receipt_of_a_counted_lot_is_refused_with_its_packing() {
 }
 
 #[test]
+fn the_review_of_a_further_delivery_names_the_shortage_and_the_whole_lot() {
+    let purchase = Purchase::typed();
+    purchase.receive(&[("YA", 60, 0)]);
+    let mut further = purchase.request(&[("YA", 25, 0)]);
+    further["input"]["shipment"].take();
+    let review = purchase.buyer.call(further);
+    let effects = review["correction"].as_array().unwrap();
+    let figure = |code: &str, name: &str| {
+        let effect = effects.iter().find(|effect| effect["code"] == code).unwrap();
+        effect["names"][name]["en"].clone()
+    };
+    assert_eq!(figure("consequence.purchase-short", "after"), "15 pcs");
+    assert_eq!(figure("consequence.stock-changes", "before"), "60 pcs");
+    assert_eq!(figure("consequence.stock-changes", "after"), "85 pcs");
+}
+
+#[test]
 fn bad_lines_are_refused_at_their_field() {
     let purchase = Purchase::by_file();
     let refusal = |lots: &[_]| purchase.refusal(purchase.request(lots));

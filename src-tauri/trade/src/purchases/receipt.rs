@@ -149,6 +149,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Correction> 
         find_overdrawn(workspace, &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
     }
     entry.has_made_shipment |= known.is_none();
+    warnings::explain_shortages(&mut plan, &delivery, &entry);
     warnings::explain_doubts(&mut plan, &delivery, &entry);
     if entry.at.as_ref() != delivery.arrived() {
         clear_dates(workspace, &mut plan, &delivery, &mut entry)?;

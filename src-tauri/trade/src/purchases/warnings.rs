@@ -9,6 +9,7 @@ use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
 use base::error::{ErrorCode, Result};
 use formats::table::join_names;
 use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::corrections::quantity_text;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::receipts::versions;
@@ -146,6 +147,25 @@ fn repeated<'a>(
         is_same_day
             && (purchase.articles.iter()).all(|article| purchase.counted(other, article) == Some(found(article)))
     })
+}
+
+/// Says what the purchase still lacks of each product that an entry counts.
+pub(super) fn explain_shortages(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+    for article in &delivery.purchase.articles {
+        let found = total(&entry.lines, article);
+        let before = delivery
+            .purchase
+            .counted(&delivery.shipment, article)
+            .unwrap_or_default();
+        let open = article
+            .ordered
+            .saturating_sub(article.counted.minus(before).plus(found).accepted());
+        if found.received > 0 && open > 0 {
+            let quantity = quantity_text(&article.quantity(open));
+            let effect = effect_message("consequence.purchase-short", [("after", quantity)]);
+            plan.explain(effect.with_value("products", number_of(&article.our_product)));
+        }
+    }
 }
 
 /// Warns of a receipt that repeats another, or has more or other goods than were expected.

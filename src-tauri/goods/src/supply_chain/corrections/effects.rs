@@ -3,11 +3,14 @@
 use super::goods_of;
 use crate::supply_chain::counts::{Stock, lot_state};
 use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::shelves::{self, Shelf};
+use crate::supply_chain::stock::product_of;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use systems::shared::goods::{LocalText, Quantity};
+use systems::shared::goods::{LocalText, Quantity, Unit};
 use systems::shared::places::country_name;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Corrected;
@@ -17,13 +20,15 @@ use workspace::query::days::day_of_event;
 use workspace::query::names::display_name;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
+use workspace::read_model;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
 /// Stocks that a review names.
 const MAX_STOCKS: usize = 20;
 
-pub(in crate::supply_chain) fn quantity_text(quantity: &Quantity) -> LocalText {
+/// A quantity with the name of its unit, for a sentence of a review.
+pub fn quantity_text(quantity: &Quantity) -> LocalText {
     let written = quantity.to_string();
     let (digits, unit) = written.split_once(' ').unwrap_or_default();
     let text = |language, point: &str| {
@@ -37,25 +42,27 @@ pub(in crate::supply_chain) fn quantity_text(quantity: &Quantity) -> LocalText {
     }
 }
 
-fn stock_change(workspace: &Workspace, stock: &Stock) -> Result<SigningEffect> {
-    let on_hand = || -> Result<Quantity> {
-        Ok(Quantity::from_millionths(
-            stock.total(workspace)?,
-            lot_state(workspace, &stock.lot)?.unit,
-        ))
-    };
-    let state = lot_state(workspace, &stock.lot)?;
-    let before = match Correction::before(on_hand) {
-        Err(error) if error.code == ErrorCode::UnknownSubject || error.code == ErrorCode::StockNotHeld => {
-            Quantity::from_millionths(0, state.unit)
+/// What is usable of some stocks. A correction may make a lot, or take back the shipment that brought it.
+fn total(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<i64> {
+    let mut sum = 0_i64;
+    for stock in stocks {
+        match stock.total(workspace) {
+            Err(error) if error.code == ErrorCode::UnknownSubject || error.code == ErrorCode::StockNotHeld => {}
+            amount => sum = sum.saturating_add(amount?),
         }
-        before => before?,
+    }
+    Ok(sum)
+}
+
+/// The sentence about stocks that bear the number of `lot`.
+fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) -> Result<SigningEffect> {
+    let state = lot_state(workspace, lot)?;
+    let former_unit = match Correction::before(|| lot_state(workspace, lot)) {
+        Err(error) if error.code == ErrorCode::UnknownSubject || error.code == ErrorCode::StockNotHeld => state.unit,
+        former => former?.unit,
     };
-    let after = match on_hand() {
-        // The correction also takes back the shipment that brought the stock.
-        Err(error) if error.code == ErrorCode::StockNotHeld => Quantity::from_millionths(0, state.unit),
-        after => after?,
-    };
+    let before = Quantity::from_millionths(Correction::before(|| total(workspace, stocks))?, former_unit);
+    let after = Quantity::from_millionths(total(workspace, stocks)?, state.unit);
     let code = match state.found_with {
         _ if state.void => "consequence.stock-void",
         Some(_) if before.value == 0 && state.is_untouched() => "consequence.stock-surplus",
@@ -66,7 +73,46 @@ fn stock_change(workspace: &Workspace, stock: &Stock) -> Result<SigningEffect> {
         code,
         [("before", quantity_text(&before)), ("after", quantity_text(&after))],
     );
-    Ok(effect.with_value("lot", carton_number(&PendingView::new(workspace), &stock.lot)?))
+    Ok(effect.with_value("lot", carton_number(&PendingView::new(workspace), lot)?))
+}
+
+/// One sentence for each lot number, with the sum of all its deliveries. Void and surplus lots have their own.
+fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<SigningEffect>> {
+    if stocks.is_empty() {
+        return Ok(Vec::new());
+    }
+    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let pending = PendingView::new(workspace);
+    let mut apart = Vec::new();
+    let mut by_product = BTreeMap::<Subject, BTreeMap<(String, Unit), BTreeSet<Stock>>>::new();
+    for stock in stocks.iter().take(MAX_STOCKS) {
+        let state = lot_state(workspace, &stock.lot)?;
+        let product = match stock.received_in {
+            Some(_) => shelves::product_of(model, stock)?,
+            None => product_of(&state).cloned(),
+        };
+        let Some(product) = product.filter(|_| !state.void && state.found_with.is_none()) else {
+            apart.push(stock_change(workspace, &stock.lot, &BTreeSet::from([stock.clone()]))?);
+            continue;
+        };
+        let key = (carton_number(&pending, &stock.lot)?, state.unit);
+        let by_number = by_product.entry(product).or_default();
+        by_number.entry(key).or_default().insert(stock.clone());
+    }
+    let mut effects = Vec::new();
+    for (product, by_number) in by_product {
+        let balances = shelves::balances(model, &product, None)?;
+        let held: Vec<Shelf> = Correction::before(|| shelves::group(&PendingView::new(workspace), balances))?;
+        for ((number, unit), mut same) in by_number {
+            let lot = same.first().ok_or(ErrorCode::BadRecord)?.lot.clone();
+            if let Some(shelf) = held.iter().find(|shelf| shelf.number == number && shelf.unit == unit) {
+                same.extend(shelf.on_hand.iter().cloned());
+            }
+            effects.push(stock_change(workspace, &lot, &same)?);
+        }
+    }
+    effects.extend(apart);
+    Ok(effects)
 }
 
 fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<SigningEffect>> {
@@ -211,9 +257,7 @@ pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<
             ));
         }
     }
-    for stock in stocks.iter().take(MAX_STOCKS) {
-        effects.push(stock_change(workspace, stock)?);
-    }
+    effects.extend(stock_changes(workspace, &stocks)?);
     if stocks.len() > MAX_STOCKS {
         effects.push(effect_message("consequence.stock-more", []).with_value("n", stocks.len() - MAX_STOCKS));
     }

@@ -10,7 +10,7 @@ mod later_counts;
 mod replacement;
 
 pub use details::{redate_lot, restate_lot};
-pub(super) use effects::quantity_text;
+pub use effects::quantity_text;
 
 use super::counts::{Stock, lot_state};
 use crate::history;
