@@ -32,6 +32,16 @@ export function useLocate(places: ReadonlyArray<Place | undefined>): (place: Pla
 export const useTimeZone = (place: Place | undefined): string | undefined =>
   useLocate([place])(place).zone ?? undefined;
 
+const ENGLISH_COUNTRIES = new Intl.DisplayNames("en", { type: "region" });
+
+/** Whether a place states only a country, as the start of a delivery that nobody has entered does. */
+export const isWholeCountry = ({ name, country, locode }: Place): boolean =>
+  !locode && /^[A-Z]{2}$/.test(country ?? "") && name === ENGLISH_COUNTRIES.of(country ?? "");
+
+/** The zone in which an event is shown. With only a country for its place, it keeps the zone in which it was entered. */
+export const useEventZone = (place: Place | undefined): string | undefined =>
+  useTimeZone(place && isWholeCountry(place) ? undefined : place);
+
 /** The place whose time zone applies to a time member of a record or form, chosen by the member's name. */
 export function placeOfTime(name: string, siblings: object | undefined): Place | undefined {
   const body = (siblings ?? {}) as { [key in "from" | "to" | "place"]?: Place } & { legs?: object[] };
@@ -50,6 +60,6 @@ export function placeOfTime(name: string, siblings: object | undefined): Place |
 export function LocalTime(props: { time: string | EventTime; place: Place | undefined; fullDate?: boolean }) {
   const { time, place, fullDate } = props;
   const f = useFormats();
-  const zone = useTimeZone(place);
+  const zone = useEventZone(place);
   return <>{typeof time === "string" ? f.zoned(time, zone, fullDate) : f.when(time, zone, fullDate)}</>;
 }

@@ -8,6 +8,7 @@ import { billingValue } from "./billing/privateValues";
 import { CreditReportView, isCreditReport } from "./CreditReport";
 import { type PricedOrderLine, pricedLines } from "./form/prices";
 import { useLocale } from "./format";
+import { readableDetails } from "./goodsDetails";
 import { type Body, bodyOf, kindOf } from "./payload";
 import { FormsContext, MemberValue, RecordLink, SubjectLink, type SubjectNames } from "./RecordBody";
 import { CalculationTable, useCalculation } from "./sales/CalculationTable";
@@ -137,7 +138,8 @@ function PrivateFieldValue({
     return <Digits>{name === "weight" ? `${digits} kg` : digits}</Digits>;
   }
   const field = form?.private?.find((one) => one.path === name);
-  return <MemberValue name={name} value={value as JsonValue} names={names} kind={kind} field={field} parent={body} />;
+  const shown = readableDetails(name, value, names) as JsonValue;
+  return <MemberValue name={name} value={shown} names={names} kind={kind} field={field} parent={body} />;
 }
 
 /** Lists private fields with their labels. */

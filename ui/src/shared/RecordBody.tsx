@@ -22,7 +22,7 @@ import { cartonMembers } from "./cartonNumbers";
 import { noteText } from "./findings";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
-import { LocalTime, placeOfTime } from "./LocalTime";
+import { isWholeCountry, LocalTime, placeOfTime } from "./LocalTime";
 import { useFirm } from "./partySearch";
 import { type Body, bodyOf, kindName, kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
@@ -95,6 +95,7 @@ const isSubject = (text: string) => /^[a-z]+:did:key:/.test(text) || text.starts
 const listSeparator = (f: Formats) => (f.language === "zh" ? "，" : ", ");
 
 function PlaceText({ place, f }: { place: Place; f: Formats }) {
+  if (place.country && isWholeCountry(place)) return <>{f.country(place.country)}</>;
   const country = place.country ? listSeparator(f) + f.country(place.country) : "";
   return <>{`${f.place(place)}${country}`}</>;
 }
@@ -372,6 +373,13 @@ function MemberList(props: {
   );
 }
 
+/** The day that a publication gives a lot as its expiry date. */
+function expiryMembers(payload: Payload, f: Formats): Body {
+  if (payload.kind !== "supply-chain.published.1" || payload.body.topic !== "expiry") return {};
+  const { day } = (payload.body.value ?? {}) as { day?: unknown };
+  return { expires: typeof day === "string" && !Number.isNaN(Date.parse(day)) ? f.date(day) : [] };
+}
+
 export function RecordBody(props: {
   payload: Payload;
   names: SubjectNames;
@@ -382,6 +390,7 @@ export function RecordBody(props: {
 }) {
   const kind = kindOf(props.payload);
   const form = useContext(FormsContext).find((f) => f.kind === kind);
+  const formats = useFormats();
   const { above } = props;
   // Only the rules need the codes that an amendment releases.
   const without = [
@@ -397,7 +406,11 @@ export function RecordBody(props: {
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
     ...(kind === "credit.loan-updated" ? ["step"] : []),
   ];
-  const fullBody = { ...bodyOf(props.payload), ...cartonMembers(props.payload, props.names) };
+  const fullBody = {
+    ...bodyOf(props.payload),
+    ...cartonMembers(props.payload, props.names),
+    ...expiryMembers(props.payload, formats),
+  };
   const rest = Object.entries(fullBody).filter(
     ([name, value]) => !without.includes(name) && (!above || value !== above),
   );

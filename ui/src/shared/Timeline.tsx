@@ -10,7 +10,7 @@ import { CorrectEntry } from "./correction/CorrectButton";
 import { SubjectConflicts } from "./EditConflict";
 import { noteText } from "./findings";
 import { joinParts, shortId, type useFormats, useLocale } from "./format";
-import { placeOfTime, useTimeZone } from "./LocalTime";
+import { placeOfTime, useEventZone } from "./LocalTime";
 import { NotesSection } from "./Notes";
 import { PrivateFields, totalPrice } from "./PrivateFields";
 import { bodyOf, kindName, kindOf, voidedPayload } from "./payload";
@@ -66,7 +66,7 @@ export function ClockGap(props: { entry: TimelineEntry }) {
 function EntryTime({ entry }: { entry: TimelineEntry }) {
   const { t, f } = useLocale();
   const body = bodyOf(entry.payload);
-  const [at, zone] = [body.at as EventTime | undefined, useTimeZone(placeOfTime("at", body))];
+  const [at, zone] = [body.at as EventTime | undefined, useEventZone(placeOfTime("at", body))];
   const happened = at?.time ?? entry.claimed;
   const local = at ? f.when(at, zone) : f.zoned(happened);
   // A day without a time reads the same in every zone.
