@@ -168,7 +168,7 @@ fn a_dated_count_leaves_later_movements_and_counts_right() {
     let mut book = calamine::Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
     let sheet = book.worksheet_range("Nach Charge").unwrap();
     let rows = Vec::from_iter(sheet.rows().map(|row| format!("{} {} {}", row[1], row[5], row[3])));
-    assert_eq!(rows, ["Artikelnummer Charge Vorhanden", "P-0 A 80"]);
+    assert_eq!(rows, ["Artikelnummer Charge Auf Lager", "P-0 A 80"]);
     let recalled = Vec::from_iter(sheet.rows().map(|row| row[10].to_string()));
     assert_eq!(recalled, ["Heute wegen Rückruf gesperrt", "0"]);
 }
