@@ -73,7 +73,10 @@ function DeliveryChoice({ page, detail }: { page: FormPageProps; detail: Detail 
   const order = detail.row.subject;
   const [start, setStart] = useState(() => startOf(page));
   const asked = useCall({ call: "goods-receipt-draft", order, shipment: start.shipment }, { fresh: true });
-  if (asked.data && asked.isFetchedAfterMount) {
+  // A refusal leaves the cached draft of an earlier delivery in `data`. A later one must not close the form.
+  const [hasAnswer, setHasAnswer] = useState(false);
+  if (!hasAnswer && asked.isFetchedAfterMount && asked.isSuccess) setHasAnswer(true);
+  if (asked.data && asked.isFetchedAfterMount && hasAnswer) {
     const choose = (shipment: string) => setStart({ shipment });
     return <ReceiptForm key={start.shipment} {...{ page, detail, start, choose }} latest={asked.data} />;
   }
