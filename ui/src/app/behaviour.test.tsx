@@ -192,7 +192,7 @@ describe("locked ledger", () => {
       },
     });
     expect(await screen.findByTestId("timeline")).toBeVisible();
-    expect(screen.getByTestId("export")).toBeEnabled();
+    expect(await screen.findByTestId("export")).toBeEnabled();
     expect(screen.queryByTestId("action-supply-chain.processed")).toBeNull();
     await user.click(screen.getByTestId("unlock-open"));
     await user.type(await screen.findByTestId("field-passphrase"), "wrong one");
