@@ -277,6 +277,7 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
             .first()
             .map(|first| changes.before(&first.count))
             .filter(|added| *added > 0)
+            && new_stock::may_include(workspace, &stock, added, &counts)?
         {
             affected.push(Affected {
                 stock,

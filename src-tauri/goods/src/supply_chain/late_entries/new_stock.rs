@@ -46,6 +46,22 @@ pub(super) fn counts_of(
     Ok(counts)
 }
 
+/// Whether these counts can have included a stock that had `booked` then. A small surplus of other lots is a miscount.
+pub(super) fn may_include(workspace: &Workspace, stock: &Stock, booked: i64, counts: &[StoredCount]) -> Result<bool> {
+    let pending = PendingView::new(workspace);
+    let number = carton_number(&pending, &stock.lot)?;
+    let unit = lot_state(workspace, &stock.lot)?.unit;
+    let mut surplus = 0_i64;
+    for stored in counts {
+        if carton_number(&pending, &stored.entry.lot)? == number {
+            return Ok(true);
+        }
+        let found = Quantity::from_millionths(stored.count.difference(), stored.entry.change.unit);
+        surplus = surplus.saturating_add(found.millionths_in(unit));
+    }
+    Ok(surplus >= booked / 2)
+}
+
 /// Moves what these counts found too much to a stock that had `booked` then. The rest of that was not there.
 pub(super) fn include(
     workspace: &Workspace,
