@@ -71,7 +71,7 @@ describe("keyboard focus", () => {
 
   it("stays in an open menu, which handles the keys", async () => {
     await openFirstRow(user);
-    screen.getByTestId("action-more").focus();
+    (await screen.findByTestId("action-more")).focus();
     await user.keyboard("{Enter}");
     const refused = await screen.findByRole("menuitem", { name: /This needs a newer rule set/ });
     await user.keyboard("{ArrowDown}");
