@@ -6,7 +6,7 @@ use super::forms::{date, order_input, packing_row, route, time};
 use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine};
 use crate::answers::{same, whole};
 use crate::clerk::{number, pieces, place};
-use crate::office::{Outcome, items};
+use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
 use test_support::poll;
 
@@ -19,6 +19,10 @@ impl Clerk {
     pub fn purchase_of(&self, delivery: usize, book: &Book) -> String {
         self.office
             .numbered("order", &format!("P{}", book.deliveries[delivery].purchase))
+    }
+
+    fn supplier_of(&self, delivery: usize, book: &Book) -> &Office {
+        &self.suppliers[&book.purchases[book.deliveries[delivery].purchase].channel]
     }
 
     fn is_member(channel: Channel, book: &Book) -> bool {
@@ -121,7 +125,7 @@ impl Clerk {
     }
 
     pub fn mail_delivery(&self, delivery: usize, book: &Book) -> Outcome {
-        let supplier = &self.suppliers[&book.purchases[book.deliveries[delivery].purchase].channel];
+        let supplier = self.supplier_of(delivery, book);
         let shipment = json!(supplier.numbered("shipment", &format!("D{delivery}")));
         supplier.mail(&shipment, IMPORTER, &self.office, &json!({})).map(drop)
     }
@@ -179,9 +183,29 @@ impl Clerk {
     pub fn void_receipt(&mut self, delivery: usize, book: &Book) -> Outcome {
         let order = self.purchase_of(delivery, book);
         let shipment = self.received.remove(&delivery);
+        let request = json!({ "call": "review-goods-receipt-void", "order": order, "shipment": shipment });
+        match self.office.sign(request.clone()) {
+            Err(refusal) if refusal.contains("shared.void-consent") => {
+                let receipt = self
+                    .office
+                    .call(json!({ "call": "goods-receipt-draft", "order": order, "shipment": shipment }))?;
+                self.get_consent(&receipt["record"], self.supplier_of(delivery, book))?;
+                poll(|| self.office.sign(request.clone()));
+                Ok(())
+            }
+            outcome => outcome.map(drop),
+        }
+    }
+
+    /// Asks a member to agree to the void of a record, which it does.
+    fn get_consent(&self, record: &Value, member: &Office) -> Outcome {
         self.office
-            .sign(json!({ "call": "review-goods-receipt-void", "order": order, "shipment": shipment }))
-            .map(drop)
+            .sign(json!({ "call": "review-void-request", "record": record, "reason": "entered by mistake" }))?;
+        poll(|| {
+            let needed = self.office.call(json!({ "call": "void-consents", "record": record }))?;
+            member.sign(json!({ "call": "review-void-answer", "request": needed[0]["asked"], "agreed": true }))
+        });
+        Ok(())
     }
 
     pub fn send_back(&self, delivery: usize, line: ReceiptLine, book: &Book) -> Outcome {
