@@ -59,7 +59,8 @@ pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String
         return Ok(Vec::new());
     };
     let contents = view.packages.iter().flat_map(|package| &package.contents);
-    let (packed, mut numbers) = (contents.map(|one| &one.subject).collect::<BTreeSet<_>>(), Vec::new());
+    let packed: BTreeSet<_> = contents.map(|one| &one.subject).collect();
+    let mut numbers = Vec::new();
     for lot in packed.into_iter().filter(|one| one.type_name() == "lot") {
         let links = if_here(Links::read(workspace, lot))?.unwrap_or_default();
         for theirs in links.by.values().filter_map(Link::carton_number) {

@@ -67,6 +67,13 @@ impl Dealer {
         self.receive_from(&self.supplier, "PAN", number, count)
     }
 
+    /// Enters a lot of pans in the form.
+    fn enter(&self, number: &str, count: i64) {
+        let lot = json!(self.making(number, "PAN", count, &self.supplier).0)["body"].take();
+        let form = json!({ "call": "review-lot", "lot": lot, "materials": [], "attached": [] });
+        sign_review(&self.firm, &self.firm.call(form));
+    }
+
     /// Returns the codes of the review's explanations.
     fn correct(&self, lot: &str, details: Value) -> Value {
         let review = self
@@ -394,4 +401,51 @@ fn reviews_home_and_the_stock_list_show_what_a_recall_covers_or_may_cover() {
         let review = firm.call(json!({ "call": "review", "payloads": [cargo] }));
         assert_eq!(warns(&review), is_uncertain);
     }
+}
+
+#[test]
+fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
+    let dealer = Dealer::new();
+    let firm = &dealer.firm;
+    dealer.enter("J-41", 100);
+    let recalled = firm.subject("lot", "J-41");
+    dealer.correct(&recalled, json!({ "number": "J-14" }));
+    let id = start(firm, json!({ "subjects": [recalled] }));
+    dealer.enter("J-41", 150);
+    dealer.enter("j-14", 50);
+    let shipment = plan(firm, "S-1", &dealer.hansa);
+    let pack = |count: &str, lot: Option<&str>| {
+        let mut input = firm.call(json!({ "call": "packing-draft", "subject": shipment }))["input"].take();
+        input["rows"] = json!([{ "product": firm.subject("product", "PAN"), "cartons": 1, "per_carton": count }]);
+        if let Some(lot) = lot {
+            input["rows"][0]["lot"] = json!(lot);
+        }
+        firm.call(json!({ "call": "packing-review", "input": input }))
+    };
+    let short = || column(&pack("200", None)["made"], "/quantity/value");
+    let is_asked = || {
+        firm.call(json!({ "call": "home" }))
+            .to_string()
+            .contains("recall-uncertain")
+    };
+    assert_eq!(short(), json!([200]));
+    assert!(pack("200", None).to_string().contains("stock-suspected-short"));
+    assert!(pack("50", Some("j-14")).to_string().contains("recall-may-cover"));
+
+    let answer = |stored: &str, excluded: bool| json!({ "call": "recall-exclude", "id": id, "lots": [firm.subject("lot", stored)], "excluded": excluded });
+    assert_eq!(call_error_code(firm.app(), answer("J-41", true)), "unknown-choice");
+    firm.call(answer("J-41/2", true));
+    assert_eq!(short(), json!([50]));
+    firm.call(answer("j-14", true));
+    assert_eq!(short(), json!([]));
+    assert!(!is_asked());
+
+    firm.call(answer("J-41/2", false));
+    let closing = json!({ "call": "recall-end", "id": id, "note": "Done", "withdrawn": false });
+    sign_review(firm, &firm.call(closing));
+    assert_eq!(short(), json!([150]));
+    assert!(is_asked());
+    let holdings = firm.call(page(&id))["holdings"].take();
+    assert_eq!(column(&holdings["gaps"], "/number"), json!(["J-41"]));
+    assert_eq!(column(&holdings["excluded"], "/number"), json!(["j-14"]));
 }

@@ -24,7 +24,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
-    recall-review recall-extend recall-progress recall-end recall-allow \
+    recall-review recall-extend recall-exclude recall-progress recall-end recall-allow \
     sighting-record serials-mark \
     loan-preview loan-review lending-limit-save \
     status-resolve \

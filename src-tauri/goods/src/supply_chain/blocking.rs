@@ -102,13 +102,42 @@ pub fn recalled_at<'a>(
     Ok(blocked)
 }
 
+/// Those of these goods that a recall asks about, or that are made from such. They are taken only if they are named.
+pub fn suspected_at<'a>(
+    workspace: &Workspace,
+    goods: impl IntoIterator<Item = &'a Subject>,
+    at: Time,
+) -> Result<BTreeSet<Subject>> {
+    let mut named = BTreeSet::new();
+    for system in workspace.systems {
+        named.extend(in_force(system.suspected_lots(workspace)?, at));
+    }
+    stemming_from(&PendingView::new(workspace), goods, &named)
+}
+
+/// Those of these goods that are recalled or suspected now.
+pub(super) fn blocked_now<'a>(
+    workspace: &Workspace,
+    goods: impl Iterator<Item = &'a Subject>,
+) -> Result<BTreeSet<Subject>> {
+    let goods: Vec<&Subject> = goods.collect();
+    let now = workspace.clock.now();
+    let mut blocked = recalled_at(workspace, goods.iter().copied(), now)?;
+    blocked.extend(suspected_at(workspace, goods, now)?);
+    Ok(blocked)
+}
+
+/// The goods whose recall applies to an event of this time.
+fn in_force(mut recalled: Vec<(Subject, Time)>, at: Time) -> impl Iterator<Item = Subject> {
+    recalled.retain(|(_, since)| at.plus_millis(HISTORY_MILLIS) > *since);
+    recalled.into_iter().map(|(goods, _)| goods)
+}
+
 /// The goods of suppliers' notices.
 fn under_notice(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
     let mut named = BTreeSet::new();
     for system in workspace.systems {
-        let mut recalled = system.recalled_by_suppliers(workspace)?;
-        recalled.retain(|(_, since)| at.plus_millis(HISTORY_MILLIS) > *since);
-        named.extend(recalled.into_iter().map(|(goods, _)| goods));
+        named.extend(in_force(system.recalled_by_suppliers(workspace)?, at));
     }
     Ok(named)
 }
@@ -126,7 +155,7 @@ fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>
 }
 
 /// Those of these goods that are among `named`, or made from them.
-pub fn stemming_from<'a>(
+fn stemming_from<'a>(
     pending: &PendingView<'_>,
     goods: impl IntoIterator<Item = &'a Subject>,
     named: &BTreeSet<Subject>,

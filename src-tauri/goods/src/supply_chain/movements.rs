@@ -217,7 +217,7 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     let pending = PendingView::new(workspace);
     let here = Totals::of(workspace, goods, &found)?;
     let held = found.iter().filter(|stock| stock.millionths > 0);
-    let recalled = blocking::recalled_at(workspace, held.map(|stock| &stock.lot), workspace.clock.now())?;
+    let recalled = blocking::blocked_now(workspace, held.map(|stock| &stock.lot))?;
     let matches = |number: String| number.to_lowercase().contains(&search);
     let mut listed = Vec::new();
     // What another firm has packed can be neither taken nor counted while it is in transit.

@@ -1,6 +1,6 @@
 //! Says which stocks an order, a parcel or a processing may take, and in which order.
 
-use super::blocking::recalled_at;
+use super::blocking::{recalled_at, suspected_at};
 use super::counts::{Stock, stock_model};
 use super::inbound::awaited_in;
 use super::{expiry, late_entries, receipts, stock};
@@ -24,6 +24,8 @@ pub enum Obstacle {
     FailedInspection,
     /// It expired on this day, and is taken only if it is named.
     Expired(NaiveDate),
+    /// It may hold recalled goods, and is taken only if it is named.
+    Suspected,
 }
 
 /// Sorts what is picked first to the front.
@@ -169,12 +171,16 @@ pub fn candidates(
         }
     }
     remove_recalled(workspace, &mut stocks, time)?;
+    let suspected = suspected_at(workspace, stocks.keys().map(|stock| &stock.lot), time)?;
     let pending = PendingView::new(workspace);
     let mut found = Vec::new();
     for (stock, booked) in stocks {
         let Some(mut one) = candidate(&pending, stock, booked, day)?.filter(|one| one.priority.made <= time) else {
             continue;
         };
+        if one.obstacle.is_none() && suspected.contains(&one.stock.lot) {
+            one.obstacle = Some(Obstacle::Suspected);
+        }
         if let Some(stored) = short_counts.get(&one.stock) {
             if late_entry::answer() == Some(true) {
                 let mut missed = one.clone();

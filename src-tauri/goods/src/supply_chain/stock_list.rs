@@ -1,6 +1,6 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
-use super::blocking::recalled_at;
+use super::blocking::blocked_now;
 use super::counts::{Stock, stock_model};
 use super::expiry;
 use super::shelves::{self, Shelf};
@@ -170,7 +170,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
     let total = saturating_u32(by_product.len() as u64);
     let pending = PendingView::new(workspace);
     let listed = by_product.values().skip(offset).take(limit).flatten();
-    let recalled = recalled_at(workspace, listed.map(|balance| &balance.lot), workspace.clock.now())?;
+    let recalled = blocked_now(workspace, listed.map(|balance| &balance.lot))?;
     let mut products = Vec::new();
     for ((number, product), balances) in by_product.into_iter().skip(offset).take(limit) {
         let mut lots = Vec::new();

@@ -157,11 +157,13 @@ impl Plan {
         run: &Run<'_>,
         (product, needed): (&Subject, i64),
         origin: &str,
-        blocked: &BTreeSet<Subject>,
+        blocked: &BTreeSet<String>,
     ) -> ParcelShortage {
+        let suspected = self.stock.suspected(product);
         let obstacle = match self.catalogue.article(product) {
             Some(article) if article.is_recalled => Some("parcel-batch.short-recalled"),
             // A new number on the pick list would send the blocked goods out.
+            _ if !suspected.is_empty() => Some("parcel-batch.short-suspected"),
             _ if !blocked.is_empty() => Some("parcel-batch.short-blocked"),
             Some(_) if product.owner() == Some(run.workspace.party()) => None,
             _ => Some("parcel-batch.short-not-ours"),
@@ -171,7 +173,8 @@ impl Plan {
             ("product", &*number_of(product)),
             ("needed", &needed),
             ("free", &free),
-            ("lots", &listed(blocked)),
+            ("lots", &formats::table::join_names(blocked.iter().cloned())),
+            ("suspected", &formats::table::join_names(suspected.iter().cloned())),
             ("origin", origin),
         ];
         ParcelShortage {

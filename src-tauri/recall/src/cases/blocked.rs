@@ -2,7 +2,7 @@
 
 use super::mail::{self, Notice};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::lot_identity::same_lots;
+use goods::supply_chain::lot_identity::{LotIndex, Matches};
 use goods::supply_chain::recall_cases::{self, Case};
 use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::suppliers::foreign_key;
@@ -28,17 +28,21 @@ impl Details for Released {
 }
 
 /// The goods of a notice with their other deliveries, and the lots that may hold them.
-fn suspected(workspace: &Workspace, notice: &Notice) -> Result<BTreeSet<Subject>> {
-    Ok(&same_lots(workspace, &notice.goods)? | &notice.possible)
+fn reached(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
+    let mut matches = LotIndex::open(workspace)?.matches(&notice.goods)?;
+    matches.possible.extend(&notice.possible - &matches.same);
+    Ok(matches)
 }
 
-/// The goods of a notice that nobody has released.
-pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<BTreeSet<Subject>> {
-    let released = if_here(details::read::<Released>(
-        workspace,
-        &foreign_key(workspace, &notice.id)?,
-    ))?;
-    Ok(&suspected(workspace, notice)? - &released.flatten().unwrap_or_default().0)
+/// Those of them that nobody has released.
+pub(super) fn unreleased(workspace: &Workspace, notice: &Notice) -> Result<Matches> {
+    let stored = details::read::<Released>(workspace, &foreign_key(workspace, &notice.id)?);
+    let Released(released) = if_here(stored)?.flatten().unwrap_or_default();
+    let matches = reached(workspace, notice)?;
+    Ok(Matches {
+        same: &matches.same - &released,
+        possible: &matches.possible - &released,
+    })
 }
 
 /// Releases the goods of a notice that we have not passed on, or blocks them again.
@@ -49,14 +53,18 @@ pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Res
     let notice = mail::notices(workspace)?.into_iter().find(|notice| notice.id == id);
     let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
     let goods = if is_released {
-        suspected(workspace, &notice)?
+        reached(workspace, &notice)?
     } else {
-        BTreeSet::new()
+        Matches::default()
     };
-    if goods.iter().any(|one| one.owner() != Some(workspace.party())) {
+    if goods.same.iter().any(|one| one.owner() != Some(workspace.party())) {
         return Err(ErrorCode::RecallReleaseNotOurs.into());
     }
-    let change = details::change(workspace, &foreign_key(workspace, id)?, &Released(goods))?;
+    let change = details::change(
+        workspace,
+        &foreign_key(workspace, id)?,
+        &Released(&goods.same | &goods.possible),
+    )?;
     sign_changes(workspace, vec![change])
 }
 
@@ -77,7 +85,7 @@ impl BusinessSystem for SupplierRecalls {
                 .iter()
                 .rfind(|case| case.details.notice.as_ref() == Some(&notice.id));
             let goods = match case.map(Case::status) {
-                None => unreleased(workspace, &notice)?,
+                None => unreleased(workspace, &notice)?.same,
                 Some(RecallStatus::Withdrawn) => continue,
                 // Our own recall does not name what has come since.
                 Some(_) => notice.goods,

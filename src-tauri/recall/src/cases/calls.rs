@@ -60,6 +60,19 @@ calls!(
         super::extension::review(workspace, &id, subjects)
     }
 
+    /// Sign that lots which a recall asks about do not hold its goods, so that they are picked again.
+    fn recall_exclude(
+        workspace: &Workspace,
+        /// The id or number of the recall, or the id of a notice.
+        id: String,
+        /// Subjects of its gaps with the code `possibly-same-lot`.
+        lots: Vec<String>,
+        /// False takes that back.
+        excluded: bool,
+    ) -> Result<SignResult> {
+        super::suspects::exclude(workspace, &id, &lots, excluded)
+    }
+
     /// Our recalls and the notices to acknowledge, newest first.
     fn recall_cases(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
         page::list(workspace)

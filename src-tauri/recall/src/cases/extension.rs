@@ -1,7 +1,7 @@
 //! Extends a recall that has begun: to a lot that a person includes, and to a later delivery of a recalled lot.
 
 use super::types::RecallReview;
-use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled, warnings};
+use super::{GOODS_PER_RECORD, goods_to_name, holdings, mail, open_recalls, page, recalled, suspects, warnings};
 use crate::impact::impact;
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use base::convert::parse_subject;
@@ -10,7 +10,7 @@ use goods::publications::Publication as _;
 use goods::supply_chain::lot_identity::{LotIndex, LotNumber, carton_number};
 use goods::supply_chain::recall_cases::{self, Case};
 use goods::supply_chain::recall_types::RecallStatus;
-use ledger::{Hash, Subject};
+use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
@@ -92,10 +92,12 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> 
     // Their holders have yet to be told.
     case.details.closing = None;
     changes.push(recall_cases::change(workspace, &case.details)?);
+    let mut holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
+    suspects::apply_answers(workspace, suspects::answer_id(&case), &mut holdings)?;
     Ok(RecallReview {
         id: case.details.id,
         review: review_changes(workspace, changes)?,
-        holdings: holdings::without_serials(holdings::of_impact(workspace, impact)?),
+        holdings,
     })
 }
 
@@ -110,10 +112,14 @@ pub(super) fn identified_lots(workspace: &Workspace, correction: &Correction) ->
     lots.collect()
 }
 
-/// Recalls a further delivery of a recalled lot in the steps that enter it, and warns of lots that may be one.
+/// Recalls a further delivery of a recalled lot in the steps that enter it, and names the lots that may be one.
 pub struct LaterDeliveries;
 
 impl BusinessSystem for LaterDeliveries {
+    fn suspected_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+        suspects::all(workspace)
+    }
+
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         warnings::of_use(signing)
     }

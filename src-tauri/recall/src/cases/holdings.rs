@@ -143,6 +143,7 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
         lots: impact.lots,
         balances: impact.balances,
         gaps: impact.gaps,
+        excluded: Vec::new(),
         own: holding(workspace, own)?,
         customers,
         possible_holders: impact.possible_holders,

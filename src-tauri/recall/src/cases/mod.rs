@@ -14,6 +14,7 @@ pub mod mail;
 mod met;
 pub mod page;
 mod render;
+mod suspects;
 mod templates;
 pub mod types;
 pub mod untraced;
@@ -169,9 +170,12 @@ pub(crate) fn review(
         remedies: Vec::from_iter(terms.remedies.iter().copied().collect::<BTreeSet<_>>()),
         ..terms.clone()
     };
-    let holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
+    let mut holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
     match notice {
-        Some(id) => by_file::hide_supplier(workspace, id, &holdings, &mut terms)?,
+        Some(id) => {
+            suspects::apply_answers(workspace, id, &mut holdings)?;
+            by_file::hide_supplier(workspace, id, &holdings, &mut terms)?;
+        }
         None => refuse_repeat(workspace, &scope, &terms)?,
     }
     // A dealer has no goods of its own to name, and its texts must meet the same rules.

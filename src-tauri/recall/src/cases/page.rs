@@ -2,7 +2,7 @@
 
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
-use super::{customers, extension, file_answers, holdings, warnings};
+use super::{customers, extension, file_answers, holdings, suspects, warnings};
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use crate::impact::{impact, impact_keeping_apart};
 use base::convert::saturating_u32;
@@ -19,14 +19,13 @@ use workspace::query::names;
 use workspace::query::parties::is_shop;
 
 fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
+    let blocked = super::blocked::unreleased(workspace, notice)?;
     Ok(RecallSupplier {
         name: names::display_name(workspace, &notice.from)?,
         as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
         partner: file_answers::addressee(workspace, notice)?.map(|partner| partner.to_string()),
-        released: super::blocked::unreleased(workspace, notice)?
-            .is_empty()
-            .then_some(true),
+        released: (blocked.same.is_empty() && blocked.possible.is_empty()).then_some(true),
         unlocated: notice.unlocated.iter().cloned().collect(),
     })
 }
@@ -41,6 +40,12 @@ pub(super) fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a No
 pub(super) fn scope_of(case: &Case, notices: &[Notice]) -> RecallScope {
     let scope = &case.details.scope;
     notice_of(case, notices).map_or_else(|| scope.clone(), |notice| notice_scope(notice, &scope.subjects))
+}
+
+/// The subjects of [`scope_of`].
+pub(super) fn named_goods(case: &Case, notices: &[Notice]) -> BTreeSet<Subject> {
+    let subjects = scope_of(case, notices).subjects;
+    subjects.iter().filter_map(|one| one.parse().ok()).collect()
 }
 
 /// The impact of a scope, with the lots that a notice may mean. If it has only such lots, the scope is empty.
@@ -168,6 +173,7 @@ pub(super) fn notice_scope(notice: &Notice, others: &[String]) -> RecallScope {
 pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallPage> {
     let details = &case.details;
     let mut holdings = trace(workspace, case, notices)?;
+    suspects::apply_answers(workspace, suspects::answer_id(case), &mut holdings)?;
     for holder in holdings.customers.iter_mut().chain([&mut holdings.own]) {
         let filed = file_answers::of(case, &holder.id);
         let reported = answers.of(workspace, &details.id, &holder.id)?.or(filed.as_ref());
@@ -190,9 +196,11 @@ pub fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
     let notice = notices.iter().find(|notice| notice.id == id);
     let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("id").with("value", id))?;
     let scope = notice_scope(notice, &[]);
+    let mut holdings = holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), &[])?)?;
+    suspects::apply_answers(workspace, id, &mut holdings)?;
     Ok(RecallPage {
         summary: notice_summary(workspace, notice)?,
-        holdings: holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), &[])?)?,
+        holdings,
         scope,
         closing: None,
     })

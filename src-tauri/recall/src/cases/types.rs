@@ -93,6 +93,10 @@ pub struct RecallHoldings {
     pub balances: Vec<RecallBalance>,
     /// Where the records leave doubt.
     pub gaps: Vec<ImpactGap>,
+    /// The gaps that a person has answered with "not the same lot".
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<ImpactGap>>", optional)]
+    pub excluded: Vec<ImpactGap>,
     /// What is with us.
     pub own: RecallHolding,
     /// Our direct customers, by name.

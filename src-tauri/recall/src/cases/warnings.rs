@@ -1,10 +1,10 @@
 //! Warns of goods that a recall covers or may cover: when they arrive, when they are used, and on Home.
 
 use super::mail::{self, Notice};
-use super::{extension, page};
+use super::{extension, page, suspects};
 use base::error::Result;
-use goods::supply_chain::lot_identity::{LotIndex, Matches, carton_number};
-use goods::supply_chain::recall_cases::{self, Case};
+use goods::supply_chain::lot_identity::{LotIndex, carton_number, same_lots};
+use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::suppliers::SupplierNotice;
 use goods::supply_chain::{blocking, receipts, supplier_recalls};
@@ -17,6 +17,7 @@ use workspace::hooks::home_types::Home;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::read_model;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
@@ -34,37 +35,13 @@ fn warnings(workspace: &Workspace, code: &str, lots: &BTreeSet<Subject>) -> Resu
     Ok(numbers.into_iter().map(warning).collect())
 }
 
-/// Our open recalls, each with the lots that hold its goods or may.
-fn open_cases(workspace: &Workspace) -> Result<Vec<(Case, Matches)>> {
-    let mut cases = recall_cases::all(workspace)?;
-    cases.retain(|case| case.status() == RecallStatus::Open);
-    if cases.is_empty() {
-        return Ok(Vec::new());
-    }
-    let notices = mail::notices(workspace)?;
-    let mut index = LotIndex::open(workspace)?;
-    let mut found = Vec::new();
-    for case in cases {
-        let subjects = page::scope_of(&case, &notices).subjects;
-        let named: BTreeSet<Subject> = subjects.iter().filter_map(|one| one.parse().ok()).collect();
-        let mut matches = index.matches(&named)?;
-        if let Some(notice) = page::notice_of(&case, &notices) {
-            matches.possible.extend(&notice.possible - &matches.same);
-        }
-        found.push((case, matches));
-    }
-    Ok(found)
-}
-
-/// Of a record that packs, processes or dispatches lots which an open recall asks about.
+/// Of a record that packs, processes or dispatches lots which a recall asks about.
 pub(super) fn of_use(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
-    let Some((taken, _)) = blocking::taken_goods(signing)? else {
+    let Some((taken, at)) = blocking::taken_goods(signing)? else {
         return Ok(Vec::new());
     };
-    let cases = open_cases(workspace)?.into_iter();
-    let possible: BTreeSet<Subject> = cases.flat_map(|(_, matches)| matches.possible).collect();
-    let lots = blocking::stemming_from(&PendingView::new(workspace), &taken, &possible)?;
+    let lots = blocking::suspected_at(workspace, &taken, at)?;
     warnings(workspace, MAY_COVER, &lots)
 }
 
@@ -94,12 +71,15 @@ pub(super) fn of_arrival(workspace: &Workspace, correction: &Correction) -> Resu
         case.is_some_and(|case| case.status() != RecallStatus::Open)
     };
     let mut notices: Vec<Notice> = mail::notices(workspace)?;
+    let mut named = BTreeSet::new();
+    for case in cases.iter().filter(|case| case.status() == RecallStatus::Open) {
+        named.extend(same_lots(workspace, &page::named_goods(case, &notices))?);
+    }
     notices.retain(|notice| notice.status != RecallStatus::Withdrawn && !has_ended(&notice.id));
     // These include the notices of lots of which nothing has arrived before.
     let mut filed = SupplierNotice::all(workspace)?;
     filed.retain(|notice| notice.recall.status != RecallStatus::Withdrawn && !has_ended(&notice.id()));
-    let mut named: BTreeSet<Subject> = notices.into_iter().flat_map(|notice| notice.goods).collect();
-    named.extend(open_cases(workspace)?.into_iter().flat_map(|(_, matches)| matches.same));
+    named.extend(notices.into_iter().flat_map(|notice| notice.goods));
 
     let mut covered = blocking::recalled_at(workspace, lots.iter(), workspace.clock.now())?;
     let mut possible = BTreeSet::new();
@@ -118,14 +98,25 @@ pub(super) fn of_arrival(workspace: &Workspace, correction: &Correction) -> Resu
     Ok(effects)
 }
 
-/// Adds an entry for each open recall that asks about lots of ours.
+/// Whether one of these lots is ours or was sent to us. A full node holds every firm's.
+fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> {
+    for lot in lots {
+        if lot.owner() == Some(workspace.party()) {
+            return Ok(true);
+        }
+        let model = read_model::current(workspace, &["lot", "shipment"])?;
+        if !model.stock_balances(lot, true)?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Adds an entry for each of our recalls that asks about lots.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    for (case, matches) in open_cases(workspace)? {
-        if matches
-            .possible
-            .iter()
-            .any(|lot| lot.owner() == Some(workspace.party()))
-        {
+    let notices = mail::notices(workspace)?;
+    for case in recall_cases::all(workspace)? {
+        if handles_any(workspace, &suspects::of_case(workspace, &case, &notices)?)? {
             let values = [("recall", case.details.id), ("number", case.details.number)];
             home.watch.push(home_entry("recall-uncertain", None, None, &values));
         }

@@ -21,6 +21,7 @@ use systems::Payload;
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -35,8 +36,8 @@ pub(super) struct Planned {
     pub(super) shipment: Subject,
     pub(super) list: PackingList,
     pub(super) made: Vec<LotToMake>,
-    /// What the review says of the expired lots that were left out.
-    pub(super) expired: Vec<SigningEffect>,
+    /// What the review says of the expired and suspected lots that were left out.
+    pub(super) left_out: Vec<SigningEffect>,
 }
 
 fn public(payload: Payload) -> Change {
@@ -161,8 +162,10 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place,
 
 /// The warning that a lot is made although an expired one is in stock.
 pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
+/// Likewise for a lot that may hold recalled goods.
+pub(super) const MADE_FOR_SUSPECTED: &str = "consequence.stock-suspected-short";
 
-fn expired_lots(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
+fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     for (product, needed) in demand(cartons) {
         let is_short = needed.millionths_in(needed.unit) > stock.held(product);
@@ -173,6 +176,14 @@ fn expired_lots(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -
         };
         for (lot, day) in stock.expired(product) {
             warnings.push(expiry::effect(pending, code, lot, day)?);
+        }
+        let code = if is_short {
+            MADE_FOR_SUSPECTED
+        } else {
+            "consequence.stock-suspected-left"
+        };
+        for number in stock.suspected(product) {
+            warnings.push(effect_message(code, []).with_value("lot", number));
         }
     }
     Ok(warnings)
@@ -216,7 +227,7 @@ fn pack(
     stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
     stock.reserve(&pending, cartons)?;
-    planned.expired = expired_lots(&pending, &stock, cartons)?;
+    planned.left_out = lots_left_out(&pending, &stock, cartons)?;
     let new_lots = Lookups::run(|lookups| {
         let origin = |product: &Subject| {
             let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
@@ -318,7 +329,7 @@ pub(super) fn plan(
         shipment,
         list: PackingList::default(),
         made: Vec::new(),
-        expired: Vec::new(),
+        left_out: Vec::new(),
     };
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
     if !is_whole {

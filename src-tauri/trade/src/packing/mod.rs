@@ -87,15 +87,18 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
 pub fn packing_changes(workspace: &Workspace, input: &PackingInput) -> Result<Vec<Change>> {
     let (mut target, packing) = read_valid(workspace, input)?;
     let planned = changes::plan(workspace, &mut target, input, &packing)?;
-    // No review would say that expired goods may be leaving under a new number.
-    if let Some(warning) = planned
-        .expired
-        .into_iter()
-        .find(|warning| warning.code == changes::MADE_FOR_EXPIRED)
-    {
-        let mut refusal = ErrorCode::StockExpired.at("rows");
-        refusal.values = warning.values;
-        return Err(refusal);
+    // No review would say that these goods may be leaving under a new number.
+    for warning in planned.left_out {
+        if warning.code == changes::MADE_FOR_EXPIRED {
+            let mut refusal = ErrorCode::StockExpired.at("rows");
+            refusal.values = warning.values;
+            return Err(refusal);
+        }
+        if warning.code == changes::MADE_FOR_SUSPECTED
+            && let Some(lot) = warning.values.get("lot")
+        {
+            return Err(ErrorCode::PackingRecalled.at("rows").with("value", lot));
+        }
     }
     Ok(planned.changes)
 }
@@ -122,7 +125,7 @@ pub(crate) fn review(
             (planned, review)
         }
     };
-    review.warn(planned.expired);
+    review.warn(planned.left_out);
     Ok(PackingReview {
         review,
         shipment: planned.shipment,

@@ -60,6 +60,8 @@ pub struct Stock {
     failed: BTreeMap<Subject, Vec<Subject>>,
     /// By product, those that are packed only if a row names them, each with its expiry date.
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
+    /// Likewise those that may hold recalled goods, each with its carton number.
+    suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
     /// By product, the counts since the packing that missed goods.
     short_counts: BTreeMap<Subject, Vec<LaterCount>>,
     /// When the youngest of the lots that were taken was made.
@@ -151,6 +153,10 @@ impl Stock {
                 _ if held.left <= 0 => {}
                 Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held.lot),
                 Some(Obstacle::Expired(day)) => stock.expired.entry(product).or_default().push((held, day)),
+                Some(Obstacle::Suspected) => {
+                    let number = carton_number(&pending, &held.lot)?;
+                    stock.suspected.entry(product).or_default().push((held, number));
+                }
                 None => stock.free.entry(product).or_default().push_back(held),
             }
         }
@@ -162,6 +168,14 @@ impl Stock {
         let lots = self.expired.get(product).into_iter().flatten();
         lots.filter(|(held, _)| held.left > 0)
             .map(|(held, day)| (&held.lot, *day))
+            .collect()
+    }
+
+    /// The carton numbers of a product's lots that are left out because a recall asks about them.
+    pub fn suspected(&self, product: &Subject) -> BTreeSet<String> {
+        let lots = self.suspected.get(product).into_iter().flatten();
+        lots.filter(|(held, _)| held.left > 0)
+            .map(|(_, number)| number.clone())
             .collect()
     }
 
@@ -260,8 +274,12 @@ impl Stock {
                     |code: ErrorCode| code.at(&format!("rows.{}.lot", named.row)).with("value", &named.number);
                 let free = self.free.get_mut(product).into_iter().flatten();
                 let expired = self.expired.get_mut(product).into_iter().flatten();
+                let suspected = self.suspected.get_mut(product).into_iter().flatten();
                 let mut lots = Vec::new();
-                for held in free.chain(expired.map(|(held, _)| held)) {
+                for held in free
+                    .chain(expired.map(|(held, _)| held))
+                    .chain(suspected.map(|(held, _)| held))
+                {
                     if is_named(&held.lot, &named.number)? {
                         lots.push(held);
                     }

@@ -109,6 +109,11 @@ pub trait BusinessSystem: Sync {
         Ok(Vec::new())
     }
 
+    /// The lots that may hold recalled goods and about which nobody has decided, each with the time of the recall.
+    fn suspected_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+        Ok(Vec::new())
+    }
+
     /// The problem, if a payload binds its author to a private amount that cannot be read here.
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
         Ok(None)

@@ -94,6 +94,11 @@ impl<'a> LotIndex<'a> {
         Ok(identity)
     }
 
+    /// Whether a lot came without a number.
+    pub fn is_unnumbered(&mut self, lot: &Subject) -> Result<bool> {
+        Ok(self.identity(lot)?.is_some_and(|identity| identity.is_unnumbered))
+    }
+
     /// The lots that have or had this carton number under another stored one, the first to bear it first.
     pub fn numbered(&self, number: &str) -> Result<Vec<Subject>> {
         let mut found = self.related(CARTON_NUMBER, &number_key(number))?;

@@ -6,12 +6,13 @@ use crate::supply_chain::articles::units_fit;
 use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::counts::Stock;
 use crate::supply_chain::expiry;
-use crate::supply_chain::lot_identity::has_number;
+use crate::supply_chain::lot_identity::{carton_number, has_number};
 use crate::supply_chain::picking::{self, Candidate, Obstacle};
 use base::error::{ErrorCode, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
+use workspace::hooks::effects::effect_message;
 use workspace::query::pending::PendingView;
 use workspace::signing::late_entry;
 
@@ -70,6 +71,11 @@ impl Batch<'_> {
                         &one.stock.lot,
                         day,
                     )?);
+                }
+                Some(Obstacle::Suspected) if left > 0 => {
+                    let warning = effect_message("consequence.stock-suspected-left", []);
+                    self.warnings
+                        .push(warning.with_value("lot", carton_number(&pending, &one.stock.lot)?));
                 }
                 None if amount > 0 => {
                     needed -= Quantity::from_millionths(amount, one.unit).millionths_in(quantity.unit);

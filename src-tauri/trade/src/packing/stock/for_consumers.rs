@@ -2,6 +2,7 @@
 
 use super::{Catalogue, Stock};
 use base::error::Result;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
@@ -11,14 +12,15 @@ use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 
 impl Stock {
-    /// Our own and received lots, without those whose certificate has expired. Also returns, by product, the lots that
-    /// are on hand and blocked.
+    /// Our own and received lots, without those whose certificate has expired. Also returns, by product, the carton
+    /// numbers of the lots that are on hand and blocked.
     pub fn for_consumers(
         workspace: &Workspace,
         catalogue: &mut Catalogue,
         time: Time,
-    ) -> Result<(Self, BTreeMap<Subject, BTreeSet<Subject>>)> {
-        let (mut stock, mut blocked) = (Self::load(workspace, catalogue, time, day_of(time))?, BTreeMap::new());
+    ) -> Result<(Self, BTreeMap<Subject, BTreeSet<String>>)> {
+        let mut stock = Self::load(workspace, catalogue, time, day_of(time))?;
+        let mut blocked = BTreeMap::new();
         let pending = PendingView::new(workspace);
         for product in catalogue.products() {
             let all = workspace::read_model::without_collecting(|| on_hand(workspace, [product]))?;
@@ -35,8 +37,9 @@ impl Stock {
             let left_out = all
                 .into_iter()
                 .map(|held| held.lot)
-                .filter(|lot| lots.iter().all(|free| free.lot != *lot));
-            blocked.insert(product.clone(), left_out.collect());
+                .filter(|lot| lots.iter().all(|free| free.lot != *lot))
+                .map(|lot| carton_number(&pending, &lot));
+            blocked.insert(product.clone(), left_out.collect::<Result<BTreeSet<String>>>()?);
         }
         Ok((stock, blocked))
     }
