@@ -43,6 +43,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parcels::page::derive::ParcelPages,
     &crate::export::partner_file::Advices,
     &partner_files::renumbering::Renumbering,
+    &partner_files::receipt_changes::LateFiles,
     &partner_files::members::derive::Twins,
     &partner_files::payables::Payables,
     // After all systems that add lots to a correction.

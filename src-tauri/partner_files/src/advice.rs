@@ -189,7 +189,7 @@ pub struct Counted {
 }
 
 /// What one shipment takes of a lot to the recipient.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lot {
     pub id: Subject,
     pub shipment: Subject,

@@ -29,7 +29,7 @@ pub(super) struct Intake<'a> {
     pub sender: PartyRef,
     /// Ours by the sender's.
     pub products: BTreeMap<Subject, Subject>,
-    pub plan: Correction,
+    pub plan: &'a mut Correction,
     /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
     pub events: [Vec<StatusEvent>; 2],
     /// The sender's counts of our orders; signed after the statuses.
@@ -49,7 +49,12 @@ pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> 
 }
 
 impl<'a> Intake<'a> {
-    pub fn plan(workspace: &'a Workspace, file: &'a PartnerFile, choices: &PartnerFileChoices) -> Result<Self> {
+    pub fn plan(
+        workspace: &'a Workspace,
+        plan: &'a mut Correction,
+        file: &'a PartnerFile,
+        choices: &PartnerFileChoices,
+    ) -> Result<Self> {
         let advice = &file.advice;
         // The tables and the read model must not see planned records, so they are read first.
         let namesake = senders::known_partner(workspace, &advice.head.sender)?;
@@ -71,8 +76,7 @@ impl<'a> Intake<'a> {
             as_of: file.as_of.to_string(),
             ..PartnerFileReport::default()
         };
-        let mut plan = Correction::begin(None)?;
-        let partner = senders::identify(workspace, &mut plan, (file, choices), namesake, &mut report)?;
+        let partner = senders::identify(workspace, plan, (file, choices), namesake, &mut report)?;
         let sender = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
         let mut intake = Self {
             workspace,
@@ -131,7 +135,7 @@ impl<'a> Intake<'a> {
         }
     }
 
-    fn key(&self, theirs: &Subject) -> Result<Subject> {
+    pub fn key(&self, theirs: &Subject) -> Result<Subject> {
         foreign_key(self.workspace, &format!("{} {theirs}", self.partner))
     }
 
@@ -143,7 +147,7 @@ impl<'a> Intake<'a> {
             .chain(&ids.yours)
             .filter(|ours| ours.type_name() == ids.id.type_name())
         {
-            let is_meant = |link: &Link| link.theirs.as_ref() == Some(&ids.id) || ids.yours.as_ref() == Some(ours);
+            let is_meant = |link: &Link| link.about(&ids.id).is_some() || ids.yours.as_ref() == Some(ours);
             if Links::read(self.workspace, ours)?
                 .of(&self.partner)
                 .is_some_and(is_meant)
@@ -154,12 +158,14 @@ impl<'a> Intake<'a> {
         Ok(None)
     }
 
+    pub fn stored_link(&self, ours: &Subject) -> Result<Link> {
+        let links = Links::read(self.workspace, ours)?;
+        Ok(links.of(&self.partner).cloned().unwrap_or_default())
+    }
+
     /// The sender's link of our subject, unless that is newer than the file.
     pub fn link(&self, ours: &Subject) -> Result<Link> {
-        let link = Links::read(self.workspace, ours)?
-            .of(&self.partner)
-            .cloned()
-            .unwrap_or_default();
+        let link = self.stored_link(ours)?;
         self.require_newer(link.as_of, &names::number_of(ours))?;
         Ok(link)
     }
@@ -170,6 +176,17 @@ impl<'a> Intake<'a> {
             self.store(&self.key(theirs)?, &Target(ours.clone()))?;
         }
         (link.theirs, link.as_of) = (Some(theirs.clone()), Some(self.file.as_of));
+        self.store_link(ours, link, thread)
+    }
+
+    /// Notes which of our shipments has the file that also covers `part`.
+    pub fn set_part_of(&mut self, part: &Subject, whole: Option<&Subject>) -> Result<()> {
+        let mut links = Links::read(self.workspace, part)?;
+        links.part_of = whole.cloned();
+        self.store(part, &links)
+    }
+
+    pub fn store_link(&mut self, ours: &Subject, link: Link, thread: Option<Hash>) -> Result<()> {
         let mut links = Links::read(self.workspace, ours)?;
         if links.of(&self.partner) == Some(&link) {
             return Ok(());

@@ -9,27 +9,61 @@ use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::serials::query::product_of;
 use goods::supply_chain::lot_identity::{carton_number, may_hold, renumber};
-use goods::supply_chain::suppliers::Deliveries;
+use goods::supply_chain::suppliers::{Deliveries, foreign_key, same_numbered};
 use goods::supply_chain::{expiry, receipts};
 use ledger::Subject;
 use node::number_key;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
-use systems::State;
-use systems::shared::goods::Quantity;
-use trade::purchases::expected::goods_of;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{Quantity, Unit};
+use systems::{Payload, State};
+use trade::purchases::expected::{goods_of, is_received};
 use trade::purchases::types::LotSource;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Details};
 
 /// What the last file of a shipment has added to our receipt.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 pub(super) struct LateLots {
     /// The sender's lots of which we have made none.
     pub lots: Vec<Subject>,
     /// Ours, each with the supplier's numbers that it may hold, joined by commas.
     holds: Vec<(Subject, String)>,
+    /// The subject of its [`Statement`].
+    pub statement: Option<Subject>,
+    /// What was received beyond all files, by product. It may be another of the sender's shipments.
+    pub surplus: Vec<(Subject, Quantity)>,
+    /// The sender's lots that no lot of ours holds.
+    absent: Vec<Subject>,
+}
+
+/// All lots of a late file, with our products, for when the receipt changes. In a link they would be nested too deep.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+struct Statement(Vec<Lot>);
+
+impl Details for Statement {
+    const NAME: &'static str = "exchange_late_lots";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+/// The lots of all late files of a link.
+pub(super) fn stated_lots(workspace: &Workspace, link: &Link) -> Result<Vec<Lot>> {
+    let mut lots = Vec::new();
+    for key in link.with_further().filter_map(|one| one.late.statement.as_ref()) {
+        lots.extend(details::read::<Statement>(workspace, key)?.unwrap_or_default().0);
+    }
+    Ok(lots)
+}
+
+/// What has changed since the lots were last matched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    File,
+    Receipt,
 }
 
 impl LateLots {
@@ -46,6 +80,8 @@ struct ReceivedLot {
     number: Option<String>,
     quantity: Quantity,
     origin: Option<String>,
+    /// It has no number, and more of its product was received than the files state.
+    may_hold_others: bool,
 }
 
 impl ReceivedLot {
@@ -59,8 +95,37 @@ pub(super) fn is_unnumbered(number: &str, shipment: &Subject) -> bool {
     number.is_empty() || number == number_of(shipment)
 }
 
+/// The lots that we have received of a linked shipment and its parts; none while a file may still advise lots.
+pub(super) fn received(workspace: &Workspace, shipment: &Subject, link: &Link) -> Result<Option<BTreeSet<Subject>>> {
+    let mut lots = BTreeSet::new();
+    let mut has_receipt = false;
+    for part in link.parts.iter().chain([shipment]) {
+        lots.extend(received_in(workspace, part)?);
+        has_receipt |= is_received(workspace, part)?;
+    }
+    // A receipt without lots stands too: its goods were entered in another way, or none came.
+    let is_booked = !lots.is_empty() || (has_receipt && link.lots.is_empty());
+    Ok(is_booked.then_some(lots))
+}
+
+/// The sum of a product's quantities, in millionths of a unit.
+pub(super) fn total(goods: &[(Subject, Quantity)], product: &Subject, unit: Unit) -> i64 {
+    let same = goods.iter().filter(|(one, _)| one == product);
+    same.fold(0, |sum, (_, quantity)| sum.saturating_add(quantity.millionths_in(unit)))
+}
+
+/// What `goods` have beyond `others`, by product.
+pub(super) fn beyond(goods: &[(Subject, Quantity)], others: &[(Subject, Quantity)]) -> Vec<(Subject, Quantity)> {
+    let units = BTreeMap::from_iter(goods.iter().map(|(product, quantity)| (product, quantity.unit)));
+    let excess = units.into_iter().filter_map(|(product, unit)| {
+        let amount = total(goods, product, unit).saturating_sub(total(others, product, unit));
+        (amount > 0).then(|| (product.clone(), Quantity::from_millionths(amount, unit)))
+    });
+    excess.collect()
+}
+
 /// The lots of which a shipment's receipts have found something.
-pub(super) fn received(workspace: &Workspace, shipment: &Subject) -> Result<BTreeSet<Subject>> {
+fn received_in(workspace: &Workspace, shipment: &Subject) -> Result<BTreeSet<Subject>> {
     let all = receipts::read(&PendingView::new(workspace), shipment)?;
     let lines = all.into_iter().flat_map(|receipt| receipt.lines);
     let mut lots = BTreeSet::from_iter(lines.filter(|line| line.received.value > 0).map(|line| line.lot));
@@ -86,6 +151,7 @@ fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) 
                 number: Some(carton_number(&pending, &lot)?).filter(|number| !is_unnumbered(number, shipment)),
                 quantity: Quantity::from_millionths(state.made, state.unit),
                 origin: state.origin.clone(),
+                may_hold_others: false,
                 product,
                 lot,
             });
@@ -142,15 +208,25 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
 }
 
 /// Returns the supplier's numbers that our lot may hold.
-fn adopt(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], before: &LateLots) -> Result<String> {
+fn adopt(
+    intake: &mut Intake<'_>,
+    ours: &ReceivedLot,
+    inside: &[&Lot],
+    before: &LateLots,
+    cause: Cause,
+) -> Result<String> {
     let workspace = intake.workspace;
     let steps = intake.plan.added.len();
     let mut numbers = BTreeSet::from_iter(inside.iter().map(|theirs| theirs.carton_number()));
     if !inside.iter().any(|theirs| ours.bears_number_of(theirs)) {
         numbers.extend(ours.number.clone());
     }
+    if ours.may_hold_others {
+        numbers.clear();
+    }
     let holds = Vec::from_iter(numbers.iter().map(String::as_str)).join(", ");
-    if !before.holds.contains(&(ours.lot.clone(), holds.clone())) {
+    let is_new = !before.holds.contains(&(ours.lot.clone(), holds.clone()));
+    if is_new {
         identify(intake, ours, inside, &numbers)?;
     }
     let days = inside
@@ -159,7 +235,9 @@ fn adopt(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], before: &
         .collect::<Result<Vec<_>>>()?;
     let earliest = days.into_iter().flatten().min();
     let known = expiry::of(&PendingView::new(workspace), &ours.lot)?;
-    if earliest.is_some() && known.is_none_or(|known| earliest < Some(known)) {
+    // A date that is typed after the file corrects it.
+    let may_date = cause == Cause::File || (is_new && known.is_none());
+    if may_date && earliest.is_some() && known.is_none_or(|known| earliest < Some(known)) {
         intake.plan.add(workspace, vec![expiry::change(&ours.lot, earliest)])?;
     }
     let outcome = if intake.plan.added.len() > steps {
@@ -173,7 +251,7 @@ fn adopt(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], before: &
         ..entry("lot", &ours.lot, outcome)
     });
     if let ([theirs], 1) = (inside, numbers.len()) {
-        let mut link = intake.link(&ours.lot)?;
+        let mut link = intake.stored_link(&ours.lot)?;
         link.number.clone_from(&theirs.number);
         if !intake.file.is_plain {
             link.serials.clone_from(&theirs.serials);
@@ -191,58 +269,102 @@ pub(super) fn set_delivery(
     ours: Option<&Subject>,
 ) -> Result<()> {
     let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, theirs)?;
-    if deliveries.0.remove(shipment.as_str()).as_ref() == ours {
+    // With void lots, whose subjects may go to other goods.
+    let stored: Deliveries = details::read(intake.workspace, &key)?.unwrap_or_default();
+    if stored.0.get(shipment.as_str()) == ours {
         return Ok(());
     }
+    deliveries.0.remove(shipment.as_str());
     deliveries
         .0
         .extend(ours.map(|ours| (shipment.to_string(), ours.clone())));
     intake.store(&key, &deliveries)
 }
 
-/// Ties the file's lots that `link` does not have as advised to the `received` lots of our shipment.
-pub(super) fn take(
-    intake: &mut Intake<'_>,
-    shipment: &Subject,
-    received: BTreeSet<Subject>,
-    link: &mut Link,
-) -> Result<()> {
-    let file = intake.file;
-    let mut stated = Vec::new();
-    for lot in &file.advice.lots {
-        stated.push((intake.product(&lot.product)?, lot));
+/// Keeps the file's lots, and notes as late those that `link` does not have as advised.
+pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment: &Subject) -> Result<()> {
+    link.late.lots.clear();
+    link.late.statement = None;
+    let mut statement = Statement::default();
+    for lot in &intake.file.advice.lots {
+        if !link.lots.contains(&lot.id) {
+            link.late.lots.push(lot.id.clone());
+        }
+        statement.0.push(Lot {
+            product: intake.product(&lot.product)?,
+            ..lot.clone()
+        });
     }
-    let received = describe(intake.workspace, shipment, received)?;
-    let before = std::mem::take(&mut link.late);
+    if link.late.is_empty() {
+        return Ok(());
+    }
+    let key = foreign_key(intake.workspace, &format!("lots {} {shipment}", intake.partner))?;
+    if details::read::<Statement>(intake.workspace, &key)?.as_ref() != Some(&statement) {
+        intake.store(&key, &statement)?;
+    }
+    link.late.statement = Some(key);
+    Ok(())
+}
+
+/// Ties the late lots of `link` to those that we have received with our shipment and its parts.
+pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link, cause: Cause) -> Result<()> {
+    let workspace = intake.workspace;
+    if link.with_further().all(|one| one.late.is_empty()) {
+        link.late = LateLots::default();
+        return Ok(());
+    }
+    let stated = stated_lots(workspace, link)?;
+    let mut received = Vec::new();
+    let mut goods = Vec::new();
+    for part in std::iter::once(shipment).chain(&link.parts) {
+        received.extend(describe(workspace, part, received_in(workspace, part)?)?);
+        goods.extend(goods_of(workspace, part)?);
+    }
+    let before = link.late.clone();
+    link.late.holds.clear();
+    link.late.absent.clear();
+    link.late.surplus = beyond(
+        &Vec::from_iter(goods.iter().map(|one| (one.our_product.clone(), one.sent.clone()))),
+        &Vec::from_iter(stated.iter().map(|lot| (lot.product.clone(), lot.quantity.clone()))),
+    );
+    for ours in received.iter_mut().filter(|ours| ours.number.is_none()) {
+        ours.may_hold_others = link.late.surplus.iter().any(|(product, _)| *product == ours.product);
+    }
     let mut holders = Vec::new();
     for ours in &received {
         let all = Vec::from_iter(received.iter().filter(|one| one.product == ours.product));
-        let sent = stated.iter().filter(|(product, _)| *product == ours.product);
-        let inside = contents(ours, &all, &Vec::from_iter(sent.map(|(_, lot)| *lot)));
-        if inside.iter().any(|theirs| !link.lots.contains(&theirs.id)) {
-            link.late
-                .holds
-                .push((ours.lot.clone(), adopt(intake, ours, &inside, &before)?));
+        let sent = Vec::from_iter(stated.iter().filter(|lot| lot.product == ours.product));
+        let inside = contents(ours, &all, &sent);
+        if inside.iter().any(|theirs| link.is_late(theirs)) {
+            let holds = adopt(intake, ours, &inside, &before, cause)?;
+            link.late.holds.push((ours.lot.clone(), holds));
         }
         holders.extend(inside.into_iter().map(|theirs| (&theirs.id, ours)));
     }
-    stated.retain(|(_, theirs)| !link.lots.contains(&theirs.id));
-    for (product, theirs) in stated {
-        let ours = Vec::from_iter(
-            holders
-                .iter()
-                .filter(|(id, _)| **id == theirs.id)
-                .map(|(_, ours)| *ours),
-        );
+    for theirs in &stated {
+        if !link.is_late(theirs) {
+            continue;
+        }
+        let holding = holders.iter().filter(|(id, _)| **id == theirs.id);
+        let ours = Vec::from_iter(holding.map(|(_, ours)| *ours));
         // A lot with another number would draw all deliveries of that number into a recall, so the recall asks.
         let namesake = ours.iter().find(|one| one.bears_number_of(theirs));
         let certain = namesake.or_else(|| ours.iter().find(|one| one.number.is_none()));
         set_delivery(intake, &theirs.id, &theirs.shipment, certain.map(|one| &one.lot))?;
-        if ours.is_empty() && !before.lots.contains(&theirs.id) {
-            let warning = ErrorCode::PartnerFileLotNotReceived.with("number", theirs.carton_number());
-            intake.report.warnings.push(warning.with("value", number_of(&product)));
+        let lacks_lots = goods
+            .iter()
+            .any(|one| one.lot.is_none() && one.our_product == theirs.product);
+        if !ours.is_empty() || (lacks_lots && same_numbered(workspace, &intake.partner, &theirs.id)?.is_some()) {
+            continue;
         }
-        link.late.lots.push(theirs.id.clone());
+        if !before.absent.contains(&theirs.id) {
+            let warning = ErrorCode::PartnerFileLotNotReceived.with("number", theirs.carton_number());
+            intake
+                .report
+                .warnings
+                .push(warning.with("value", number_of(&theirs.product)));
+        }
+        link.late.absent.push(theirs.id.clone());
     }
     Ok(())
 }

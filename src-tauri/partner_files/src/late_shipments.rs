@@ -1,10 +1,11 @@
-//! Matches the sender's shipment to one that a person entered before its file came.
+//! Matches the sender's shipment to those that a person entered before its file came.
 
 use super::advice::{Shipment, Side};
 use super::intake::Intake;
-use super::late_lots::is_unnumbered;
-use super::links::Links;
+use super::late_lots::{beyond, is_unnumbered, total};
+use super::links::{Link, Links};
 use super::types::{EnteredShipment, ShipmentMatch};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::DateTime;
 use formats::status_words::StatusKind;
@@ -23,10 +24,11 @@ use workspace::query::days::day_of;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
+use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
 use workspace::signing::correction::Correction;
 
-/// Our shipments from partners to us that the consignor has sent no file of, by consignor.
+/// Our shipments from partners to us with goods that no file of the consignor states, by consignor.
 const UNADVISED: Role = Role::new("unadvised", &["shipment"]);
 /// The choice that the file's shipment is none of ours.
 const NEW: &str = "new";
@@ -35,6 +37,8 @@ const DAY_MILLIS: i64 = 86_400_000;
 const WINDOW_MILLIS: i64 = 180 * DAY_MILLIS;
 /// Days are entered without a time, and in different zones.
 const TOLERANCE_MILLIS: i64 = 2 * DAY_MILLIS;
+/// By how many per cent several receipts may differ from a file to be proposed as its parts.
+const PARTS_TOLERANCE: i128 = 10;
 
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     let workspace = derivation.workspace;
@@ -42,10 +46,11 @@ pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
         && state.stage != Stage::Cancelled
         && state.consignee == PartyRef::Party(workspace.party())
         && state.amounts.is_empty()
+        && links.part_of.is_none()
         && links
             .by
             .values()
-            .all(|link| link.lots.is_empty() && link.late.lots.is_empty())
+            .all(|link| link.lots.is_empty() && (link.late.is_empty() || !link.late.surplus.is_empty()))
         && let PartyRef::Partner(consignor) = names::survivor(workspace, &state.consignor)?
     {
         derivation.relate(UNADVISED, consignor.as_str());
@@ -70,6 +75,12 @@ struct Candidate {
     has_order: bool,
     /// By how many per cent its quantities differ; none without a receipt.
     deviation: Option<i128>,
+    /// What was received and is in no file, by our product.
+    goods: Vec<(Subject, Quantity)>,
+    /// Another of the sender's shipments is tied to it.
+    has_file: bool,
+    /// It is received, and only its quantities may speak against it.
+    may_be_part: bool,
     shown: EnteredShipment,
 }
 
@@ -77,7 +88,7 @@ struct Candidate {
 struct Stated<'a> {
     shipment: &'a Shipment,
     orders: BTreeSet<Subject>,
-    goods: Vec<(Subject, &'a Quantity)>,
+    goods: Vec<(Subject, Quantity)>,
     lot_numbers: BTreeSet<String>,
     departed: Option<i64>,
 }
@@ -101,7 +112,7 @@ impl<'a> Stated<'a> {
             stated.orders.extend(intake.find(order)?);
         }
         for lot in lots {
-            stated.goods.push((intake.product(&lot.product)?, &lot.quantity));
+            stated.goods.push((intake.product(&lot.product)?, lot.quantity.clone()));
         }
         Ok(stated)
     }
@@ -112,19 +123,23 @@ impl<'a> Stated<'a> {
         Some(number_key(plan.get(name)?.as_str()?) == number_key(theirs))
     }
 
-    /// The mean difference between what was received and what was sent of each received product, in per cent.
-    fn deviation(&self, received: &[SentGoods]) -> Option<i128> {
-        let mut products = BTreeSet::new();
-        let mut sum = 0_i128;
-        for first in received.iter().filter(|one| products.insert(&one.our_product)) {
-            let amount = |quantity: &Quantity| i128::from(quantity.millionths_in(first.sent.unit));
-            let ours = received.iter().filter(|one| one.our_product == first.our_product);
-            let ours: i128 = ours.map(|one| amount(&one.sent)).sum();
-            let theirs = self.goods.iter().filter(|(product, _)| *product == first.our_product);
-            let theirs: i128 = theirs.map(|(_, quantity)| amount(quantity)).sum();
-            sum += (ours - theirs).abs() * 100 / ours.max(theirs).max(1);
+    /// Whether our orders leave no room for most of a product of the file.
+    fn exceeds_orders(&self, pending: &PendingView<'_>) -> Result<bool> {
+        let mut open = Vec::new();
+        for order in &self.orders {
+            let Some(View::Order(view)) = pending.view_with_outbox(order)? else {
+                continue;
+            };
+            for line in &view.lines {
+                let unit = line.ordered.unit;
+                let accepted = line.received.millionths_in(unit) - line.rejected.millionths_in(unit);
+                let rest = (line.ordered.millionths_in(unit) - accepted).max(0);
+                open.push((parse_subject(&line.product)?, Quantity::from_millionths(rest, unit)));
+            }
         }
-        sum.checked_div(i128::try_from(products.len()).ok()?)
+        Ok(open
+            .iter()
+            .any(|(product, rest)| total(&self.goods, product, rest.unit) / 2 > total(&open, product, rest.unit)))
     }
 
     /// Whether the receipt has lot numbers, and none of them is in the file.
@@ -133,6 +148,20 @@ impl<'a> Stated<'a> {
             |one: &SentGoods| !is_unnumbered(&one.number, ours) && !self.lot_numbers.contains(&number_key(&one.number));
         !received.is_empty() && received.iter().all(is_other)
     }
+}
+
+/// The mean difference between two lists over the products of the first, in per cent.
+fn deviation(goods: &[(Subject, Quantity)], others: &[(Subject, Quantity)]) -> Option<i128> {
+    let mut products = BTreeSet::new();
+    let mut sum = 0_i128;
+    for (product, first) in goods {
+        if products.insert(product) {
+            let one = i128::from(total(goods, product, first.unit));
+            let other = i128::from(total(others, product, first.unit));
+            sum += (one - other).abs() * 100 / one.max(other).max(1);
+        }
+    }
+    sum.checked_div(i128::try_from(products.len()).ok()?)
 }
 
 /// Whether one of these orders has a product of the file, and is not the copy of another of the sender's.
@@ -160,6 +189,7 @@ fn compare(
     stated: &Stated<'_>,
     ours: &Subject,
     state: &ShipmentState,
+    link: Link,
 ) -> Result<Option<Candidate>> {
     let workspace = intake.workspace;
     let orders = Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order"));
@@ -169,9 +199,20 @@ fn compare(
     if !has_order && delivered.is_some_and(|time| (time.millis() - sent).abs() > WINDOW_MILLIS) {
         return Ok(None);
     }
-    let plan = json!(shipment_view(&PendingView::new(workspace), ours)?.plan);
+    let pending = PendingView::new(workspace);
+    let has_file = link.theirs.is_some();
     let received = goods_of(workspace, ours)?;
-    let deviation = stated.deviation(&received);
+    let mut goods = link.late.surplus;
+    // With a file, its transport documents are those of the sender's other shipment.
+    let mut plan = Value::Null;
+    if !has_file {
+        goods = received
+            .iter()
+            .map(|one| (one.our_product.clone(), one.sent.clone()))
+            .collect();
+        plan = json!(shipment_view(&pending, ours)?.plan);
+    }
+    let deviation = deviation(&goods, &stated.goods);
     let is_ordered = has_order || may_be_ordered(intake, stated, &orders)?;
     let came_before =
         stated.departed.is_some() && delivered.is_some_and(|time| time.millis() + TOLERANCE_MILLIS < sent);
@@ -179,12 +220,15 @@ fn compare(
         .agrees_on(&plan, "bill_of_lading")
         .or_else(|| stated.agrees_on(&plan, "tracking"));
     let container = stated.agrees_on(&plan, "container");
-    let has_goods = deviation.is_none_or(|percent| percent <= 50) && !stated.lacks_lots_of(ours, &received);
+    let holds_all = beyond(&stated.goods, &goods).is_empty();
+    let is_near = deviation.is_none_or(|percent| percent <= 50);
+    let has_lots = has_file || !stated.lacks_lots_of(ours, &received);
+    let has_goods = has_lots && (is_near || (has_order && holds_all && stated.exceeds_orders(&pending)?));
     // A forwarder's file has no goods, and a supplier's first file has articles that are not tied to ours yet.
     let is_unclear = stated.goods.is_empty() || intake.report.products.iter().any(|one| one.known_as.is_none());
     let likeness = if document == Some(true) && container != Some(false) {
         Likeness::Certain
-    } else if document == Some(false) || container == Some(false) {
+    } else if document == Some(false) || container == Some(false) || (has_file && !is_near && !holds_all) {
         Likeness::Unlikely
     } else if !came_before && (container == Some(true) || (is_ordered && has_goods)) {
         Likeness::Likely
@@ -198,35 +242,37 @@ fn compare(
         number: number_of(ours),
         orders: orders.into_iter().map(number_of).collect(),
         delivered: delivered.map(|time| day_of(time).to_string()),
-        goods: received
-            .into_iter()
-            .map(|one| (number_of(&one.our_product), one.sent))
+        goods: goods
+            .iter()
+            .map(|(product, sum)| (number_of(product), sum.clone()))
             .collect(),
     };
     Ok(Some(Candidate {
         likeness,
         has_order,
         deviation,
+        may_be_part: likeness != Likeness::Unlikely && is_ordered && has_lots && !came_before && !goods.is_empty(),
+        goods,
+        has_file,
         shown,
     }))
 }
 
 /// The likeliest first.
-fn candidates(intake: &Intake<'_>, shipment: &Shipment, known_consignor: Option<&Subject>) -> Result<Vec<Candidate>> {
+fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<&Subject>) -> Result<Vec<Candidate>> {
     let workspace = intake.workspace;
     let consignor = match (&intake.file.advice.head.sides, known_consignor) {
         (Some([Side::Sender, Side::Recipient]), _) => intake.sender.clone(),
         (Some([_, Side::Recipient]), Some(known)) => names::survivor(workspace, &PartyRef::Partner(known.clone()))?,
         _ => return Ok(Vec::new()),
     };
-    let stated = Stated::read(intake, shipment)?;
     let mut found = Vec::new();
     for ours in Correction::before(|| UNADVISED.subjects(workspace, &names::id_of(&consignor)))? {
-        let links = Links::read(workspace, &ours)?;
-        if links.of(&intake.partner).is_none_or(|link| link.theirs.is_none())
+        let link = intake.stored_link(&ours)?;
+        if (link.theirs.is_none() || (!link.late.surplus.is_empty() && !stated.goods.is_empty()))
             && let Some(State::Shipment(state)) = workspace.pending_state(&ours)?.as_deref()
         {
-            found.extend(compare(intake, &stated, &ours, state)?);
+            found.extend(compare(intake, stated, &ours, state, link)?);
         }
     }
     found.sort_by_cached_key(|one| {
@@ -237,9 +283,37 @@ fn candidates(intake: &Intake<'_>, shipment: &Shipment, known_consignor: Option<
     Ok(found)
 }
 
-/// The best candidate, with a warning unless it is beyond doubt.
-fn propose(intake: &mut Intake<'_>, candidates: &[Candidate]) -> Option<String> {
-    let best = candidates.first()?;
+/// Several receipts that add up to the file, if the likeliest alone does not.
+fn find_parts<'a>(stated: &Stated<'_>, candidates: &'a [Candidate]) -> Option<Vec<&'a Candidate>> {
+    let (best, others) = candidates.split_first().filter(|(best, _)| best.may_be_part)?;
+    let mut parts = vec![best];
+    let mut goods = best.goods.clone();
+    let mut gap = deviation(&stated.goods, &goods)?;
+    for other in others.iter().filter(|other| other.may_be_part) {
+        let joined = [goods.as_slice(), other.goods.as_slice()].concat();
+        let joined_gap = deviation(&stated.goods, &joined)?;
+        if joined_gap < gap && !(other.has_file && parts.iter().any(|one| one.has_file)) {
+            parts.push(other);
+            goods = joined;
+            gap = joined_gap;
+        }
+    }
+    (parts.len() > 1 && gap <= PARTS_TOLERANCE).then_some(parts)
+}
+
+/// The best candidates, with a warning unless they are beyond doubt.
+fn propose<'a>(intake: &mut Intake<'_>, stated: &Stated<'_>, candidates: &'a [Candidate]) -> Vec<&'a Candidate> {
+    if let Some(parts) = find_parts(stated, candidates) {
+        let numbers = Vec::from_iter(parts.iter().map(|one| one.shown.number.as_str())).join(" + ");
+        intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileMatched.with("number", numbers));
+        return parts;
+    }
+    let Some(best) = candidates.first() else {
+        return Vec::new();
+    };
     let is_alone = candidates.get(1).is_none_or(|next| next.likeness != best.likeness);
     let warning = match best.likeness {
         Likeness::Certain if is_alone => None,
@@ -250,31 +324,56 @@ fn propose(intake: &mut Intake<'_>, candidates: &[Candidate]) -> Option<String> 
     };
     let warning = warning.map(|code| code.with("number", &best.shown.number));
     intake.report.warnings.extend(warning);
-    (best.likeness <= Likeness::Likely).then(|| best.shown.shipment.clone())
+    Vec::from_iter((best.likeness <= Likeness::Likely).then_some(best))
 }
 
-/// Our shipment that a person has chosen for the sender's, or else the one that is likely to be it.
+/// The candidates that a person has named. Of several, each must be received, and only one may have a file.
+fn choose<'a>(candidates: &'a [Candidate], choice: &str) -> Result<Vec<&'a Candidate>> {
+    let find = |named: &str| {
+        candidates
+            .iter()
+            .find(|one| one.shown.shipment == named || one.shown.number == named)
+    };
+    if let Some(only) = find(choice) {
+        return Ok(vec![only]);
+    }
+    let mut chosen: Vec<&Candidate> = Vec::new();
+    for named in choice.split(',').map(str::trim) {
+        let refusal = |name: &str| ErrorCode::PartnerFileNoShipment.at("shipment").with("value", name);
+        let part = find(named).ok_or_else(|| refusal(named))?;
+        let clashes = chosen
+            .iter()
+            .any(|one| one.shown.shipment == part.shown.shipment || (one.has_file && part.has_file));
+        if part.goods.is_empty() || clashes {
+            return Err(refusal(&part.shown.number));
+        }
+        chosen.push(part);
+    }
+    Ok(chosen)
+}
+
+/// Our shipments that a person has chosen for the sender's, or else the likely ones. The first is to have the link.
 pub(super) fn find(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
     known_consignor: Option<&Subject>,
     choice: Option<&str>,
-) -> Result<Option<Subject>> {
-    let candidates = candidates(intake, shipment, known_consignor)?;
-    let chosen = match choice {
-        None => propose(intake, &candidates),
-        Some(NEW) => None,
-        Some(named) => {
-            let mut shown = candidates.iter().map(|one| &one.shown);
-            let found = shown.find(|one| one.shipment == named || one.number == named);
-            let unknown = || ErrorCode::PartnerFileNoShipment.at("shipment").with("value", named);
-            Some(found.ok_or_else(unknown)?.shipment.clone())
-        }
+) -> Result<Vec<Subject>> {
+    let stated = Stated::read(intake, shipment)?;
+    let candidates = candidates(intake, &stated, known_consignor)?;
+    let mut chosen = match choice {
+        None => propose(intake, &stated, &candidates),
+        Some(NEW) => Vec::new(),
+        Some(named) => choose(&candidates, named)?,
     };
-    let ours = chosen.as_deref().map(base::convert::parse_subject).transpose()?;
+    chosen.sort_by_key(|one| !one.has_file);
+    let chosen = Vec::from_iter(chosen.into_iter().map(|one| one.shown.shipment.clone()));
     if !candidates.is_empty() {
-        let candidates = candidates.into_iter().map(|one| one.shown).collect();
-        intake.report.shipment = Some(ShipmentMatch { chosen, candidates });
+        intake.report.shipment = Some(ShipmentMatch {
+            chosen: chosen.first().cloned(),
+            parts: (chosen.len() > 1).then(|| chosen.iter().skip(1).cloned().collect()),
+            candidates: candidates.into_iter().map(|one| one.shown).collect(),
+        });
     }
-    Ok(ours)
+    chosen.iter().map(|one| parse_subject(one)).collect()
 }

@@ -32,6 +32,7 @@ pub mod payables;
 mod plans;
 mod postings;
 mod products;
+pub mod receipt_changes;
 mod receipts;
 pub mod renumbering;
 mod senders;
@@ -52,6 +53,7 @@ use types::{PartnerFileChoices, PartnerFileReport};
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
+use workspace::signing::correction::Correction;
 use workspace::signing::review;
 
 /// Held from planning to signing, so that the window and the watched folder do not both find a file new.
@@ -81,7 +83,13 @@ fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> 
 /// What [`take`] would do.
 fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
     let file = read(workspace, bytes, choices)?;
-    Intake::plan(workspace, &file, choices).map(|intake| intake.report)
+    preview_file(workspace, &file, choices)
+}
+
+fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
+    let mut plan = Correction::begin(None)?;
+    let intake = Intake::plan(workspace, &mut plan, file, choices)?;
+    Ok(intake.report)
 }
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
@@ -97,13 +105,13 @@ fn take_file(
 ) -> Result<PartnerFileReport> {
     let importing = workspace.extension::<Importing>();
     let _alone = importing.0.lock();
+    let mut plan = Correction::begin(None)?;
     let Intake {
-        plan,
         mut report,
         events,
         receipts,
         ..
-    } = Intake::plan(workspace, file, choices)?;
+    } = Intake::plan(workspace, &mut plan, file, choices)?;
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
         return Err(conflict);
     }

@@ -1,5 +1,6 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
+use super::advice::Lot;
 use super::late_lots::LateLots;
 use super::types::{PartnerCopy, StatedInvoice};
 use base::error::Result;
@@ -33,6 +34,12 @@ pub(super) struct Link {
     /// Those that it named only after our receipt.
     #[serde(skip_serializing_if = "LateLots::is_empty")]
     pub late: LateLots,
+    /// The partner's other shipments that we have received as this one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub further: Vec<Self>,
+    /// Our other shipments as which we have received a part of the partner's.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub parts: Vec<Subject>,
     /// The carton number of a lot, if that is not the number of `theirs`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
@@ -54,6 +61,20 @@ pub(super) struct Link {
 }
 
 impl Link {
+    pub fn with_further(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(&self.further)
+    }
+
+    /// This link or a further one, whichever is about the partner's subject.
+    pub fn about(&self, theirs: &Subject) -> Option<&Self> {
+        self.with_further().find(|one| one.theirs.as_ref() == Some(theirs))
+    }
+
+    /// Whether our receipt had booked the goods before a file named their lot.
+    pub fn is_late(&self, lot: &Lot) -> bool {
+        self.about(&lot.shipment).unwrap_or(self).late.lots.contains(&lot.id)
+    }
+
     /// The number that the partner last stated for a lot.
     pub fn carton_number(&self) -> Option<String> {
         self.number
@@ -77,6 +98,9 @@ pub(super) struct Links {
     pub thread: Option<Hash>,
     /// By our partner's subject.
     pub by: BTreeMap<String, Link>,
+    /// Our shipment whose link has this one among its `parts`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub part_of: Option<Subject>,
 }
 
 impl Details for Links {

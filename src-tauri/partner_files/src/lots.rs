@@ -2,7 +2,7 @@
 
 use super::advice::{Ids, Lot};
 use super::intake::{Intake, entry};
-use super::late_lots::{LateLots, set_delivery};
+use super::late_lots::{LateLots, keep_statement, set_delivery};
 use super::links::{Link, Links};
 use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
@@ -129,13 +129,13 @@ fn at_least_received(workspace: &Workspace, ours: &Subject, stated: &Quantity) -
 }
 
 /// The lot that a person has entered for this delivery: one of this supplier, number and quantity.
-fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot) -> Result<Option<Subject>> {
+fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<Option<Subject>> {
     let Some(ours) = suppliers::same_numbered(intake.workspace, &intake.partner, &lot.id)? else {
         return Ok(None);
     };
     // The receipt of another delivery has made it.
     let delivery = receipts::delivery_of(&PendingView::new(intake.workspace), &Stock::new(&ours, None))?;
-    if delivery.is_some() && intake.file.advice.shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
+    if delivery.is_some() && shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
         return Ok(None);
     }
     let state = intake.workspace.pending_state(&ours)?;
@@ -149,9 +149,8 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot) -> Result<Option<Subject>
 }
 
 /// Ties a lot to the shipment that brings it. One that a person has entered is on hand already.
-fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, outcome: Outcome) -> Result<()> {
-    let stated = intake.file.advice.shipment.as_ref();
-    let Some(shipment) = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten() else {
+fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, shipment: Option<&Subject>, outcome: Outcome) -> Result<()> {
+    let Some(shipment) = shipment.cloned() else {
         return Ok(());
     };
     let known = details::read::<ArrivesIn>(intake.workspace, ours)?;
@@ -164,6 +163,8 @@ fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, outcome: Outcome) -> R
 /// Takes the file's lots, except those that our receipt had booked first.
 pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
     let file = intake.file;
+    let stated = file.advice.shipment.as_ref();
+    let shipment = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten();
     for lot in &file.advice.lots {
         let ids = Ids {
             id: lot.shipment.clone(),
@@ -171,17 +172,15 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
         };
         let links = intake.find(&ids)?.map(|ours| Links::read(intake.workspace, &ours));
         let links = links.transpose()?.unwrap_or_default();
-        if links
-            .of(&intake.partner)
-            .is_none_or(|link| !link.late.lots.contains(&lot.id))
-        {
-            take(intake, lot)?;
+        if links.of(&intake.partner).is_none_or(|link| !link.is_late(lot)) {
+            take(intake, lot, shipment.as_ref())?;
         }
     }
     Ok(())
 }
 
-fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
+/// `shipment` is ours that brings the lot.
+pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
     let (workspace, product) = (intake.workspace, intake.product(&lot.product)?);
     let unit = match workspace.pending_state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
@@ -201,7 +200,7 @@ fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         let made = changed
             .contains_key("quantity")
             .then_some(at_least_received(workspace, &ours, &quantity)?);
-        let corrected = restate_lot(workspace, &mut intake.plan, &ours, made, origin);
+        let corrected = restate_lot(workspace, intake.plan, &ours, made, origin);
         let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
         match intake.or_warn(&ours, corrected)? {
             true if intake.plan.added.len() > steps => (ours, link, Outcome::Changed),
@@ -210,7 +209,7 @@ fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         }
     } else {
         let entered = if deliveries.0.is_empty() {
-            entered_by_hand(intake, lot)?
+            entered_by_hand(intake, lot, shipment)?
         } else {
             None
         };
@@ -228,7 +227,7 @@ fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
     if !intake.file.is_plain {
         link.serials.clone_from(&lot.serials);
     }
-    note_shipment(intake, &ours, outcome)?;
+    note_shipment(intake, &ours, shipment, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {
         number: carton_number(&PendingView::new(workspace), &ours)?,
@@ -277,7 +276,7 @@ pub(super) fn follow_contents(
     intake: &mut Intake<'_>,
     link: &mut Link,
     shipment: &Subject,
-    received: &BTreeSet<Subject>,
+    received: Option<&BTreeSet<Subject>>,
 ) -> Result<()> {
     let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
     for lot in link.late.lots.iter().filter(|lot| !stated.contains(lot)) {
@@ -288,7 +287,7 @@ pub(super) fn follow_contents(
         let ours = suppliers::delivered_lot(intake.workspace, &intake.partner, lot, shipment)?;
         if stated.contains(lot) {
             kept.push(lot.clone());
-        } else if let Some(ours) = ours.filter(|ours| received.contains(ours)) {
+        } else if let Some(ours) = ours.filter(|ours| received.is_some_and(|lots| lots.contains(ours))) {
             if let Some(renumbered) = relink(intake, &ours, &lot_state(intake.workspace, &ours)?)? {
                 set_delivery(intake, lot, shipment, None)?;
                 kept.push(renumbered);
@@ -301,11 +300,12 @@ pub(super) fn follow_contents(
             remove(intake, lot, shipment)?;
         }
     }
-    if received.is_empty() {
+    if received.is_none() {
         link.lots = stated;
         link.late = LateLots::default();
     } else {
         link.lots = kept;
+        keep_statement(intake, link, shipment)?;
     }
     Ok(())
 }

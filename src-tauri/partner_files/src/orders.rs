@@ -166,7 +166,7 @@ fn update(
         } else {
             OrderStep::Reopen
         };
-        add_step(workspace, &mut intake.plan, &order_sheet(workspace, ours)?.view, step)?;
+        add_step(workspace, intake.plan, &order_sheet(workspace, ours)?.view, step)?;
     }
     if order.cancelled {
         return Ok(());
@@ -208,7 +208,7 @@ fn update(
             terms,
         )
     };
-    add_changes(workspace, &mut intake.plan, &sheet, next)
+    add_changes(workspace, intake.plan, &sheet, next)
 }
 
 pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {

@@ -80,6 +80,7 @@ fn move_shipment(workspace: &Workspace, old: &Subject, new: &Subject, mut links:
     let known = links
         .by
         .iter()
+        .flat_map(|(partner, link)| link.with_further().map(move |one| (partner, one)))
         .filter_map(|(partner, link)| Some(format!("{partner} {}", link.theirs.as_ref()?)));
     for id in known.chain([thread.to_string()]) {
         changes.push(details::change(

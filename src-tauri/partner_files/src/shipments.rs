@@ -4,6 +4,7 @@ use super::advice::{PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
+use super::late_lots::Cause;
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
@@ -85,7 +86,7 @@ fn sides_and_orders(
     let orders = order_threads::find(workspace, &shipment.order_threads, &mut sides)?;
     for ((side, ours), role) in stated.zip(&mut sides).zip([Role::Exporter, Role::Buyer]) {
         if let (Side::Other(firm), None) = (side, &*ours) {
-            let added = numbers::add_partner(workspace, &mut intake.plan, file, firm, role)?;
+            let added = numbers::add_partner(workspace, intake.plan, file, firm, role)?;
             *ours = Some(PartyRef::Partner(added));
         }
     }
@@ -249,6 +250,26 @@ fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
     Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
 }
 
+/// Takes the lots of a shipment that we have received together with another. Plan and statuses stay the other's.
+fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut link: Link) -> Result<()> {
+    let received = late_lots::received(intake.workspace, ours, &link)?;
+    let mut further = link.about(theirs).cloned().unwrap_or_default();
+    intake.require_newer(further.as_of, &names::number_of(ours))?;
+    if further.theirs.is_none() {
+        let key = intake.key(theirs)?;
+        intake.store(&key, &Target(ours.clone()))?;
+    }
+    further.theirs = Some(theirs.clone());
+    further.as_of = Some(intake.file.as_of);
+    intake.report.entries.push(entry("shipment", ours, Outcome::Same));
+    lots::follow_contents(intake, &mut further, theirs, received.as_ref())?;
+    link.further.retain(|one| one.theirs != further.theirs);
+    link.further.push(further);
+    link.further.sort_by(|one, other| one.theirs.cmp(&other.theirs));
+    late_lots::match_lots(intake, ours, &mut link, Cause::File)?;
+    intake.store_link(ours, link, None)
+}
+
 /// `others` are our partners for the consignor and the consignee, where these are third firms that we know.
 pub(super) fn take(
     intake: &mut Intake<'_>,
@@ -256,27 +277,50 @@ pub(super) fn take(
     others: [Option<Subject>; 2],
     choice: Option<&str>,
 ) -> Result<()> {
-    let mut known = None;
+    let theirs = &shipment.ids.id;
     if let Some(ours) = find(intake, shipment)? {
-        let (link, is_cancelled) = (intake.link(&ours)?, is_cancelled(intake, &ours)?);
-        if is_cancelled && !shipment.cancelled {
-            intake
-                .report
-                .warnings
-                .push(ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours)));
+        let link = intake.stored_link(&ours)?;
+        let is_standing = !is_cancelled(intake, &ours)?;
+        if is_standing && link.further.iter().any(|one| one.theirs.as_ref() == Some(theirs)) {
+            return take_further(intake, &ours, theirs, link);
         }
-        known = (!is_cancelled).then_some((ours, link));
+        intake.require_newer(link.as_of, &names::number_of(&ours))?;
+        if is_standing {
+            return follow(intake, shipment, others, Some((ours, link)));
+        }
+        if !shipment.cancelled {
+            let warning = ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours));
+            intake.report.warnings.push(warning);
+        }
     }
-    if known.is_none()
-        && !shipment.cancelled
-        && let Some(ours) = late_shipments::find(intake, shipment, others[0].as_ref(), choice)?
-    {
-        let thread = foreign_key(intake.workspace, &shipment.thread.to_string())?;
-        intake.store(&thread, &Target(ours.clone()))?;
-        known = Some((ours.clone(), intake.link(&ours)?));
+    if shipment.cancelled {
+        return Ok(());
     }
+    let entered = late_shipments::find(intake, shipment, others[0].as_ref(), choice)?;
+    let Some((ours, parts)) = entered.split_first() else {
+        return follow(intake, shipment, others, None);
+    };
+    let mut link = intake.stored_link(ours)?;
+    for part in parts {
+        intake.set_part_of(part, Some(ours))?;
+        link.parts.push(part.clone());
+    }
+    if link.theirs.is_some() {
+        return take_further(intake, ours, theirs, link);
+    }
+    let thread = foreign_key(intake.workspace, &shipment.thread.to_string())?;
+    intake.store(&thread, &Target(ours.clone()))?;
+    follow(intake, shipment, others, Some((ours.clone(), link)))
+}
+
+/// Applies the file to our `known` shipment, or to a new one.
+fn follow(
+    intake: &mut Intake<'_>,
+    shipment: &Shipment,
+    others: [Option<Subject>; 2],
+    known: Option<(Subject, Link)>,
+) -> Result<()> {
     let (outcome, ours, mut link) = match known {
-        None if shipment.cancelled => return Ok(()),
         None => {
             let mut link = Link {
                 is_source: true,
@@ -288,12 +332,12 @@ pub(super) fn take(
         Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
         Some((ours, mut link)) => (amend(intake, &ours, shipment, &mut link)?, ours, link),
     };
-    let mut received = BTreeSet::new();
+    let mut received = None;
     if !matches!(outcome, Outcome::New | Outcome::Cancelled) {
-        received = late_lots::received(intake.workspace, &ours)?;
+        received = late_lots::received(intake.workspace, &ours, &link)?;
     }
     // A delivery that we have typed has a route of its own, which the sender's statuses would only contradict.
-    let is_typed = !link.is_source && link.events.is_empty() && !received.is_empty();
+    let is_typed = !link.is_source && link.events.is_empty() && received.is_some();
     if !shipment.cancelled && !is_typed {
         note_events(intake, &ours, shipment, &mut link);
     }
@@ -310,9 +354,7 @@ pub(super) fn take(
     };
     intake.report.entries.push(entry("shipment", &ours, outcome));
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
-    lots::follow_contents(intake, &mut link, &shipment.ids.id, &received)?;
-    if !received.is_empty() {
-        late_lots::take(intake, &ours, received, &mut link)?;
-    }
+    lots::follow_contents(intake, &mut link, &shipment.ids.id, received.as_ref())?;
+    late_lots::match_lots(intake, &ours, &mut link, Cause::File)?;
     intake.save_link(&ours, &shipment.ids.id, link, Some(shipment.thread))
 }

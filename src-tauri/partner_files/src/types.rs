@@ -28,6 +28,7 @@ pub struct PartnerFileChoices {
     /// Whether new lots get our numbers instead of the sender's; none: as with its last file.
     pub own_lot_numbers: Option<bool>,
     /// The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
+    /// Several, separated by commas, if it was received in parts.
     pub shipment: Option<String>,
 }
 
@@ -71,11 +72,15 @@ pub struct PartnerFileReport {
 pub struct ShipmentMatch {
     /// Null if a new one is entered.
     pub chosen: Option<String>,
+    /// The others, if it was received in parts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub parts: Option<Vec<String>>,
     /// The likeliest first.
     pub candidates: Vec<EnteredShipment>,
 }
 
-/// An incoming shipment of which the sender has sent no file.
+/// An incoming shipment of which the sender has sent no file, or only for a part of what was received.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct EnteredShipment {
     /// Its subject.
@@ -86,7 +91,7 @@ pub struct EnteredShipment {
     pub orders: Vec<String>,
     /// The day of its delivery.
     pub delivered: Option<String>,
-    /// What was received, by article number.
+    /// What was received and is in no file, by article number.
     pub goods: Vec<(String, Quantity)>,
 }
 

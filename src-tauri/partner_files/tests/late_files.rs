@@ -11,7 +11,7 @@ pub(super) struct Deal {
     pub buyer: Machine,
     to_seller: Value,
     to_buyer: Value,
-    purchase: Value,
+    pub purchase: Value,
     sale: Option<Value>,
 }
 
@@ -125,6 +125,18 @@ impl Deal {
         let bytes = decode_base64(file.as_str().unwrap(), "file").unwrap();
         let taken = ::partner_files::take_unattended(&self.buyer.app().workspace().unwrap(), "mail", bytes);
         taken.unwrap().is_some()
+    }
+
+    fn void_receipt(&self, shipment: &Value) {
+        let void = json!({ "call": "review-goods-receipt-void", "order": self.purchase, "shipment": shipment });
+        sign(&self.buyer, &self.buyer.call(void));
+    }
+
+    /// The pans on hand and in transit.
+    fn places(&self) -> [i64; 2] {
+        let product = self.buyer.subject("product", "HK-100");
+        let stock = self.buyer.call(json!({ "call": "stock-on-hand", "subject": product }));
+        ["totals", "under_way"].map(|place| stock[place][0]["value"].as_i64().unwrap_or(0))
     }
 
     fn deliveries(&self) -> usize {
@@ -256,4 +268,91 @@ fn a_file_carries_the_carton_number_and_the_expiry_date() {
         assert_eq!(lines.as_array().unwrap().len(), 1);
         assert_eq!([&lines[0]["number"], &lines[0]["expires"]], [number, day]);
     }
+}
+
+#[test]
+fn the_void_of_a_receipt_leaves_the_goods_of_its_late_file_in_transit() {
+    let deal = Deal::new();
+    deal.receive(None, &[("YA", 400)]);
+    deal.receive(None, &[("YA", 400), ("YB", 280)]);
+    let file = deal.dispatch("S-2", &[("YA", 400), ("YB", 300)]);
+    let shipment = take(&deal.buyer, &file)["entries"][0]["id"].take();
+    deal.void_receipt(&shipment);
+    assert_eq!(deal.places(), [400, 700]);
+    super::part_shipments::assert_declares(&deal.buyer, &shipment, 700);
+    take(&deal.buyer, &file);
+    assert_eq!(deal.places(), [400, 700]);
+    deal.receive(None, &[("YA", 400), ("YB", 290)]);
+    assert_eq!(deal.places(), [1_090, 0]);
+    crate::testing::read_model::assert_equals_rebuilt(deal.buyer.app());
+}
+
+#[test]
+fn a_receipt_that_is_divided_after_its_file_is_recalled_by_lot() {
+    let deal = Deal::new();
+    deal.receive(None, &[("YA", 700)]);
+    let report = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));
+    deal.receive(Some(&report["entries"][0]["id"]), &[("YA", 400), ("YB", 290)]);
+    assert_eq!(deal.places(), [690, 0]);
+    let notice = deal.recall("YB").to_string();
+    assert!(notice.contains(&deal.buyer.subject("lot", "YB")), "{notice}");
+    assert!(!notice.contains(&deal.buyer.subject("lot", "YA")), "{notice}");
+}
+
+#[test]
+fn a_file_adds_no_stock_to_a_receipt_without_lots() {
+    let deal = Deal::new();
+    let buyer = &deal.buyer;
+    let product = buyer.subject("product", "HK-100");
+    let lot = json!({ "number": "YA", "product": product, "quantity": pieces(680), "origin": "CN",
+        "maker": { "partner": deal.to_seller } });
+    event(buyer, "supply-chain.lot-made.1", lot);
+    let lines = json!([{ "product": product, "received": pieces(680) }]);
+    let input = json!({ "order": deal.purchase, "without_lots": true, "lines": lines });
+    sign(
+        buyer,
+        &buyer.call(json!({ "call": "review-goods-receipt", "input": input })),
+    );
+    deal.resell("YA", 600);
+    take(buyer, &deal.dispatch("S-1", &[("YA", 700)]));
+    assert_eq!(deal.places(), [80, 0]);
+    assert_eq!(deal.recalled_at_customer("YA"), 600);
+}
+
+#[test]
+fn one_file_covers_several_receipts() {
+    let deal = Deal::new();
+    for count in [300, 250, 150] {
+        deal.receive(None, &[("", count)]);
+    }
+    deal.resell("IN-P-3", 100);
+    let file = deal.dispatch("S-1", &[("YA", 700)]);
+    let preview = deal.buyer.call(json!({ "call": "partner-file-preview", "file": file }));
+    assert_eq!(preview["warnings"][0]["values"]["number"], "IN-P-1 + IN-P-2 + IN-P-3");
+    import(&deal.buyer, &file, &json!({ "shipment": "IN-P-1, IN-P-2, IN-P-3" })).unwrap();
+    take(&deal.buyer, &deal.dispatch("S-2", &[("YB", 250)]));
+    assert_eq!(deal.places(), [600, 250]);
+    assert_eq!(deal.recalled_at_customer("YA"), 100);
+}
+
+#[test]
+fn one_receipt_covers_several_files() {
+    let deal = Deal::new();
+    deal.receive(None, &[("", 1_200)]);
+    let files = [
+        deal.dispatch("S-1", &[("YA", 300)]),
+        deal.dispatch("S-2", &[("YA", 100), ("YB", 800)]),
+    ];
+    for file in files.iter().chain(&files) {
+        take(&deal.buyer, file);
+        assert_eq!(deal.places(), [1_200, 0]);
+    }
+    let scope = deal.recall("YB")["scope"].to_string();
+    assert!(scope.contains(&deal.buyer.subject("lot", "IN-P-1")), "{scope}");
+    deal.void_receipt(&json!(deal.buyer.subject("shipment", "IN-P-1")));
+    let draft = deal
+        .buyer
+        .call(json!({ "call": "goods-receipt-draft", "order": deal.purchase }));
+    assert_eq!(draft["lines"][0]["expected"], pieces(400));
+    assert_eq!(draft["lines"][1]["expected"], pieces(800));
 }

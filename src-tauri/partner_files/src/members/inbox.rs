@@ -2,10 +2,9 @@
 
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC, is_done, mark_done};
 use crate::file::{PartnerFile, unreadable};
-use crate::intake::Intake;
 use crate::senders::Pin;
-use crate::take_file;
 use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
+use crate::{preview_file, take_file};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -88,7 +87,7 @@ fn take(
 /// Returns the preview instead if a person must look at it.
 fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<Option<PartnerFileReport>> {
     let file = file_of(workspace, mail)?;
-    let mut report = Intake::plan(workspace, &file, &PartnerFileChoices::default()).map(|intake| intake.report)?;
+    let mut report = preview_file(workspace, &file, &PartnerFileChoices::default())?;
     // Our own changes are on their way to the sender, where a person decides on them.
     report
         .warnings

@@ -32,7 +32,7 @@ pub(super) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Resul
 }
 
 /// A warehouse's key may be limited to shipments, and an accountant's to orders.
-pub(super) fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
+pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
     let identity = workspace.identity();
     if let Some(key) = workspace.public_key(&identity.key)
         && let Some(state) = keys::party_state(workspace, &identity.party)?

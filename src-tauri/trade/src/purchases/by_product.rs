@@ -68,6 +68,16 @@ fn is_booked(plan: &Correction, order: &Subject, shipment: &Subject) -> bool {
     })
 }
 
+/// The shipments whose receipts a plan enters, corrects or voids.
+pub fn changed_receipts(plan: &Correction) -> BTreeSet<Subject> {
+    let shipment_of = |step: &Step| match &step.payload {
+        Payload::GoodsReceived(count) => Some(count.shipment.clone()),
+        payload if step.private.contains_key(Entry::NAME) => payload.annotation().map(|note| note.about.clone()),
+        _ => None,
+    };
+    plan.added.iter().chain(&plan.voided).filter_map(shipment_of).collect()
+}
+
 /// Carries the counts that a correction adds or takes back over to stock.
 pub(super) fn follow_counts(workspace: &Workspace, plan: &mut Correction) -> Result<()> {
     let delivery_in = |step: &Step| match &step.payload {

@@ -22,7 +22,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
-fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<bool> {
+pub(super) fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Result<bool> {
     if purchase.counts.contains_key(shipment) {
         return Ok(true);
     }

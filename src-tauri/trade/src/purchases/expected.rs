@@ -2,6 +2,7 @@
 //! typed its receipt.
 
 use super::delivery::Delivery;
+use super::draft::has_receipt;
 use super::purchase::{Article, Purchase, is_purchase};
 use super::types::LotSource;
 use crate::packing::query::catalogue::{Catalogue, plus};
@@ -52,6 +53,8 @@ struct FileLinks {
 struct FileLink {
     theirs: Option<Subject>,
     lots: Vec<Subject>,
+    /// The partner's other shipments that came as this one.
+    further: Vec<Self>,
 }
 
 impl Details for FileLinks {
@@ -69,11 +72,13 @@ pub(super) fn is_in_a_file(workspace: &Workspace, shipment: &Subject) -> Result<
 pub fn advised_lots(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
     let links: FileLinks = details::read(workspace, shipment)?.unwrap_or_default();
     let mut lots = Vec::new();
-    for (partner, link) in &links.by {
-        let Some(theirs) = &link.theirs else { continue };
-        for lot in &link.lots {
-            let (_, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, lot)?;
-            lots.extend(deliveries.0.remove(theirs.as_str()));
+    for (partner, first) in &links.by {
+        for link in std::iter::once(first).chain(&first.further) {
+            let Some(theirs) = &link.theirs else { continue };
+            for lot in &link.lots {
+                let (_, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, lot)?;
+                lots.extend(deliveries.0.remove(theirs.as_str()));
+            }
         }
     }
     let mut seen = BTreeSet::new();
@@ -142,6 +147,16 @@ pub(super) fn purchases_of(workspace: &Workspace, shipment: &Subject) -> Result<
     // A return names its order too.
     purchases.retain(|purchase| purchase.shipments.contains(shipment));
     Ok(purchases)
+}
+
+/// Whether one of our purchases has a receipt of a shipment, with or without lots.
+pub fn is_received(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    for purchase in purchases_of(workspace, shipment)? {
+        if has_receipt(workspace, &purchase, shipment)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// How much of each product a purchase takes from a shipment that it shares. A file does not say, so it takes what it

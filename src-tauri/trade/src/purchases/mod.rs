@@ -15,7 +15,8 @@ mod receipt;
 pub mod types;
 mod warnings;
 
-pub use by_product::complete_counts;
+pub use arrival::may_sign;
+pub use by_product::{changed_receipts, complete_counts};
 pub(crate) use draft::fill_advised_quantities;
 
 use crate::consumers::derive::is_consumer_order;

@@ -1,0 +1,116 @@
+//! Applies a file that came after a goods receipt again, when that receipt is corrected or voided.
+
+use super::advice::Advice;
+use super::file::PartnerFile;
+use super::intake::Intake;
+use super::late_lots::{self, Cause};
+use super::links::{Link, Links};
+use super::types::PartnerFileReport;
+use super::{lots, notices};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use ledger::disclosure::Audience;
+use systems::KindId;
+use systems::shared::goods::PartyRef;
+use trade::purchases::{changed_receipts, may_sign};
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::reads::if_here;
+use workspace::signing::correction::Correction;
+
+/// Makes the books independent of whether the file or the receipt came first.
+pub struct LateFiles;
+
+impl BusinessSystem for LateFiles {
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        for changed in changed_receipts(correction) {
+            let Some(links) = if_here(Links::read(workspace, &changed))? else {
+                continue;
+            };
+            let shipment = links.part_of.unwrap_or(changed);
+            for (partner, link) in Links::read(workspace, &shipment)?.by {
+                if link.with_further().any(|one| one.late.statement.is_some()) {
+                    apply_again(workspace, correction, &shipment, parse_subject(&partner)?, link)?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The lots that a link has kept, as a file that names our products.
+fn kept_file(workspace: &Workspace, partner: &Subject, link: &Link) -> Result<PartnerFile> {
+    let mut advice = Advice {
+        lots: late_lots::stated_lots(workspace, link)?,
+        ..Advice::default()
+    };
+    advice.head.sender.country = names::row(workspace, partner)?.country.unwrap_or_default();
+    // The oldest, so that each of the files can be imported again.
+    let as_of = link.with_further().filter_map(|one| one.as_of).min();
+    Ok(PartnerFile {
+        network: workspace.node.network(),
+        party: workspace.party(),
+        audience: Audience::Public,
+        as_of: as_of.ok_or(ErrorCode::BadRecord)?,
+        advice,
+        is_plain: false,
+        proves_party: false,
+    })
+}
+
+fn apply_again(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    shipment: &Subject,
+    partner: Subject,
+    mut link: Link,
+) -> Result<()> {
+    let file = kept_file(workspace, &partner, &link)?;
+    let products = file
+        .advice
+        .lots
+        .iter()
+        .map(|lot| (lot.product.clone(), lot.product.clone()));
+    let mut intake = Intake {
+        workspace,
+        file: &file,
+        sender: names::survivor(workspace, &PartyRef::Partner(partner.clone()))?,
+        partner,
+        products: products.collect(),
+        plan,
+        events: Default::default(),
+        receipts: Vec::new(),
+        report: PartnerFileReport::default(),
+    };
+    lots::choose_numbers(&mut intake, None)?;
+    if late_lots::received(workspace, shipment, &link)?.is_none() {
+        advise(&mut intake, shipment, &mut link)?;
+        notices::take(&mut intake)?;
+    } else if may_sign(workspace, KindId::PartiesAnnotated)? {
+        late_lots::match_lots(&mut intake, shipment, &mut link, Cause::Receipt)?;
+    }
+    intake.store_link(shipment, link, None)
+}
+
+/// Enters the late lots as the file would have without a receipt.
+fn advise(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link) -> Result<()> {
+    for part in std::mem::take(&mut link.parts) {
+        intake.set_part_of(&part, None)?;
+    }
+    let file = intake.file;
+    let late = Vec::from_iter(file.advice.lots.iter().filter(|lot| link.is_late(lot)));
+    // All of them first, since a new lot may get the subject of a void one.
+    for lot in &late {
+        late_lots::set_delivery(intake, &lot.id, &lot.shipment, None)?;
+    }
+    for lot in late {
+        lots::take(intake, lot, Some(shipment))?;
+    }
+    link.lots.extend(std::mem::take(&mut link.late).lots);
+    for further in &mut link.further {
+        further.lots.extend(std::mem::take(&mut further.late).lots);
+    }
+    Ok(())
+}
