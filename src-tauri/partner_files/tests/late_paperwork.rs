@@ -45,13 +45,43 @@ impl Trader {
         sign(&self.firm, &self.firm.call(call));
     }
 
+    fn receive(&self, received: i64, day: i64) {
+        sign(&self.firm, &self.firm.call(self.receipt(received, 0, day)));
+    }
+
+    /// The packing of the lot for a new customer.
+    fn sale(&self, count: i64, day: i64) -> Value {
+        let number = format!("OUT-{count}");
+        let customer = partner(&self.firm, &number, &number, "AT");
+        let shipment = plan(&self.firm, &number, &customer, None);
+        let mut input = self.firm.call(json!({ "call": "packing-draft", "subject": shipment }))["input"].take();
+        input["rows"] =
+            json!([{ "product": self.product, "lot": "KX", "cartons": 1, "per_carton": count.to_string() }]);
+        input["at"] = json!(start_of(self.date(day)).unwrap());
+        json!({ "call": "packing-review", "input": input })
+    }
+
+    fn submit(&self, call: Value) {
+        let reply = self.firm.call(call);
+        let is_nested = reply["review"].is_object();
+        sign(&self.firm, if is_nested { &reply["review"] } else { &reply });
+    }
+
+    /// What was on hand and blocked at the end of a day.
+    fn stock(&self, day: i64) -> [i64; 2] {
+        let list = self
+            .firm
+            .call(json!({ "call": "stock-list", "day": self.date(day).to_string() }));
+        ["on_hand", "blocked"].map(|place| list["products"][0]["lots"][0][place]["value"].as_i64().unwrap())
+    }
+
     /// Enters paperwork that is asked about, and returns the stock afterwards.
     #[track_caller]
     fn include(&self, mut call: Value) -> Value {
         let (Ok(asked) | Err(asked)) = self.firm.app().call(call.clone());
         assert!(asked.to_string().contains("later_counts"), "{asked}");
         call["in_count"] = json!(true);
-        sign(&self.firm, &self.firm.call(call));
+        self.submit(call);
         assert!(
             !self
                 .firm
@@ -128,4 +158,48 @@ fn a_customers_late_return_leaves_the_count() {
     sign(firm, &review);
     let list = firm.call(json!({ "call": "stock-list", "day": trader.date(-6).to_string() }));
     assert_eq!(list["products"][0]["on_hand"], json!([pieces(67)]));
+}
+
+#[test]
+fn a_late_sale_is_in_the_next_count_of_its_lot_whichever_delivery_it_takes() {
+    let trader = Trader::new();
+    trader.receive(20, -20);
+    trader.count(19, -10);
+    trader.submit(trader.sale(19, -8));
+    trader.receive(40, -6);
+    trader.count(34, -4);
+    assert_eq!(trader.include(trader.sale(5, -13)), pieces(34));
+    assert_eq!([-12, -10, -6, -4].map(|day| trader.stock(day)[0]), [15, 19, 40, 34]);
+    trader.count(16, -11);
+    trader.count(22, -9);
+    assert_eq!(
+        [-11, -10, -9, -6, -4].map(|day| trader.stock(day)[0]),
+        [16, 19, 22, 43, 34]
+    );
+}
+
+#[test]
+fn a_later_delivery_stands_in_for_one_that_was_used_since() {
+    let trader = Trader::new();
+    trader.receive(20, -20);
+    trader.receive(40, -6);
+    trader.submit(trader.sale(20, -2));
+    trader.submit(trader.sale(8, -13));
+    assert_eq!([-14, -13, -6, 0].map(|day| trader.stock(day)[0]), [20, 12, 52, 32]);
+    let refusal = trader.firm.app().call(trader.sale(13, -12)).unwrap_err();
+    assert_eq!(refusal["code"], "packing.lot-short");
+    trader.count(9, -10);
+    assert_eq!([-11, -10, -6, 0].map(|day| trader.stock(day)[0]), [12, 9, 49, 29]);
+}
+
+#[test]
+fn a_late_sale_takes_nothing_from_rejected_goods() {
+    let trader = Trader::new();
+    trader.submit(trader.receipt(25, 5, -20));
+    trader.receive(40, -19);
+    trader.count(70, -4);
+    let mut sale = trader.sale(28, -10);
+    sale["in_count"] = json!(false);
+    trader.submit(sale);
+    assert_eq!([-10, 0].map(|day| trader.stock(day)), [[32, 5], [42, 5]]);
 }

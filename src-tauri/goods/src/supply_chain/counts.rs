@@ -3,6 +3,7 @@
 //! A surplus lot lies on the same shelf and carries the same labels as the lot with which it was found, so a count of
 //! that lot covers both. Otherwise counting it again would find the surplus again.
 
+use super::articles::stock_product;
 use super::booking::{booking_day, closing_time, shifted};
 use super::lot_identity::carton_number;
 use super::lot_records::LotRecords;
@@ -25,6 +26,7 @@ use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
 use workspace::signing::correction::Correction;
 
 /// How long before the counts that close a day its scrap is booked.
@@ -249,7 +251,44 @@ impl Stock {
         Ok(vec![Payload::LotMade(made), Payload::StockAdjusted(entry)])
     }
 
-    /// Adds the records of a count, which all have its time. A shortage comes off the surplus lots first.
+    /// The entry that changes [`Self::total`], and the records to sign before it. A shortage comes off the surplus lots first.
+    fn adjustment(
+        &self,
+        workspace: &Workspace,
+        mut change: i64,
+        at: &EventTime,
+    ) -> Result<(Vec<Change>, StockAdjusted)> {
+        let state = lot_state(workspace, &self.lot)?;
+        let mut changes = Vec::new();
+        let mut surplus = None;
+        for (lot, left) in self.surplus_lots(workspace)?.into_iter().rev() {
+            let share = change.clamp(-left, 0);
+            if share < 0 && lot_state(workspace, &lot)?.at <= at.time {
+                let entry = Self::new(&lot, None).entry(workspace, AdjustmentReason::Count, share, at)?;
+                changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
+                change -= share;
+            }
+        }
+        let room = self.room(&state);
+        if change > room {
+            let (lot, mut made) = self.surplus_lot(workspace, change - room, at)?;
+            // The goods are as old as their lot, and the rules let no entry precede a making.
+            made.at.time = state.at.plus_millis(1).min(at.time);
+            if let Some(shipment) = &self.received_in {
+                made.product = stock_product(&PendingView::new(workspace), shipment, &self.lot, &made.product)?;
+            }
+            changes.push((Payload::LotMade(made), PrivateValues::new()));
+            change = room;
+            surplus = Some(lot);
+        }
+        let mut entry = self.entry(workspace, AdjustmentReason::Count, change, at)?;
+        // The first record keeps a count from being booked twice; a refusal after it would leave half a count.
+        entry.on_hand = entry.on_hand.filter(|_| changes.is_empty());
+        entry.surplus = surplus;
+        Ok((changes, entry))
+    }
+
+    /// Adds the records of a count.
     pub(super) fn count(
         &self,
         workspace: &Workspace,
@@ -257,29 +296,25 @@ impl Stock {
         count: &Count,
         private: &PrivateValues,
     ) -> Result<()> {
-        let (state, mut change) = (lot_state(workspace, &self.lot)?, count.counted - count.booked);
-        let (mut changes, mut surplus) = (Vec::new(), None);
-        for (lot, left) in self.surplus_lots(workspace)?.into_iter().rev() {
-            let share = change.clamp(-left, 0);
-            if share < 0 && lot_state(workspace, &lot)?.at <= count.at.time {
-                let entry = Self::new(&lot, None).entry(workspace, AdjustmentReason::Count, share, &count.at)?;
-                changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
-                change -= share;
-            }
-        }
-        let room = self.room(&state);
-        if change > room {
-            let (lot, made) = self.surplus_lot(workspace, change - room, &count.at)?;
-            changes.push((Payload::LotMade(made), PrivateValues::new()));
-            (change, surplus) = (room, Some(lot));
-        }
-        let mut entry = self.entry(workspace, AdjustmentReason::Count, change, &count.at)?;
-        // The first record keeps a count from being booked twice; a refusal after it would leave half a count.
-        entry.on_hand = entry.on_hand.filter(|_| changes.is_empty());
-        entry.counted = Some(Quantity::from_millionths(count.counted, state.unit));
-        entry.booked = Some(Quantity::from_millionths(count.booked, state.unit));
-        entry.surplus = surplus;
+        let (mut changes, mut entry) = self.adjustment(workspace, count.difference(), &count.at)?;
+        entry.counted = Some(Quantity::from_millionths(count.counted, entry.change.unit));
+        entry.booked = Some(Quantity::from_millionths(count.booked, entry.change.unit));
         changes.push((Payload::StockAdjusted(entry), private.clone()));
+        steps.add(workspace, changes).map(drop)
+    }
+
+    /// Adds its share of what a count of its whole lot has found. That states no total of this delivery.
+    pub(super) fn add_share(
+        &self,
+        workspace: &Workspace,
+        steps: &mut Correction,
+        change: i64,
+        at: &EventTime,
+    ) -> Result<()> {
+        let (mut changes, entry) = self.adjustment(workspace, change, at)?;
+        if entry.taken() != 0 || entry.surplus.is_some() {
+            changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
+        }
         steps.add(workspace, changes).map(drop)
     }
 

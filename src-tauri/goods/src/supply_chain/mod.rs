@@ -26,7 +26,7 @@ pub mod recall_cases;
 pub mod recall_types;
 pub mod receipts;
 pub mod rejected;
-mod shelves;
+pub mod shelves;
 mod sign_preview;
 pub mod stock;
 mod stock_entry;

@@ -3,7 +3,8 @@
 use super::blocking::{recalled_at, suspected_at};
 use super::counts::{Stock, stock_model};
 use super::inbound::awaited_in;
-use super::{expiry, late_entries, receipts, stock};
+use super::late_entries::lot_counts::LotCounts;
+use super::{expiry, late_entries, receipts, shelves, stock};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
@@ -28,13 +29,24 @@ pub enum Obstacle {
     Suspected,
 }
 
+/// Where goods were on the day of a movement, in the order in which they are taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Source {
+    /// The next count missed them, which shows that they did leave.
+    MissedNext,
+    OnHand,
+    /// They came later, but stand in for goods of their lot that were on hand and have been used since.
+    SameLot,
+    /// A count after the next one missed them.
+    MissedLater,
+    CameLater,
+    InTransit,
+}
+
 /// Sorts what is picked first to the front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Priority {
-    /// What a later count has missed comes first, since it shows which lots did leave.
-    is_still_booked: bool,
-    /// On the day of the movement it was in transit, or still with a customer.
-    is_elsewhere: bool,
+    source: Source,
     /// The last of all days for a lot without an expiry date.
     expires: NaiveDate,
     pub made: Time,
@@ -44,15 +56,14 @@ impl Priority {
     /// That of a lot on hand without an expiry date.
     pub const fn of_lot(made: Time) -> Self {
         Self {
-            is_still_booked: true,
-            is_elsewhere: false,
+            source: Source::OnHand,
             expires: NaiveDate::MAX,
             made,
         }
     }
 }
 
-/// A stock that is free of recalls. One of which a later count has missed a part is listed once more for that part.
+/// A stock that is free of recalls. For a past day, it may be listed in several parts.
 #[derive(Clone)]
 pub struct Candidate {
     pub stock: Stock,
@@ -126,7 +137,7 @@ fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDat
         }
     };
     let priority = Priority {
-        is_elsewhere: awaited_in(pending, &stock.lot)?.is_some(),
+        source: awaited_in(pending, &stock.lot)?.map_or(Source::OnHand, |_| Source::InTransit),
         expires: expires.unwrap_or(NaiveDate::MAX),
         ..Priority::of_lot(lot.at)
     };
@@ -141,7 +152,89 @@ fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDat
     }))
 }
 
+impl Candidate {
+    fn part(&self, left: i64, source: Source) -> Self {
+        let mut part = self.clone();
+        part.left = left;
+        part.priority.source = source;
+        part
+    }
+}
+
+/// The parts of a stock that counts have missed since a day, if those included the movement. Notes the count to ask about.
+fn missed_parts(
+    workspace: &Workspace,
+    counts: &mut LotCounts,
+    one: &mut Candidate,
+    day: NaiveDate,
+) -> Result<Vec<Candidate>> {
+    let short = late_entries::short_counts(workspace, &one.stock, day)?;
+    let mut parts = Vec::new();
+    if !short.is_empty()
+        && let Some(next) = counts.of(workspace, &one.stock)?.first()
+    {
+        for stored in short.iter().filter(|_| late_entry::answer() == Some(true)) {
+            let source = if stored.record == next.record {
+                Source::MissedNext
+            } else {
+                Source::MissedLater
+            };
+            parts.push(one.part(stored.entry.taken(), source));
+        }
+        one.short_count = Some(next.describe_whole_lot(workspace)?);
+    }
+    Ok(parts)
+}
+
+/// Divides what is left of each stock by where it was at the end of a past day.
+fn divide_by_day(
+    workspace: &Workspace,
+    products: &BTreeSet<Subject>,
+    stocks: Vec<Candidate>,
+    day: NaiveDate,
+) -> Result<Vec<Candidate>> {
+    let pending = PendingView::new(workspace);
+    let model = stock_model(workspace)?;
+    let shelf_of = |stock: &Stock| -> Result<_> {
+        Ok((
+            shelves::product_of(model, stock)?,
+            shelves::shelf_number(&pending, &stock.lot)?,
+        ))
+    };
+    let mut held = BTreeMap::new();
+    for product in products {
+        for balance in shelves::balances(workspace, product, Some(day))? {
+            held.insert(
+                Stock::new(&balance.lot, balance.received_in.as_ref()),
+                balance.millionths,
+            );
+        }
+    }
+    let (mut parts, later): (Vec<_>, Vec<_>) = stocks
+        .into_iter()
+        .partition(|one| one.priority.source != Source::OnHand || held.get(&one.stock).is_some_and(|held| *held > 0));
+    if later.is_empty() {
+        return Ok(parts);
+    }
+    for one in &parts {
+        held.entry(one.stock.clone()).and_modify(|held| *held -= one.left);
+    }
+    let mut used_since = BTreeMap::<_, i64>::new();
+    for (stock, amount) in held.into_iter().filter(|(_, amount)| *amount != 0) {
+        *used_since.entry(shelf_of(&stock)?).or_default() += amount;
+    }
+    for one in later {
+        let used = used_since.entry(shelf_of(&one.stock)?).or_default();
+        let share = one.left.min(*used).max(0);
+        *used -= share;
+        parts.extend((share > 0).then(|| one.part(share, Source::SameLot)));
+        parts.push(one.part(one.left - share, Source::CameLater));
+    }
+    Ok(parts)
+}
+
 /// The stocks of these products that were made by `time`, for a movement of `day`: by expiry date, then oldest first.
+/// A later delivery of a lot that was on hand then may state a later making.
 pub fn candidates(
     workspace: &Workspace,
     products: &BTreeSet<Subject>,
@@ -152,47 +245,36 @@ pub fn candidates(
     for held in stock::packable(workspace, products)? {
         stocks.insert(Stock::new(&held.lot, held.received_in.as_ref()), held.millionths);
     }
-    let mut short_counts = BTreeMap::new();
-    let mut held_then = BTreeSet::new();
+    let mut counted = BTreeSet::new();
     let is_backdated = day < today(workspace);
-    if is_backdated {
-        let model = stock_model(workspace)?;
-        for product in products {
-            let balances = model.stock_balances_on(day, Some(product), false)?.into_iter();
-            let held = balances.filter(|balance| balance.millionths > 0);
-            held_then.extend(held.map(|balance| Stock::new(&balance.lot, balance.received_in.as_ref())));
-            for (lot, received_in) in model.counted_since(Some(product), day)? {
-                let stock = Stock { lot, received_in };
-                if let Some(stored) = late_entries::short_count(workspace, &stock, day)? {
-                    stocks.entry(stock.clone()).or_default();
-                    short_counts.insert(stock, stored);
-                }
-            }
+    for product in products.iter().filter(|_| is_backdated) {
+        for (lot, received_in) in stock_model(workspace)?.counted_since(Some(product), day)? {
+            let stock = Stock { lot, received_in };
+            stocks.entry(stock.clone()).or_default();
+            counted.insert(stock);
         }
     }
+    let mut counts = LotCounts::since(day);
     remove_recalled(workspace, &mut stocks, time)?;
     let suspected = suspected_at(workspace, stocks.keys().map(|stock| &stock.lot), time)?;
     let pending = PendingView::new(workspace);
     let mut found = Vec::new();
     for (stock, booked) in stocks {
-        let Some(mut one) = candidate(&pending, stock, booked, day)?.filter(|one| one.priority.made <= time) else {
+        let Some(mut one) = candidate(&pending, stock, booked, day)? else {
             continue;
         };
         if one.obstacle.is_none() && suspected.contains(&one.stock.lot) {
             one.obstacle = Some(Obstacle::Suspected);
         }
-        if let Some(stored) = short_counts.get(&one.stock) {
-            if late_entry::answer() == Some(true) {
-                let mut missed = one.clone();
-                missed.left = stored.entry.taken();
-                missed.priority.is_still_booked = false;
-                found.push(missed);
-            }
-            one.short_count = Some(stored.describe_whole_lot(workspace)?);
+        if counted.contains(&one.stock) {
+            found.extend(missed_parts(workspace, &mut counts, &mut one, day)?);
         }
-        one.priority.is_elsewhere |= is_backdated && !held_then.contains(&one.stock);
         found.push(one);
     }
+    if is_backdated {
+        found = divide_by_day(workspace, products, found, day)?;
+    }
+    found.retain(|one| one.priority.made <= time || one.priority.source == Source::SameLot);
     found.sort_by_key(|one| one.priority);
     Ok(found)
 }

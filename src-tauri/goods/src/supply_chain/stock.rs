@@ -6,7 +6,7 @@
 
 use super::arrival::Delivery;
 use super::articles::stock_product;
-use super::booking::{booking_day, entry_order};
+use super::booking::{booking_day, closes_day, entry_order};
 use super::counts::Stock;
 use super::lot_records::{LotRecords, first_booked};
 use super::{inbound, receipts};
@@ -242,6 +242,9 @@ fn add_uses(
 
 /// The stock may have been `opened` on a date that has not yet begun here.
 fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, opened: NaiveDate) {
+    let day = booking_day(&entry.at);
+    // A share in the count of a whole lot has the day of that count, even if this delivery came later.
+    let is_share = entry.counted.is_none() && closes_day(&entry.at);
     derivation.add_stock(StockMove {
         record: Some(record),
         lot: entry.lot.clone(),
@@ -254,7 +257,7 @@ fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, o
             AdjustmentReason::Count => "counted",
             AdjustmentReason::Scrap => "scrapped",
         },
-        day: booking_day(&entry.at).max(opened),
+        day: if is_share { day } else { day.max(opened) },
         signed: entry_order(&entry.at),
         millionths: -entry.taken(),
         counted: entry.counted.as_ref().and_then(Quantity::millionths),
@@ -326,6 +329,29 @@ fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>
     Ok(None)
 }
 
+/// A lot that a count has found enters the books with that count, under the article of the counted stock.
+fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[DecodedRecord]) -> Result<StockMove> {
+    let count = later.iter().find_map(|decoded| match &decoded.payload {
+        Payload::StockAdjusted(entry) if entry.lot != *derivation.subject => Some((&decoded.stored.record, entry)),
+        _ => None,
+    });
+    let Some((record, entry)) = count else {
+        return Ok(making);
+    };
+    making.record = Some(record.id());
+    making.kind = "surplus";
+    making.day = booking_day(&entry.at);
+    making.signed = record.claimed().min(entry.at.time);
+    if let Some(shipment) = &entry.received_in
+        && let Some((named, unit)) = making.product.clone()
+    {
+        let product = stock_product(derivation.pending, shipment, &entry.lot, &named)?;
+        making.supplier_product = (named != product).then_some(named);
+        making.product = Some((product, unit));
+    }
+    Ok(making)
+}
+
 /// The moves of one of our lots. If its records cannot be read, its state still gives their sum.
 pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: Option<&LotRecords>) -> Result<()> {
     if lot.undone {
@@ -353,14 +379,11 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
         .and_then(|records| first_quantity(number, &records.founding.payload))
         .unwrap_or(lot.made - lot.missing - lot.scrapped);
     let later = records.map_or(&[][..], |records| &records.later);
-    let count = later
-        .iter()
-        .find(|decoded| matches!(&decoded.payload, Payload::StockAdjusted(entry) if entry.lot != *derivation.subject));
-    let (record, kind) = count.map_or((lot.founded, "made"), |count| (count.stored.record.id(), "surplus"));
     let making = StockMove {
         product: product_of(lot).map(|product| (product.clone(), lot.unit)),
-        ..new_move(Some(record), kind, made_on, made)
+        ..new_move(Some(lot.founded), "made", made_on, made)
     };
+    let making = as_surplus(derivation, making, later)?;
     let opened_on = open_lot(derivation, lot, with_corrections(making, lot, later))?.unwrap_or(made_on);
     if lot.singled > 0 {
         derivation.add_stock(new_move(None, "serialised", opened_on, -lot.singled));

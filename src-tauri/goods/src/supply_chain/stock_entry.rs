@@ -1,9 +1,12 @@
 //! Reviews a stock count or scrap, of now or of the end of a past day.
 
 use super::booking::booking_day;
+use super::corrections::redate_lot;
 use super::counts::{Count, Stock, lot_state, stock_model};
+use super::late_entries::lot_counts::LotCounts;
 use super::late_entries::recount::{self, StoredCount};
 use super::lot_identity::carton_number;
+use super::receipts;
 use super::shelves::{self, Shelf};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
@@ -87,6 +90,7 @@ struct Sheet<'a> {
     covered: BTreeSet<Stock>,
     /// By product.
     shelves: BTreeMap<Subject, Vec<Shelf>>,
+    later_counts: LotCounts,
 }
 
 impl Sheet<'_> {
@@ -130,12 +134,12 @@ impl Sheet<'_> {
         let shelves = match self.shelves.entry(product) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => {
-                let balances = shelves::balances(self.model, new.key(), self.past_day)?;
+                let balances = shelves::balances(self.workspace, new.key(), self.past_day)?;
                 new.insert(shelves::group(&pending, balances)?)
             }
         };
         let own = stock.counted_with(&pending)?;
-        let number = carton_number(&pending, &own.lot)?;
+        let number = shelves::shelf_number(&pending, &own.lot)?;
         let unit = lot_state(self.workspace, &own.lot)?.unit;
         let alike = shelves
             .iter()
@@ -154,32 +158,101 @@ impl Sheet<'_> {
             .map(drop)
     }
 
+    /// The count that follows this entry: of the stock itself, or of any delivery of its lot.
+    fn next_count(&mut self, stock: &Stock, is_whole_lot: bool) -> Result<Option<StoredCount>> {
+        let Some(day) = self.past_day else { return Ok(None) };
+        let mut counts = self.later_counts.of(self.workspace, stock)?.into_iter();
+        Ok(counts.find(|next| next.count.day() > day && (is_whole_lot || next.stock() == *stock)))
+    }
+
+    /// Whether an entry of this time can name a delivery. A receipt without a day of making has stated its own day for
+    /// that, so such a delivery first gets the day of an `earlier` one.
+    fn make_as_old(&mut self, delivery: &Stock, earlier: &Stock, at: &EventTime) -> Result<bool> {
+        if lot_state(self.workspace, &delivery.lot)?.at <= at.time {
+            return Ok(true);
+        }
+        let pending = PendingView::new(self.workspace);
+        if delivery.received_in.is_some() || receipts::delivery_of(&pending, delivery)?.is_none() {
+            return Ok(false);
+        }
+        let mut made = at.clone();
+        made.time = lot_state(self.workspace, &earlier.lot)?.at.min(at.time);
+        redate_lot(self.workspace, &mut self.steps, &delivery.lot, made)?;
+        Ok(true)
+    }
+
+    /// Takes a shortage off any delivery of the lot, since later entries have used those that were counted. Returns the rest.
+    fn take_from_later_deliveries(&mut self, stock: &Stock, mut difference: i64) -> Result<i64> {
+        for other in shelves::deliveries(self.workspace, stock)? {
+            let at = self.time(&other)?;
+            let share = difference.max(-other.total(self.workspace)?);
+            if share < 0 && self.make_as_old(&other, stock, &at)? {
+                other.add_share(self.workspace, &mut self.steps, share, &at)?;
+                difference -= share;
+            }
+        }
+        Ok(difference)
+    }
+
     /// Divides what was counted among the stocks. The first takes a surplus; a shortage goes where goods are left.
-    fn count(&mut self, stocks: &[Stock], amount: i64) -> Result<()> {
+    fn count(&mut self, stocks: &[Stock], amount: i64, is_whole_lot: bool) -> Result<()> {
+        let Some(first) = stocks.first() else { return Ok(()) };
+        let day = self.past_day.unwrap_or_else(|| today(self.workspace));
         let mut counts = Vec::new();
+        let mut difference = amount;
         for stock in stocks {
             let booked = self.booked(stock)?;
             let at = self.time(stock)?;
-            counts.push(Count {
-                counted: booked,
-                booked,
-                at,
-            });
+            difference -= booked;
+            // What was booked on a delivery before it came has left the others.
+            if booked >= 0 {
+                counts.push((
+                    stock,
+                    Count {
+                        counted: booked,
+                        booked,
+                        at,
+                    },
+                ));
+            }
         }
-        let mut difference = amount - counts.iter().map(|count| count.booked).sum::<i64>();
-        for (stock, count) in stocks.iter().zip(&mut counts) {
+        recount::require_stock(
+            self.workspace,
+            ErrorCode::StockShortBefore,
+            first,
+            day,
+            amount - difference,
+        )?;
+        if let Some(next) = self.next_count(first, is_whole_lot)? {
+            next.require_cover(self.workspace, first, difference)?;
+        }
+        counts.sort_by_key(|(_, count)| count.booked == 0);
+        for (stock, count) in &mut counts {
             let share = difference.max(-count.booked.min(stock.total(self.workspace)?));
             count.counted += share;
             difference -= share;
         }
-        for (stock, mut count) in stocks.iter().zip(counts) {
-            // Only a later count can make up for the rest.
-            let share = difference.max(-count.counted);
-            count.counted += share;
-            difference -= share;
-            recount::insert(self.workspace, &mut self.steps, stock, &count, &self.private)?;
+        for (stock, mut count) in counts {
+            let next = self.next_count(stock, is_whole_lot)?;
+            // A later count makes up for the rest.
+            if next.is_some() {
+                let share = difference.max(-count.counted);
+                count.counted += share;
+                difference -= share;
+            }
+            recount::insert(
+                self.workspace,
+                &mut self.steps,
+                stock,
+                &count,
+                next.as_ref(),
+                &self.private,
+            )?;
         }
-        Ok(())
+        if difference < 0 && is_whole_lot {
+            difference = self.take_from_later_deliveries(first, difference)?;
+        }
+        recount::require_stock(self.workspace, ErrorCode::StockShortAfter, first, day, difference)
     }
 
     fn add(&mut self, line: &StockEntryLine) -> Result<()> {
@@ -202,14 +275,14 @@ impl Sheet<'_> {
             {
                 return Err(bad_lines());
             }
-            return self.count(&stocks, amount);
+            return self.count(&stocks, amount, true);
         }
         if stocks.iter().any(|other| !self.covered.contains(other)) {
             let warning = effect_message("consequence.stock-one-delivery", []);
             self.steps
                 .explain(warning.with_value("lot", carton_number(&pending, &stock.lot)?));
         }
-        self.count(&[stock], amount)
+        self.count(&[stock], amount, false)
     }
 
     /// Unless it names another day, a replacement has the time of its original, and is compared with the books of then.
@@ -268,6 +341,7 @@ pub(super) fn review(
         private: PrivateValues::from_iter(note.map(|note| ("note".to_owned(), note.into()))),
         covered,
         shelves: BTreeMap::new(),
+        later_counts: LotCounts::since(day.unwrap_or_else(|| today(workspace))),
     };
     let original = sheet.steps.target.map(|id| Step::read(workspace, &id)).transpose()?;
     for (row, line) in lines.iter().enumerate() {

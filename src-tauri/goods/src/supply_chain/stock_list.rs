@@ -10,7 +10,7 @@ use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use chrono::NaiveDate;
 use ledger::Subject;
-use node::model::{ReadModel, StockBalance};
+use node::model::StockBalance;
 use print::format::LocaleFormat;
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
 use serde::Serialize;
@@ -83,17 +83,21 @@ impl Selection {
         self.goods.as_ref().filter(|goods| goods.type_name() == "lot")
     }
 
-    fn balances(&self, model: ReadModel<'_>, past_day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
+    fn balances(&self, workspace: &Workspace, past_day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
+        let model = stock_model(workspace)?;
         let Some(goods) = &self.goods else {
-            return Ok(model.stock_balances_on(past_day.unwrap_or(NaiveDate::MAX), None, false)?);
+            return match past_day {
+                Some(day) => shelves::balances_on(workspace, None, day),
+                None => Ok(model.stock_balances_on(NaiveDate::MAX, None, false)?),
+            };
         };
         if self.lot().is_none() && !self.with_spent {
-            return shelves::balances(model, goods, past_day);
+            return shelves::balances(workspace, goods, past_day);
         }
         let all = model.stock_balances(goods, true)?;
         let mut found = Vec::new();
         for product in BTreeSet::from_iter(all.iter().map(|balance| &balance.product)) {
-            found.extend(shelves::balances(model, product, past_day)?);
+            found.extend(shelves::balances(workspace, product, past_day)?);
         }
         let mut seen = BTreeSet::new();
         found.extend(all.into_iter().map(|spent| StockBalance {
@@ -161,7 +165,7 @@ fn totals(lots: &[ListedLot]) -> Vec<Quantity> {
 fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usize) -> Result<StockList> {
     let today = today(workspace);
     let mut by_product = BTreeMap::<_, Vec<StockBalance>>::new();
-    for balance in selection.balances(stock_model(workspace)?, selection.day.filter(|day| *day < today))? {
+    for balance in selection.balances(workspace, selection.day.filter(|day| *day < today))? {
         by_product
             .entry((number_of(&balance.product), balance.product.clone()))
             .or_default()

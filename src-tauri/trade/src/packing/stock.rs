@@ -10,10 +10,12 @@ use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::articles::{our_product, stock_product};
-use goods::supply_chain::lot_identity::{carton_number, has_number};
+use goods::supply_chain::lot_identity::{carton_number, has_number, same_lots};
 use goods::supply_chain::picking::{self, Candidate, Obstacle, Priority};
+use goods::supply_chain::shelves::labelled_lot;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::State;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{Quantity, Unit};
 use workspace::open_ledger::Workspace;
@@ -28,6 +30,8 @@ const NUMBER_PREFIX: usize = 50;
 #[derive(Clone)]
 struct StockLot {
     lot: Subject,
+    /// Of a surplus, the lot whose labels it bears.
+    found_with: Option<Subject>,
     /// The shipment that brought it, if it was bought or returned.
     received_in: Option<Subject>,
     priority: Priority,
@@ -38,6 +42,10 @@ struct StockLot {
 }
 
 impl StockLot {
+    fn labelled(&self) -> &Subject {
+        self.found_with.as_ref().unwrap_or(&self.lot)
+    }
+
     /// `amount` is in millionths of `unit`.
     fn content(&self, amount: i64, unit: Unit) -> Content {
         let in_its_unit = Quantity::from_millionths(amount, unit).millionths_in(self.unit);
@@ -142,10 +150,14 @@ impl Stock {
                 .entry(product.clone())
                 .or_default()
                 .extend(found.short_count);
+            let mut priority = found.priority;
+            priority.made = priority.made.min(time);
+            let is_surplus = matches!(&*found.state, State::Lot(state) if state.found_with.is_some());
             let held = StockLot {
+                found_with: is_surplus.then(|| labelled_lot(&pending, &lot)).transpose()?,
                 lot,
                 received_in: found.stock.received_in,
-                priority: found.priority,
+                priority,
                 unit: found.unit,
                 left: Quantity::from_millionths(found.left, found.unit).millionths_in(unit),
             };
@@ -230,6 +242,7 @@ impl Stock {
                 if is_freed {
                     let new = StockLot {
                         lot,
+                        found_with: None,
                         received_in,
                         priority: Priority::of_lot(made),
                         unit: quantity.unit,
@@ -280,7 +293,7 @@ impl Stock {
                     .chain(expired.map(|(held, _)| held))
                     .chain(suspected.map(|(held, _)| held))
                 {
-                    if is_named(&held.lot, &named.number)? {
+                    if is_named(&held.lot, &named.number)? || is_named(held.labelled(), &named.number)? {
                         lots.push(held);
                     }
                 }
@@ -293,8 +306,14 @@ impl Stock {
                     return Err(refusal(ErrorCode::PackingLot));
                 };
                 // Another firm's lot may have the same number.
-                if lots.iter().any(|free| free.lot.owner() != first.lot.owner()) {
-                    return Err(refusal(ErrorCode::PackingLotAmbiguous));
+                if lots
+                    .iter()
+                    .any(|free| free.labelled().owner() != first.labelled().owner())
+                {
+                    let same = same_lots(pending.workspace, [first.labelled()])?;
+                    if lots.iter().any(|free| !same.contains(free.labelled())) {
+                        return Err(refusal(ErrorCode::PackingLotAmbiguous));
+                    }
                 }
                 let reserved = self.named.entry((product.clone(), named.number.clone())).or_default();
                 let mut needed = each.millionths_in(each.unit).saturating_mul(range.count().into());
@@ -345,6 +364,7 @@ impl Stock {
             };
             lots.push_back(StockLot {
                 lot: lot.clone(),
+                found_with: None,
                 received_in: None,
                 priority: Priority::of_lot(time),
                 unit,

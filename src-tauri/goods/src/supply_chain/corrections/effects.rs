@@ -101,7 +101,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
     }
     let mut effects = Vec::new();
     for (product, by_number) in by_product {
-        let balances = shelves::balances(model, &product, None)?;
+        let balances = shelves::balances(workspace, &product, None)?;
         let held: Vec<Shelf> = Correction::before(|| shelves::group(&PendingView::new(workspace), balances))?;
         for ((number, unit), mut same) in by_number {
             let lot = same.first().ok_or(ErrorCode::BadRecord)?.lot.clone();

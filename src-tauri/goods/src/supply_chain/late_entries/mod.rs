@@ -5,6 +5,7 @@
 //! a count without a difference says so. Without an answer nothing is added, and Home lists the count (`overturned`).
 
 mod changes;
+pub(super) mod lot_counts;
 mod new_stock;
 pub mod overturned;
 pub(super) mod recount;
@@ -17,6 +18,7 @@ use base::error::Result;
 use changes::StockChanges;
 use chrono::NaiveDate;
 use ledger::Hash;
+use lot_counts::LotCounts;
 use recount::StoredCount;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -66,7 +68,6 @@ impl BusinessSystem for LateEntries {
                 correction.take_back(workspace, &stored.record)?;
                 correction.displaced_counts.push(stored.record);
             }
-            late_entry::ask(stored.describe_whole_lot(workspace)?);
         }
         Ok(())
     }
@@ -91,10 +92,7 @@ impl BusinessSystem for LateEntries {
             let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
             return affected.iter().try_for_each(|one| one.ask(workspace));
         }
-        for stored in counts_in_the_way(workspace, payloads)? {
-            late_entry::ask(stored.describe_whole_lot(workspace)?);
-        }
-        Ok(())
+        counts_in_the_way(workspace, payloads).map(drop)
     }
 }
 
@@ -110,32 +108,41 @@ fn stated_day(payload: &Payload) -> Option<NaiveDate> {
     }))
 }
 
-/// The first count of a stock since a past day, if it missed goods that a movement of that day may explain.
-pub(super) fn short_count(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<Option<StoredCount>> {
-    match StoredCount::all(workspace, stock)?
-        .into_iter()
-        .find(|stored| stored.count.day() >= day)
-    {
-        Some(first) if first.entry.taken() > 0 && first.can_be_voided(workspace)? => Ok(Some(first)),
-        _ => Ok(None),
+/// The counts of a stock since a past day that missed goods, which a movement of that day may have taken. Oldest first.
+pub(super) fn short_counts(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<Vec<StoredCount>> {
+    let mut found = Vec::new();
+    for stored in StoredCount::all(workspace, stock)? {
+        if stored.count.day() >= day && stored.entry.taken() > 0 && stored.can_be_voided(workspace)? {
+            found.push(stored);
+        }
     }
+    Ok(found)
 }
 
-/// What a movement of a past day may take beyond what is left, because the next count missed that much and included it.
+/// Asks about the first count of a stock's lot since a day.
+fn ask_about_next(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<()> {
+    if let Some(next) = LotCounts::since(day).of(workspace, stock)?.first() {
+        late_entry::ask(next.describe_whole_lot(workspace)?);
+    }
+    Ok(())
+}
+
+/// What a movement of a past day may take beyond what is left, because later counts missed that much and included it.
 /// Without an answer it is nothing, and the caller is asked.
 pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<i64> {
-    let Some(stored) = short_count(workspace, stock, day)?.filter(|_| day < today(workspace)) else {
+    let counts = short_counts(workspace, stock, day)?;
+    if counts.is_empty() || day >= today(workspace) {
         return Ok(0);
-    };
-    late_entry::ask(stored.describe_whole_lot(workspace)?);
+    }
+    ask_about_next(workspace, stock, day)?;
     Ok(if late_entry::answer() == Some(true) {
-        stored.entry.taken()
+        counts.iter().map(|stored| stored.entry.taken()).sum()
     } else {
         0
     })
 }
 
-/// The later counts that have left too little for these records.
+/// The later counts that have left too little for these records. The caller is asked about their lots.
 fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<StoredCount>> {
     let mut wanted = BTreeMap::new();
     for payload in payloads.iter().filter(|_| late_entry::can_ask()) {
@@ -151,10 +158,16 @@ fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
     let mut counts = Vec::new();
     for (stock, (amount, day)) in wanted {
         let is_ours = stock.received_in.is_some() || stock.lot.owner() == Some(workspace.party());
-        if is_ours
-            && let Some(stored) = short_count(workspace, &stock, day)?
-            && if_here(receipts::usable(&PendingView::new(workspace), &stock))?.is_some_and(|left| left < amount)
-        {
+        if !is_ours {
+            continue;
+        }
+        let mut lacking = amount;
+        for stored in short_counts(workspace, &stock, day)? {
+            if if_here(receipts::usable(&PendingView::new(workspace), &stock))?.is_none_or(|left| left >= lacking) {
+                break;
+            }
+            ask_about_next(workspace, &stock, day)?;
+            lacking -= stored.entry.taken();
             counts.push(stored);
         }
     }
@@ -166,7 +179,7 @@ struct Affected {
     stock: Stock,
     /// Whether the stock was unknown at the count, so that `counts` are those of other stocks.
     is_new: bool,
-    /// Otherwise its own next count.
+    /// Otherwise the next count of its lot.
     counts: Vec<StoredCount>,
     /// What is added to the books since the count before.
     added: i64,
@@ -185,15 +198,21 @@ impl Affected {
         if self.is_new {
             return new_stock::include(workspace, steps, &self.stock, self.added, &self.counts);
         }
-        self.counts
-            .iter()
-            .try_for_each(|stored| stored.restate(workspace, steps, self.added, 0))
+        for stored in &self.counts {
+            stored.require_cover(workspace, &self.stock, self.added)?;
+            stored.absorb(workspace, steps, &self.stock, self.added)?;
+        }
+        Ok(())
     }
 
     fn exclude(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {
         let Some(first) = self.counts.first() else {
             return Ok(());
         };
+        // No record states a total of this delivery for that day.
+        if !self.is_new && first.stock() != self.stock {
+            return Ok(());
+        }
         let own = StoredCount::all(workspace, &self.stock)?;
         let last = own
             .iter()
@@ -217,7 +236,7 @@ fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, d
     let mut absorbed = 0;
     for stored in counts {
         let sum = changes.before(&stored.count);
-        if sum != absorbed || displaced.contains(&stored.record) {
+        if sum != absorbed || (stored.stock() == *stock && displaced.contains(&stored.record)) {
             affected.push(Affected {
                 stock: stock.clone(),
                 is_new: false,
@@ -256,12 +275,18 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
     let has_new = changed.values().any(|changes| changes.new_of.is_some());
     let model = has_new.then(|| stock_model(workspace)).transpose()?;
     let mut affected = Vec::new();
+    let days = changed
+        .values()
+        .flat_map(|changes| &changes.moves)
+        .map(|moved| moved.day);
+    let mut lot_counts = LotCounts::since(days.min().unwrap_or(today));
     for (stock, changes) in changed {
-        let counts = Correction::before(|| StoredCount::all(workspace, &stock))?;
         let Some((product, model)) = changes.new_of.as_ref().zip(model) else {
+            let counts = Correction::before(|| lot_counts.of(workspace, &stock))?;
             affected.extend(own_counts(&stock, counts, &changes, displaced));
             continue;
         };
+        let counts = Correction::before(|| StoredCount::all(workspace, &stock))?;
         // Goods that were counted in transit were in that count's books.
         let Some(day) = changes
             .moves

@@ -2,7 +2,7 @@
 
 use super::recount::{self, StoredCount};
 use crate::supply_chain::counts::{Count, Stock, lot_state};
-use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::shelves::shelf_number;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
@@ -22,7 +22,7 @@ pub(super) fn counts_of(
     day: NaiveDate,
 ) -> Result<Vec<StoredCount>> {
     let pending = PendingView::new(workspace);
-    let number = carton_number(&pending, &stock.lot)?;
+    let number = shelf_number(&pending, &stock.lot)?;
     let mut same_number = Vec::new();
     let mut with_surplus = Vec::new();
     for (lot, received_in) in model.counted_since(Some(product), day)? {
@@ -30,7 +30,7 @@ pub(super) fn counts_of(
         let Some(first) = counts.find(|stored| stored.count.day() >= day) else {
             continue;
         };
-        if carton_number(&pending, &first.entry.lot)? == number {
+        if shelf_number(&pending, &first.entry.lot)? == number {
             same_number.push(first);
         } else if first.count.difference() > 0 {
             with_surplus.push(first);
@@ -49,11 +49,11 @@ pub(super) fn counts_of(
 /// Whether these counts can have included a stock that had `booked` then. A small surplus of other lots is a miscount.
 pub(super) fn may_include(workspace: &Workspace, stock: &Stock, booked: i64, counts: &[StoredCount]) -> Result<bool> {
     let pending = PendingView::new(workspace);
-    let number = carton_number(&pending, &stock.lot)?;
+    let number = shelf_number(&pending, &stock.lot)?;
     let unit = lot_state(workspace, &stock.lot)?.unit;
     let mut surplus = 0_i64;
     for stored in counts {
-        if carton_number(&pending, &stored.entry.lot)? == number {
+        if shelf_number(&pending, &stored.entry.lot)? == number {
             return Ok(true);
         }
         let found = Quantity::from_millionths(stored.count.difference(), stored.entry.change.unit);
@@ -79,6 +79,12 @@ pub(super) fn include(
         let Some(stored) = current.find(|stored| stored.count.at == former.count.at) else {
             continue;
         };
+        // Its later counts state totals with these goods, and the lot has them under either delivery.
+        let pending = PendingView::new(workspace);
+        if current.next().is_some() && shelf_number(&pending, &stored.entry.lot)? == shelf_number(&pending, &stock.lot)?
+        {
+            continue;
+        }
         let its_unit = stored.entry.change.unit;
         let open = Quantity::from_millionths(booked - counted, unit).millionths_in(its_unit);
         let moved = stored

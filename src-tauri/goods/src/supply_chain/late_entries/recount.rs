@@ -1,11 +1,12 @@
 //! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
 
-use crate::supply_chain::booking::shifted;
+use crate::supply_chain::booking::{entry_order, shifted};
 use crate::supply_chain::counts::{Count, Stock, lot_state, stock_model};
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
-use crate::supply_chain::receipts::withheld;
+use crate::supply_chain::shelves;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
+use chrono::NaiveDate;
 use ledger::Hash;
 use systems::shared::goods::Quantity;
 use systems::supply_chain::records::StockAdjusted;
@@ -37,7 +38,7 @@ impl StoredCount {
             .collect())
     }
 
-    pub(super) fn stock(&self) -> Stock {
+    pub(in crate::supply_chain) fn stock(&self) -> Stock {
         Stock::of(&self.entry)
     }
 
@@ -100,11 +101,10 @@ impl StoredCount {
         if steps.displaced_counts.contains(&self.record) {
             count.booked += added;
         } else if self.can_be_voided(workspace)? {
-            // A goods receipt does not deduct what an earlier count has missed, until that is void.
-            let missing = || withheld(&PendingView::new(workspace), &stock).map(|found| found.missing);
-            let before = missing()?;
+            // The void may give back less than the count took: a goods receipt then deducts what was missing.
+            let before = stock.total(workspace)?;
             steps.take_back(workspace, &self.record)?;
-            count.booked += added + before - missing()?;
+            count.booked = self.count.counted + added + stock.total(workspace)? - before;
         } else {
             count.booked = self.count.counted + added;
             count.at = shifted(&count.at, 1);
@@ -112,6 +112,55 @@ impl StoredCount {
         enter(workspace, steps, &stock, &count, &private)?;
         steps.explain(self.describe(workspace)?.effect("consequence.stock-count-holds"));
         Ok(())
+    }
+
+    /// Keeps what was counted of a lot, although the books had `added` more of this delivery before.
+    pub(super) fn absorb(
+        &self,
+        workspace: &Workspace,
+        steps: &mut Correction,
+        stock: &Stock,
+        added: i64,
+    ) -> Result<()> {
+        if self.stock() == *stock {
+            return self.restate(workspace, steps, added, 0);
+        }
+        // The entry may take back the delivery itself.
+        let is_gone = match stock.total(workspace) {
+            Err(error) if error.code == ErrorCode::StockNotHeld => true,
+            Err(error) => return Err(error),
+            Ok(_) => lot_state(workspace, &stock.lot)?.void,
+        };
+        let holder = if is_gone { self.stock() } else { stock.clone() };
+        holder.add_share(workspace, steps, -added, &self.count.at)?;
+        steps.explain(self.describe(workspace)?.effect("consequence.stock-count-holds"));
+        Ok(())
+    }
+
+    /// Refuses a change of the books with which the whole lot had less than nothing before this count.
+    pub(in crate::supply_chain) fn require_cover(
+        &self,
+        workspace: &Workspace,
+        stock: &Stock,
+        added: i64,
+    ) -> Result<()> {
+        if added >= 0 || self.count.booked + added >= 0 {
+            return Ok(());
+        }
+        let model = stock_model(workspace)?;
+        let place = (self.count.day(), entry_order(&self.count.at));
+        let mut booked = added;
+        for delivery in Correction::before(|| shelves::deliveries(workspace, stock))? {
+            let moves = Correction::before(|| delivery.moves_since(workspace, model, NaiveDate::MIN))?;
+            for moved in moves.iter().filter(|moved| (moved.day, moved.signed) < place) {
+                // The records of one count are a moment apart.
+                let is_same_count = moved.day == self.count.day() && is_count_move(&moved.kind);
+                if !is_same_count || moved.millionths > 0 {
+                    booked += moved.millionths;
+                }
+            }
+        }
+        require_stock(workspace, ErrorCode::StockShortBefore, stock, self.count.day(), booked)
     }
 
     /// States that the books' `balance` of a stock was right at the time of this count, whatever that has found.
@@ -122,6 +171,7 @@ impl StoredCount {
         stock: &Stock,
         balance: i64,
     ) -> Result<()> {
+        require_stock(workspace, ErrorCode::StockShortBefore, stock, self.count.day(), balance)?;
         let count = Count {
             counted: balance,
             booked: balance,
@@ -135,7 +185,25 @@ impl StoredCount {
     }
 }
 
-/// Adds a count, unless the movements before or after it would then take more than there was.
+/// Refuses a negative balance around the count of a day.
+pub(in crate::supply_chain) fn require_stock(
+    workspace: &Workspace,
+    code: ErrorCode,
+    stock: &Stock,
+    day: NaiveDate,
+    balance: i64,
+) -> Result<()> {
+    if balance >= 0 {
+        return Ok(());
+    }
+    let unit = lot_state(workspace, &stock.lot)?.unit;
+    Err(code
+        .with("value", carton_number(&PendingView::new(workspace), &stock.lot)?)
+        .with("day", day)
+        .with("expected", Quantity::from_millionths(-balance, unit)))
+}
+
+/// Adds a count, unless the movements after it would then take more than there was.
 pub(super) fn enter(
     workspace: &Workspace,
     steps: &mut Correction,
@@ -143,43 +211,37 @@ pub(super) fn enter(
     count: &Count,
     private: &PrivateValues,
 ) -> Result<()> {
-    let lot = lot_state(workspace, &stock.lot)?;
-    let lowest = count.booked.min(stock.total(workspace)? + count.difference());
-    if lowest < 0 {
-        let code = if count.booked < 0 {
-            ErrorCode::StockShortBefore
-        } else {
-            ErrorCode::StockShortAfter
-        };
-        return Err(code
-            .with("value", carton_number(&PendingView::new(workspace), &stock.lot)?)
-            .with("day", count.day())
-            .with("expected", Quantity::from_millionths(-lowest, lot.unit)));
-    }
+    let left = stock.total(workspace)? + count.difference();
+    require_stock(workspace, ErrorCode::StockShortAfter, stock, count.day(), left)?;
     let mut count = count.clone();
-    count.at.time = count.at.time.max(lot.at);
+    count.at.time = count.at.time.max(lot_state(workspace, &stock.lot)?.at);
+    // A record cannot state that one delivery of a lot was overdrawn.
+    if count.booked < 0 {
+        stock.add_share(workspace, steps, -count.booked, &count.at)?;
+        count.booked = 0;
+    }
     stock.count(workspace, steps, &count, private)
 }
 
-/// Adds a count that may lie before others. The next of those had found its difference too, and gives it up.
+/// Adds a count. The `next` one had found its difference too, and gives it up.
 pub(in crate::supply_chain) fn insert(
     workspace: &Workspace,
     steps: &mut Correction,
     stock: &Stock,
     count: &Count,
+    next: Option<&StoredCount>,
     private: &PrivateValues,
 ) -> Result<()> {
-    let mut all = StoredCount::all(workspace, stock)?.into_iter();
     let difference = count.difference();
     // What adds to the stock comes first, so that no step finds too little.
-    match all.find(|next| next.count.at.time > count.at.time) {
+    match next {
         Some(next) if difference < 0 => {
-            next.restate(workspace, steps, difference, 0)?;
+            next.absorb(workspace, steps, stock, difference)?;
             enter(workspace, steps, stock, count, private)
         }
         Some(next) if difference > 0 => {
             enter(workspace, steps, stock, count, private)?;
-            next.restate(workspace, steps, difference, 0)
+            next.absorb(workspace, steps, stock, difference)
         }
         _ => enter(workspace, steps, stock, count, private),
     }

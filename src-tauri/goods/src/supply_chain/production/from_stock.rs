@@ -8,6 +8,7 @@ use crate::supply_chain::counts::Stock;
 use crate::supply_chain::expiry;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
 use crate::supply_chain::picking::{self, Candidate, Obstacle};
+use crate::supply_chain::shelves::labelled_lot;
 use base::error::{ErrorCode, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -31,7 +32,15 @@ impl Batch<'_> {
         let at = &self.lot.at;
         let mut found = Vec::new();
         for one in picking::candidates(self.workspace, &[product].into(), at.time, booking_day(at))? {
-            if number.map_or(Ok(true), |number| has_number(&pending, &one.stock.lot, number))? {
+            let is_meant = match number {
+                Some(number) => {
+                    has_number(&pending, &one.stock.lot, number)?
+                        || has_number(&pending, &labelled_lot(&pending, &one.stock.lot)?, number)?
+                }
+                None => true,
+            };
+            // The rules let no processing precede the making of an input.
+            if is_meant && one.priority.made <= at.time {
                 found.push(one);
             }
         }
