@@ -28,6 +28,21 @@ pub(super) fn assert_declares(firm: &Machine, shipment: &Value, count: i64) {
     );
 }
 
+/// Signs a draft with what no record states, and returns the filing.
+fn declare(firm: &Machine, mut draft: Value) -> String {
+    let declaration = &mut draft["body"]["declaration"];
+    declaration["transport_document"] = json!("COSU77");
+    declaration["packages"] = json!(1);
+    declaration["gross_grams"] = json!(900_000);
+    let line = &mut declaration["lines"][0];
+    line["tariff"] = json!("7615108090");
+    line["origin"] = json!("CN");
+    line["net_grams"] = json!(800_000);
+    line["gross_grams"] = json!(900_000);
+    firm.sign("customs.filed.1", draft["body"].clone(), draft["private"].take());
+    firm.subject("filing", draft["body"]["number"].as_str().unwrap())
+}
+
 #[test]
 fn a_file_gives_each_shipment_its_own_goods() {
     let deal = Deal::new();
@@ -43,6 +58,14 @@ fn a_file_gives_each_shipment_its_own_goods() {
     assert_eq!(
         deal.buyer.call(request(short))["sent"],
         json!([["HK-100", pieces(700)]])
+    );
+    let filing = declare(&deal.buyer, deal.buyer.call(request(short)));
+    let case = deal.buyer.call(json!({ "call": "customs-check", "filing": filing }))[0].take();
+    assert_eq!(
+        case["agreed"].as_array().unwrap()[..2],
+        ["value", "quantity"],
+        "{}",
+        case["findings"]
     );
 }
 
@@ -65,6 +88,9 @@ fn a_typed_shipment_is_asked_about_until_it_is_received() {
     let draft = buyer.call(stated.clone());
     assert_eq!(draft["body"]["declaration"]["lines"][0]["quantity"], pieces(700));
     assert_eq!(draft["private"]["values"]["lines"], json!([560_000]));
+    declare(buyer, draft);
+    let receipt = buyer.call(json!({ "call": "goods-receipt-draft", "order": deal.purchase, "shipment": first }));
+    assert_eq!(receipt["lines"][0]["received"], pieces(700));
 
     deal.receive(Some(&first), &[("YA", 400), ("YB", 300)]);
     assert_declares(buyer, &first, 700);

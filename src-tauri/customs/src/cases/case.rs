@@ -24,6 +24,7 @@ use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
+use trade::papers::render::consignment::sum_by_product;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -151,12 +152,20 @@ pub(super) fn contradiction_warning(
 /// The trade documents of a filing, with the same firm's earlier declarations.
 pub(crate) fn trade_documents(workspace: &Workspace, view: &FilingView) -> Result<(Cargo, TradeDocuments)> {
     let side = BorderSide::from_regime(view.declaration.regime);
-    let cargo = Cargo::find(
+    let mut cargo = Cargo::find(
         workspace,
         &view.shipment,
         side,
         &EnclosedFields::for_filing(workspace, view)?,
     )?;
+    if side == BorderSide::Europe {
+        let declared = view
+            .declaration
+            .lines
+            .iter()
+            .map(|line| (&line.product, &line.quantity));
+        cargo.follow_receipt(workspace, Some(&sum_by_product(declared)))?;
+    }
     let cargo = cargo.with_details(cases::trade_documents::details_of(workspace, view)?);
     let (declared, latest) = (
         cases::trade_documents::declaration_document(workspace, view)?,

@@ -5,7 +5,7 @@
 //! its lots, each packing would have all earlier filings derived again.
 
 use super::filings::{find_filing, load_filings};
-use super::trade_documents::{parse_record_id, shipment_orders};
+use super::trade_documents::{details_of, parse_record_id, shipment_orders};
 use super::{goods, source};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -186,12 +186,13 @@ impl<'a> Filed<'a> {
         Ok(records)
     }
 
-    /// The goods of a shipment without packages. None for a purchase of which only the declarant knows the part.
+    /// The goods of a shipment without packages. None if only the declarant knows its part of the orders.
     fn unpacked_goods(&self, orders: &[OrderView]) -> Result<Option<Quantities>> {
         let mut lines = goods::lines_from_delivery(self.pending, &self.shipment)?;
         if lines.is_empty() {
             let us = PartyRef::Party(self.pending.workspace.party());
-            if orders.iter().any(|order| order.buyer == us) {
+            let details = details_of(self.pending.workspace, self.view)?.unwrap_or_default();
+            if details.has_own_quantities == Some(true) || orders.iter().any(|order| order.buyer == us) {
                 return Ok(None);
             }
             let assumed = goods::left_of_orders(self.pending, &self.shipment, orders)?;

@@ -88,6 +88,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationIn
         amends: prepared.amends.map(|(filing, _)| filing),
         asked: prepared.head.asked,
         rows: prepared.rows.into_iter().map(|row| row.shown).collect(),
+        assumed: Some(prepared.cargo.assumed).filter(|goods| !goods.is_empty()),
         form: prepared.form,
         problems: prepared.issues.problems,
         warnings: prepared.issues.warnings,

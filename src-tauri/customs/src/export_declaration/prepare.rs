@@ -13,10 +13,11 @@ use crate::cases::filings::find_filing;
 use crate::cases::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
 use crate::cases::source::{self, Line};
 use crate::cases::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
-use crate::cases::types::FilingDraft;
+use crate::cases::types::{AssumedGoods, FilingDraft};
 use crate::cases::{ceb, codes, draft, units};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
 use crate::valuation::{Terms, Valuation};
+use ::goods::supply_chain::articles::units_fit;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::day::Day;
@@ -71,6 +72,7 @@ struct Sources<'a> {
     consignment: Consignment,
     /// The details of the version that is amended.
     earlier: DeclarationDetails,
+    has_own_quantities: bool,
 }
 
 /// Builds the declaration of a shipment, with whatever is wrong about it.
@@ -81,11 +83,18 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     let subject = parse_subject(shipment)?;
     let amends = open_filing(workspace, &subject, input.regime)?;
     let regime = input.regime.or(amends.as_ref().map(|filing| filing.declaration.regime));
-    let (mut draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, None)?;
+    let (mut draft, mut cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, None)?;
     let earlier = amends
         .as_ref()
         .map(|filing| details_of(workspace, filing))
-        .transpose()?;
+        .transpose()?
+        .flatten()
+        .unwrap_or_default();
+    let mut issues = Issues::default();
+    let stated = stated_goods(input, amends.as_ref(), &earlier, &cargo.assumed, &mut issues);
+    if stated.is_some() {
+        (draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime, stated.as_deref())?;
+    }
     let sources = Sources {
         workspace,
         reader: DetailsReader::new(workspace)?,
@@ -93,9 +102,9 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
         regime: draft.regime,
         cargo: &cargo,
         consignment: consignment::of_shipment(workspace, &subject)?,
-        earlier: earlier.flatten().unwrap_or_default(),
+        earlier,
+        has_own_quantities: stated.is_some(),
     };
-    let mut issues = Issues::default();
     let head = sources.head()?;
     boxes::check(&head.boxes, &head.asked, &mut issues);
     let mut lines = source::lines(&sources.consignment, &cargo.goods);
@@ -135,6 +144,40 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
         form,
         issues,
     })
+}
+
+/// The quantities that were entered for an unpacked shipment, now or for the version that is amended.
+fn stated_goods(
+    input: &DeclarationInput,
+    amends: Option<&FilingView>,
+    earlier: &DeclarationDetails,
+    assumed: &[AssumedGoods],
+    issues: &mut Issues,
+) -> Option<Vec<AssumedGoods>> {
+    if assumed.is_empty() {
+        return None;
+    }
+    let mut stated = input.quantities.clone().or_else(|| {
+        let filing = amends.filter(|_| earlier.has_own_quantities == Some(true))?;
+        let declared = filing.declaration.lines.iter().map(|line| AssumedGoods {
+            product: line.product.clone(),
+            quantity: line.quantity.clone(),
+        });
+        Some(declared.collect())
+    })?;
+    // The order may have changed since, and the page must still open.
+    stated.retain(|line| {
+        let is_ordered = assumed
+            .iter()
+            .any(|one| one.product == line.product && units_fit(one.quantity.unit, line.quantity.unit));
+        if !is_ordered {
+            issues
+                .warnings
+                .push(ErrorCode::CustomsNotOrdered.with("value", names::number_of(&line.product)));
+        }
+        is_ordered
+    });
+    Some(stated)
 }
 
 /// Our export filing on the shipment that can still be amended, if it has this regime.
@@ -258,6 +301,7 @@ impl Sources<'_> {
         DeclarationDetails {
             boxes: boxes.clone(),
             goods: rows.iter().map(product).collect(),
+            has_own_quantities: self.has_own_quantities.then_some(true),
             pallets: source::pallets(&self.consignment.packing, count(text_of(boxes, B::Packages))),
         }
     }

@@ -1,6 +1,6 @@
 //! Types of the calls that draft, sign and print an export declaration to China's customs (出口货物报关单).
 
-use crate::cases::types::CaseFinding;
+use crate::cases::types::{AssumedGoods, CaseFinding};
 use crate::messages::ceb::KnownUnit;
 use crate::packs::ExportMode;
 use crate::valuation::{Cost, Valuation};
@@ -149,6 +149,9 @@ pub struct DeclarationInput {
     pub boxes: BTreeMap<DeclarationBox, String>,
     /// Cells by product subject.
     pub goods: BTreeMap<String, BTreeMap<DeclarationCell, String>>,
+    /// What the shipment holds of the draft's `assumed` goods. Ignored once it is packed.
+    #[ts(optional)]
+    pub quantities: Option<Vec<AssumedGoods>>,
     /// Costs between the invoice and the FOB value, as decimals.
     pub costs: BTreeMap<Cost, String>,
     /// The deciding authority, or empty for none; absent: the only one in the alliance.
@@ -171,6 +174,10 @@ pub struct DeclarationDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub pallets: Option<u32>,
+    /// The quantities were entered, not taken from the orders or the packing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub has_own_quantities: Option<bool>,
 }
 
 /// The cells of one product.
@@ -277,6 +284,10 @@ pub struct DeclarationDraft {
     pub columns: Vec<DeclarationCell>,
     /// The products.
     pub rows: Vec<DeclarationRow>,
+    /// What the shipment is taken to hold, while nothing is packed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub assumed: Option<Vec<AssumedGoods>>,
     /// The statutory units to choose from.
     pub units: Vec<KnownUnit>,
     /// The steps to the FOB value; null without prices or an Incoterm.

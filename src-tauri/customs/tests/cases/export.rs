@@ -495,3 +495,27 @@ fn a_typed_destination_gives_its_country_or_a_warning() {
         );
     }
 }
+
+#[test]
+fn an_unpacked_part_shipment_declares_its_own_quantities() {
+    let firm = Factory::alone(1);
+    firm.sell("SO-1", (1, 1_000), "CIF", &json!({}));
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+    let plan = json!({ "number": "S-1", "consignor": { "party": firm.party }, "legs": [leg],
+        "consignee": { "partner": firm.subject("partner", "K1") }, "orders": [firm.subject("order", "SO-1")] });
+    let payloads = json!([{ "kind": "logistics.shipment-planned.1", "body": plan }]);
+    firm.sign(&firm.call(json!({ "call": "review", "payloads": payloads })));
+    let shipment = firm.subject("shipment", "S-1");
+    let goods = |count| json!([{ "product": firm.product(0), "quantity": pieces(count) }]);
+    let mut input = firm.first_input(1);
+    assert_eq!(firm.draft(&shipment, &input)["assumed"], goods(1_000));
+    input["quantities"] = goods(400);
+    input["boxes"]["packages"] = json!("40");
+    input["boxes"]["package-kind"] = json!("纸箱");
+    input["boxes"]["gross"] = json!("540");
+    input["goods"][firm.product(0)]["origin"] = json!("CN");
+    firm.declare(&shipment, &input);
+    let amendment = firm.draft(&shipment, &json!({}));
+    assert_eq!(amendment["rows"][0]["quantity"], pieces(400));
+    assert_eq!(amendment["private"]["values"]["lines"], json!([410_000]));
+}

@@ -3,6 +3,7 @@
 use super::arrival::{self, shipment_state};
 use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line, total};
+use super::expected::declared_goods;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
 use super::warnings;
@@ -178,6 +179,19 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
     } else {
         Vec::from_iter(articles.iter().flat_map(|article| delivery.standing_lines(article)))
     };
+    let is_unstated = is_new && lines.is_empty();
+    let mut declared = Vec::new();
+    if is_unstated {
+        declared = if_here(declared_goods(workspace, &delivery.shipment))?.unwrap_or_default();
+        declared.retain(|goods| goods.order.as_ref() == Some(&delivery.purchase.subject));
+    }
+    let expected = |article: &Article| -> i64 {
+        if declared.is_empty() {
+            return article.open();
+        }
+        let own = declared.iter().filter(|goods| goods.product == article.product);
+        own.map(|goods| goods.sent.millionths_in(article.unit)).sum()
+    };
     let mut rows = Vec::new();
     for article in articles {
         let before = rows.len();
@@ -185,7 +199,7 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
             rows.push(row(&pending, delivery, article, line.clone())?);
         }
         if rows.len() == before {
-            rows.push(blank_row(article, (is_new && lines.is_empty()).then(|| article.open())));
+            rows.push(blank_row(article, is_unstated.then(|| expected(article))));
         }
     }
     Ok(rows)

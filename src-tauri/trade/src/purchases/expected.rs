@@ -16,6 +16,7 @@ use goods::supply_chain::suppliers::Deliveries;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::customs::view::FilingStatus;
 use systems::logistics::records::Package;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity};
@@ -24,6 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
+use workspace::query::view_types::View;
 use workspace::records::details::{self, Details};
 
 /// What a shipment brings of one lot for one purchase.
@@ -230,6 +232,41 @@ pub fn goods_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoo
         }
     }
     Ok(found)
+}
+
+/// What our newest standing customs declaration says that a shipment brings.
+pub(super) fn declared_goods(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoods>> {
+    let pending = PendingView::new(workspace);
+    let state = pending.signed_state(shipment)?;
+    let mut filings = Vec::new();
+    for subject in state.iter().flat_map(|state| state.subscribers()) {
+        if subject.type_name() == "filing"
+            && subject.owner() == Some(workspace.party())
+            && let Some(View::Filing(filing)) = pending.signed_view(subject)?
+            && !matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused)
+        {
+            filings.push(filing);
+        }
+    }
+    let newest = filings
+        .iter()
+        .max_by_key(|filing| filing.versions.last().map(|version| version.at.clone()));
+    let Some(filing) = newest else { return Ok(Vec::new()) };
+    let declared = filing.declaration.lines.iter().map(|line| SentGoods {
+        order: None,
+        product: line.product.clone(),
+        our_product: line.product.clone(),
+        lot: None,
+        number: String::new(),
+        sent: line.quantity.clone(),
+        source: LotSource::Typed,
+    });
+    divide(
+        workspace,
+        shipment,
+        declared.collect(),
+        &purchases_of(workspace, shipment)?,
+    )
 }
 
 fn received_of(delivery: &Delivery<'_>, article: &Article) -> Vec<SentGoods> {
