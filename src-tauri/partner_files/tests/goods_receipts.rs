@@ -154,6 +154,21 @@ impl Purchase {
         self.buyer.call(json!({ "call": "home" })).to_string().contains(code)
     }
 
+    fn change_product(&self, lot: &str) {
+        self.receive(&[("YA", 50, 0), (lot, 7, 1)]);
+        let pot = product(&self.buyer, "POT", "Pot");
+        let pots = || {
+            let stock = self.buyer.call(json!({ "call": "stock-on-hand", "subject": pot }));
+            ["totals", "blocked"].map(|place| stock[place][0]["value"].as_i64().unwrap_or(0))
+        };
+        let subject = self.buyer.subject("lot", lot);
+        self.submit(json!({ "call": "review-lot-correction", "lot": subject, "details": { "product": pot } }));
+        assert_eq!(pots(), [6, 1]);
+        self.receive(&[("YA", 50, 0), (lot, 7, 2)]);
+        assert_eq!(pots(), [5, 2]);
+        assert_eq!(self.books(), [50, 0, 57]);
+    }
+
     fn receive_and_correct(&self) {
         let short = [("YA", 60, 0), ("YB", 20, 10)];
         assert!(has_effect(&self.receive(&short), "blocked"));
@@ -204,12 +219,14 @@ fn a_members_goods_are_usable_before_their_delivery() {
     purchase.receive_and_correct();
     assert_eq!(purchase.receipts()[0]["status"], "booked");
 
-    // In an alliance another product needs another lot, which would release the rejected piece.
-    purchase.receive(&[("YA", 50, 0), ("YD", 7, 1)]);
-    let details = json!({ "product": product(&purchase.buyer, "POT", "Pot") });
-    let lot = purchase.buyer.subject("lot", "YD");
-    let correction = json!({ "call": "review-lot-correction", "lot": lot, "details": details });
-    assert_eq!(purchase.refusal(correction)[0], "stock.withheld");
+    // In an alliance another product needs another lot.
+    purchase.change_product("YD");
+}
+
+#[test]
+fn a_lot_that_gets_another_product_stays_on_its_receipt() {
+    Purchase::typed().change_product("YB");
+    Purchase::by_file().change_product("YB");
 }
 
 #[test]

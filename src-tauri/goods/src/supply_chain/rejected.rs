@@ -69,6 +69,20 @@ fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result
     Ok(notes.into_iter().map(|note| (note.disposal, note.millionths)).collect())
 }
 
+/// The records that note the disposals of a lot of ours for the one that replaces it.
+pub(super) fn pass_on(
+    workspace: &Workspace,
+    delivery: &Subject,
+    lot: &Subject,
+    successor: &Subject,
+) -> Result<Vec<Change>> {
+    let notes = noted(&PendingView::new(workspace), delivery, &Stock::new(lot, None))?;
+    notes
+        .into_iter()
+        .map(|(disposal, millionths)| change(workspace, delivery, successor, disposal, millionths))
+        .collect()
+}
+
 /// Rejected goods that have left.
 pub(super) struct Departure {
     pub at: EventTime,

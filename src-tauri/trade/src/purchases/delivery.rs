@@ -1,12 +1,13 @@
 //! Reads one delivery of a purchase: its lots from every channel, and what its receipt says of each.
 
 use super::arrival::shipment_state;
-use super::entry::{Entry, FormerEntry, Line, total};
+use super::entry::{Entry, FormerEntry, Line, line_of, total};
 use super::expected::{divide, purchases_of, stated_goods};
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::LotSource;
 use crate::packing::query::orders_of;
 use base::error::Result;
+use goods::supply_chain::articles::units_fit;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::receipts::{self, Receipt};
@@ -147,7 +148,7 @@ impl<'a> Delivery<'a> {
         Ok(())
     }
 
-    /// Returns false for a lot that is void, or is now of a product that was not ordered.
+    /// Returns false for a lot that is void, or fits no line of the purchase.
     fn add_typed_lot(&mut self, pending: &PendingView<'_>, lot: &Subject) -> Result<bool> {
         if self.lot(lot).is_some() {
             return Ok(true);
@@ -156,7 +157,15 @@ impl<'a> Delivery<'a> {
         let Some(State::Lot(state)) = state.as_deref() else {
             return Ok(false);
         };
-        let article = state.links.iter().find_map(|link| self.purchase.article(link));
+        let mut article = state.links.iter().find_map(|link| self.purchase.article(link));
+        if article.is_none()
+            && let Some(line) = line_of(pending, &self.entry.lines, lot)?
+        {
+            article = self
+                .purchase
+                .article(&line.product)
+                .filter(|ordered| units_fit(ordered.unit, state.unit));
+        }
         let Some(article) = article.filter(|_| !state.void) else {
             return Ok(false);
         };

@@ -2,13 +2,14 @@
 
 use super::purchase::{Amounts, Article};
 use base::error::Result;
+use goods::supply_chain::lot_identity::all_numbers;
 use goods::supply_chain::receipts::versions;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
-use systems::Payload;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
+use systems::{Payload, State};
 use workspace::query::pending::PendingView;
 use workspace::records::details::{Details, DetailsReader};
 
@@ -43,6 +44,30 @@ impl Line {
 pub(super) fn total(lines: &[Line], article: &Article) -> Amounts {
     let own = lines.iter().filter(|line| line.product == article.product);
     Amounts::sum(own.map(Line::amounts))
+}
+
+/// The line that has booked a lot, or the void one that it replaces. The lot may have got another product since.
+pub(super) fn line_of<'a>(pending: &PendingView<'_>, lines: &'a [Line], lot: &Subject) -> Result<Option<&'a Line>> {
+    if let Some(line) = lines.iter().find(|line| line.lot.as_ref() == Some(lot)) {
+        return Ok(Some(line));
+    }
+    let numbers = all_numbers(pending, lot)?;
+    for line in lines {
+        if let Some(booked) = &line.lot
+            && (line.number.is_empty() || line.number == numbers.number || numbers.former.contains(&line.number))
+            && matches!(pending.signed_state(booked)?.as_deref(), Some(State::Lot(state)) if state.void)
+        {
+            return Ok(Some(line));
+        }
+    }
+    Ok(None)
+}
+
+/// The lines of all standing entries of a shipment.
+pub(super) fn all_lines(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Line>> {
+    let entries = versions::<Entry>(pending, shipment)?.into_iter();
+    let newest = BTreeMap::from_iter(entries.map(|entry| (entry.order, entry.lines)));
+    Ok(newest.into_values().flatten().collect())
 }
 
 /// Details about a shipment. Each record replaces only the entry of its own order.

@@ -3,6 +3,7 @@
 
 use super::delivery::Delivery;
 use super::draft::has_receipt;
+use super::entry::{all_lines, line_of};
 use super::purchase::{Article, Purchase, is_purchase};
 use super::types::LotSource;
 use crate::packing::query::catalogue::{Catalogue, plus};
@@ -10,7 +11,7 @@ use crate::packing::query::{orders_of, shipped_of};
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::serials::query::product_of;
-use goods::supply_chain::articles::our_product;
+use goods::supply_chain::articles::{our_product, units_fit};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::suppliers::Deliveries;
 use ledger::Subject;
@@ -26,6 +27,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
+use workspace::reads::if_here;
 use workspace::records::details::{self, Details};
 
 /// What a shipment brings of one lot for one purchase.
@@ -120,10 +122,23 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
     for ((product, lot), sent) in packed {
         found.push(describe(product, lot, sent, LotSource::Packed)?);
     }
-    for lot in advised_lots(workspace, shipment)? {
+    let advised = advised_lots(workspace, shipment)?;
+    if advised.is_empty() {
+        return Ok(found);
+    }
+    let received = if_here(all_lines(pending, shipment))?.unwrap_or_default();
+    for lot in advised {
         if let Some(State::Lot(state)) = pending.signed_state(&lot)?.as_deref()
-            && let Some(product) = product_of(workspace, &lot)?
+            && let Some(mut product) = product_of(workspace, &lot)?
         {
+            // A lot that has got another product stays on the line of its receipt.
+            if !received.is_empty()
+                && received.iter().all(|line| line.product != product)
+                && let Some(line) = line_of(pending, &received, &lot)?
+                && units_fit(line.received.unit, state.unit)
+            {
+                product.clone_from(&line.product);
+            }
             let sent = Quantity::from_millionths(state.made, state.unit);
             found.push(describe(product, Some(lot), sent, LotSource::Advised)?);
         }

@@ -4,9 +4,10 @@ use super::details::{blank, current_making};
 use super::{add, goods_of};
 use crate::history;
 use crate::publications::Publication as _;
+use crate::supply_chain::articles::units_fit;
 use crate::supply_chain::counts::{Stock, lot_state};
 use crate::supply_chain::lot_identity::{self, LotNumber, all_numbers, carton_number};
-use crate::supply_chain::receipts;
+use crate::supply_chain::{receipts, rejected};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use serde::Serialize;
@@ -106,7 +107,31 @@ fn enter_again(workspace: &Workspace, correction: &mut Correction, step: &Step, 
     }
 }
 
-/// A goods receipt does not name a lot's successor, in which missing and rejected goods would become usable.
+/// Lets the goods receipts of a lot name its successor, so that missing and rejected goods stay unusable.
+fn keep_receipts(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
+    let stock = Stock::new(former, None);
+    let Some(shipment) = Correction::before(|| receipts::delivery_of(&PendingView::new(workspace), &stock))? else {
+        return Ok(());
+    };
+    let unit = Correction::before(|| lot_state(workspace, former))?.unit;
+    if !units_fit(unit, lot_state(workspace, lot)?.unit) {
+        return Correction::before(|| check_nothing_withheld(workspace, former));
+    }
+    if former == lot {
+        return Ok(());
+    }
+    for mut receipt in receipts::read(&PendingView::new(workspace), &shipment)? {
+        if let Some(line) = receipt.lines.iter_mut().find(|line| line.stock() == stock) {
+            line.lot.clone_from(lot);
+            correction.add(workspace, receipts::change(workspace, &shipment, &receipt)?)?;
+        }
+    }
+    correction
+        .add(workspace, rejected::pass_on(workspace, &shipment, former, lot)?)
+        .map(drop)
+}
+
+/// A receipt cannot say what is missing or rejected of a lot that counts in another unit.
 fn check_nothing_withheld(workspace: &Workspace, lot: &Subject) -> Result<()> {
     let pending = PendingView::new(workspace);
     let withheld = receipts::withheld(&pending, &Stock::new(lot, None))?.total();
@@ -138,8 +163,8 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
         new.iter().filter(|goods| !old.contains(goods)),
     );
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
-    for lot in successors.keys().filter(|goods| goods.type_name() == "lot") {
-        Correction::before(|| check_nothing_withheld(workspace, lot))?;
+    for lot in old.iter().filter(|goods| goods.type_name() == "lot") {
+        keep_receipts(workspace, correction, lot, successors.get(lot).unwrap_or(lot))?;
     }
     let (voided, mut entered) = (correction.voided.clone(), 0_u32);
     for step in voided.iter().rev() {
