@@ -219,6 +219,12 @@ fn a_members_goods_are_usable_before_their_delivery() {
     purchase.receive_and_correct();
     assert_eq!(purchase.receipts()[0]["status"], "booked");
 
+    let mut dated = purchase.request(&[("YA", 50, 0)]);
+    dated["input"]["lines"][0]["expires"] = json!("2020-05-01");
+    purchase.submit(dated);
+    assert_eq!(purchase.receipts()[0]["lines"][0]["expires"], "2020-05-01");
+    assert!(purchase.is_on_home("stock-expired"));
+
     // In an alliance another product needs another lot.
     purchase.change_product("YD");
 }

@@ -106,6 +106,8 @@ fn maker_and_importer(network: &TestNetwork) -> [Machine; 2] {
         json!([{ "ours": "HK-100", "theirs": theirs, "is_remembered": true }])
     );
     assert_declares(&importer, &shipment, 700);
+    let sheet = importer.call(json!({ "call": "order-sheet", "order": importer.subject("order", "M") }));
+    assert_eq!(sheet["lines"][0]["our_number"], "HK-100");
     [maker, importer]
 }
 

@@ -2,6 +2,7 @@
 
 use super::booking::booking_day;
 use super::lot_identity::carton_number;
+use super::suppliers::foreign_key;
 use crate::history;
 use crate::publications::{self, Publication};
 use base::convert::parse_subject;
@@ -10,6 +11,7 @@ use chrono::NaiveDate;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use systems::shared::annotation::Annotation;
 use systems::shared::stock::uses;
 use systems::{KindId, Payload, State};
 use workspace::hooks::effects::effect_message;
@@ -21,7 +23,8 @@ use workspace::query::days::parse_day;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
-use workspace::records::details::Change;
+use workspace::reads::if_here;
+use workspace::records::details::{self, Change, Details, DetailsReader};
 use workspace::signing::types::SigningEffect;
 
 /// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
@@ -44,6 +47,44 @@ pub fn change(lot: &Subject, day: Option<NaiveDate>) -> Change {
     publications::change(lot, "", expiry.as_ref())
 }
 
+/// The date that we have read on the cartons of another firm's lot. It counts while that firm publishes none.
+#[derive(Serialize, Deserialize)]
+struct CartonExpiry {
+    day: Option<String>,
+}
+
+impl Details for CartonExpiry {
+    const NAME: &'static str = "carton_expiry";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+fn carton_key(workspace: &Workspace, lot: &Subject) -> Result<Subject> {
+    foreign_key(workspace, &format!("expiry {lot}"))
+}
+
+/// The record that gives a received lot the date on its cartons; none if another firm has published its own.
+pub fn from_cartons(pending: &PendingView<'_>, lot: &Subject, day: Option<NaiveDate>) -> Result<Option<Change>> {
+    let workspace = pending.workspace;
+    if lot.owner() == Some(workspace.party()) {
+        return Ok(Some(change(lot, day)));
+    }
+    if published(pending, lot)?.is_some() {
+        return Ok(None);
+    }
+    let day = day.map(|day| day.to_string());
+    details::change(workspace, &carton_key(workspace, lot)?, &CartonExpiry { day }).map(Some)
+}
+
+fn published_or_noted(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
+    let day = published(pending, lot)?;
+    if day.is_some() || lot.owner() == Some(pending.workspace.party()) {
+        return Ok(day);
+    }
+    let reader = DetailsReader::sharing(pending)?;
+    let noted = carton_key(pending.workspace, lot).and_then(|key| reader.read::<CartonExpiry>(&key));
+    Ok(if_here(noted)?.flatten().and_then(|noted| noted.day?.parse().ok()))
+}
+
 /// The record that gives a lot the typed date, unless it has that. An empty text removes the date.
 pub fn restate(workspace: &Workspace, lot: &Subject, typed: &str, field: &str) -> Result<Option<Change>> {
     let typed = Some(typed.trim()).filter(|text| !text.is_empty());
@@ -56,14 +97,14 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>>
     if lot.type_name() != "lot" {
         return Ok(None);
     }
-    if let Some(day) = published(pending, lot)? {
+    if let Some(day) = published_or_noted(pending, lot)? {
         return Ok(Some(day));
     }
     match pending.try_state(lot)?.as_deref() {
         Some(State::Lot(state)) => state
             .found_with
             .as_ref()
-            .map_or(Ok(None), |lot| published(pending, lot)),
+            .map_or(Ok(None), |lot| published_or_noted(pending, lot)),
         _ => Ok(None),
     }
 }

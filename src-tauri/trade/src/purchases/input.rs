@@ -197,8 +197,8 @@ pub(super) fn set_expiry_dates(
             if expiry::of(&pending, lot)? == day {
                 continue;
             }
-            if lot.owner() == Some(workspace.party()) {
-                changes.push(expiry::change(lot, day));
+            if let Some(change) = expiry::from_cartons(&pending, lot, day)? {
+                changes.push(change);
             } else {
                 plan.explain(effect_message("consequence.purchase-their-expiry", []).with_value("lot", &first.number));
             }

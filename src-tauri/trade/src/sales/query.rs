@@ -9,6 +9,7 @@ use crate::pricing::{Calculation, CommercialLine, Pricing};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
+use goods::supply_chain::articles::our_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize as _;
 use systems::Payload;
@@ -23,6 +24,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{names, parties, views};
+use workspace::reads::if_here;
 use workspace::records::details::{self, Details};
 use workspace::records::private::{printed_note, readable_fields};
 
@@ -207,6 +209,7 @@ fn sheet_lines(
     prices: Option<&Prices>,
     unit_prices: Option<Vec<UnitPrice>>,
 ) -> Result<Vec<OrderSheetLine>> {
+    let pending = PendingView::new(workspace);
     let unit_prices = unit_prices.unwrap_or_default();
     let mut lines = Vec::with_capacity(view.lines.len());
     for (index, line) in view.lines.iter().enumerate() {
@@ -219,6 +222,7 @@ fn sheet_lines(
             stated.or_else(|| UnitPrice::from_amount(amount, &line.ordered, &prices.currency))
         });
         lines.push(OrderSheetLine {
+            our_number: if_here(our_number(&pending, &product))?.flatten(),
             product,
             number: row.number,
             name: row.name,

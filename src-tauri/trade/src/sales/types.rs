@@ -242,6 +242,10 @@ pub struct OrderSheetLine {
     pub product: Subject,
     /// Its article number.
     pub number: String,
+    /// Our article number, if it is a member's product that is tied to one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub our_number: Option<String>,
     /// Its current name.
     pub name: LocalText,
     /// The ordered quantity.
