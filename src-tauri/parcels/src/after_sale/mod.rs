@@ -10,8 +10,8 @@ mod returns;
 pub mod types;
 
 pub use recalls::{ConsumerNotice, recall_notice};
-pub(crate) use returns::kept;
 pub use returns::money_text;
+pub(crate) use returns::unreturned_lines;
 
 use base::error::{ErrorCode, Result};
 use trade::consumers::{self, types::ConsumerOrder};

@@ -68,7 +68,7 @@ fn lines_out(
 }
 
 /// What the consumer has not sent back of the parcel.
-pub(crate) fn kept(order: &ConsumerOrder) -> Vec<(Subject, ParcelReturnable)> {
+pub(crate) fn unreturned_lines(order: &ConsumerOrder) -> Vec<(Subject, ParcelReturnable)> {
     lines_out(order, |sold, count| {
         if sold.product.is_some() {
             sold.quantity - count.split_off

@@ -99,11 +99,14 @@ impl ReturnForm {
 
 /// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
 pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
-    let kept = crate::after_sale::kept(order);
-    let is_kept =
-        |&(index, quantity): &(u32, u32)| kept.iter().any(|(_, open)| open.line == index && quantity <= open.left);
+    let unreturned = crate::after_sale::unreturned_lines(order);
+    let is_returnable = |&(index, quantity): &(u32, u32)| {
+        unreturned
+            .iter()
+            .any(|(_, open)| open.line == index && quantity <= open.left)
+    };
     let is_valid = |form: &ReturnForm| {
-        !matches!(order.stage, ParcelStage::Cancelled | ParcelStage::Returned) && form.lines.iter().all(is_kept)
+        !matches!(order.stage, ParcelStage::Cancelled | ParcelStage::Returned) && form.lines.iter().all(is_returnable)
     };
     let Some(ReturnForm { reason, lines }) = ReturnForm::parse(body).filter(is_valid) else {
         return Ok(None);
