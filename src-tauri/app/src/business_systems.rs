@@ -27,6 +27,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &trade::papers::issued::IssuedPapers,
     &parcels::tracking::ParcelTracking,
     &parcels::after_sale::AfterSale,
+    &parcels::unknown_lots::warning::UnknownLotWarning,
     &recall::cases::blocked::SupplierRecalls,
     &recall::cases::erasure::OpenRecalls,
     &Customs,

@@ -4,8 +4,8 @@ use super::after_sale::start_recall;
 use super::fixtures::ShopFixture;
 use crate::lifecycle::app::App;
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::trade::{DAY_MILLIS, pieces};
-use crate::testing::{call_error_code, call_ok};
+use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::{call_error_code, call_ok, sign, test_profile};
 use crate::tests::import::files::preview::import_with;
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -153,4 +153,41 @@ fn a_line_that_an_earlier_version_left_out_may_have_been_sent() {
     settle(app, &json!([subject]), "stayed", &[]);
     firm.call(json!({ "call": "parcels-ship", "orders": [subject] }));
     assert_eq!(lamps(app), json!([98, 0, null]));
+}
+
+#[test]
+fn goods_that_have_left_are_not_shipped_again_unannounced() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    import_orders(app, COLLECTED, 1);
+    let partner = json!({ "number": "K", "profile": test_profile() });
+    sign(app, json!({ "kind": "parties.partner-named.1", "body": partner }));
+    let hamburg = place("Hamburg", "DEHAM");
+    let sale = json!({ "number": "SO-1", "buyer": { "partner": firm.subject("partner", "K") },
+        "seller": { "party": firm.workspace().party() }, "lines": [{ "product": lamp(app), "quantity": pieces(98) }],
+        "delivery": { "incoterm": "DAP", "place": hamburg, "by": "2099-01-01T00:00:00.000Z" } });
+    sign(app, json!({ "kind": "marketplace.order-entered.1", "body": sale }));
+    let warning = |quantity: &str| {
+        let input = json!({ "subject": firm.subject("order", "SO-1"), "number": "S-1", "containers": [],
+            "legs": [{ "from": place("Ningbo", "CNNBO"), "to": hamburg, "mode": "vessel" }],
+            "rows": [{ "product": lamp(app), "quantity": quantity, "per_carton": "1" }] });
+        let reply = firm.call(json!({ "call": "packing-review", "input": input }));
+        let records = reply["review"]["records"].as_array().unwrap().iter();
+        let mut effects = records.flat_map(|record| record["consequences"].as_array().unwrap());
+        let found = effects.find(|effect| effect["code"] == "consequence.stock-lot-unknown");
+        found.map(|effect| effect["values"].clone())
+    };
+    assert_eq!(warning("97"), None);
+    assert_eq!(
+        warning("98"),
+        Some(json!({ "article": "LAMP", "gone": "3", "left": "97" }))
+    );
+
+    let orders = json!([firm.order("#3", &[("LAMP", 97)]), firm.order("#4", &[("LAMP", 1)])]);
+    let scripted = firm.call(json!({ "call": "parcels-ship-preview", "orders": orders }));
+    assert_eq!(scripted["shipped"], orders);
+    let reply = firm.call(json!({ "call": "parcels-ship", "orders": orders, "deduct_unknown": true }));
+    assert_eq!(reply["shipped"], json!([orders[0]]));
+    assert_eq!(reply["shortages"][0]["lot_unknown"]["value"], 3);
+    assert_eq!(lamps(app), json!([3, 3, 3]));
 }

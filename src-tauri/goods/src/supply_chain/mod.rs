@@ -29,7 +29,7 @@ pub mod rejected;
 pub mod shelves;
 mod sign_preview;
 pub mod stock;
-mod stock_entry;
+pub mod stock_entry;
 mod stock_list;
 pub mod supplier_recalls;
 pub mod suppliers;

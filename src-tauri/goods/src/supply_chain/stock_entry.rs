@@ -66,7 +66,7 @@ impl StockEntryLine {
 }
 
 /// Parses the day of a count or list.
-pub(super) fn parse_stock_day(workspace: &Workspace, text: Option<&str>) -> Result<Option<NaiveDate>> {
+pub fn parse_stock_day(workspace: &Workspace, text: Option<&str>) -> Result<Option<NaiveDate>> {
     match text.map(|text| parse_day(text, "day")).transpose()? {
         Some(day) if day > today(workspace) => Err(ErrorCode::StockDayAhead.at("day").with("value", day)),
         day => Ok(day),

@@ -1,6 +1,7 @@
 //! The calls of `batch`.
 
 use super::numbers::NumberOptions;
+use super::ship::ShipOptions;
 use super::types::{
     FurtherParcels, NumberedParcels, ParcelNumberEntry, ParcelPart, ShippedParcels, ShopConfirmations, UnshippedParcels,
 };
@@ -22,8 +23,15 @@ calls!(
         /// As if a lot were recorded for what is short.
         #[ts(optional)]
         make_lots: Option<bool>,
+        /// What has left with its lot unknown is not free.
+        #[ts(optional)]
+        deduct_unknown: Option<bool>,
     ) -> Result<ShippedParcels> {
-        super::ship::preview(workspace, &orders, make_lots == Some(true))
+        let options = ShipOptions {
+            make_lots: make_lots == Some(true),
+            deduct_unknown: deduct_unknown == Some(true),
+        };
+        super::ship::preview(workspace, &orders, options)
     }
 
     /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots.
@@ -35,8 +43,15 @@ calls!(
         /// Record a lot for what is short.
         #[ts(optional)]
         make_lots: Option<bool>,
+        /// What has left with its lot unknown is not free.
+        #[ts(optional)]
+        deduct_unknown: Option<bool>,
     ) -> Result<ShippedParcels> {
-        super::ship(workspace, &orders, make_lots == Some(true))
+        let options = ShipOptions {
+            make_lots: make_lots == Some(true),
+            deduct_unknown: deduct_unknown == Some(true),
+        };
+        super::ship::ship_with(workspace, &orders, options)
     }
 
     /// Void parcels that have not left, which puts their goods back into stock.

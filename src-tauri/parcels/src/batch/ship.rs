@@ -3,6 +3,7 @@
 use super::packing;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
+use crate::unknown_lots::in_stock;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use ledger::Subject;
@@ -25,6 +26,13 @@ use workspace::signing::review::sign_changes;
 
 /// Characters of an order's number that begin that of a further shipment, which may have 60.
 const NUMBER_PREFIX: usize = 55;
+
+/// The choices of the calls that ship.
+#[derive(Clone, Copy, Default)]
+pub(super) struct ShipOptions {
+    pub(super) make_lots: bool,
+    pub(super) deduct_unknown: bool,
+}
 
 /// Millionths of each product's unit.
 fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
@@ -95,7 +103,7 @@ struct Plan {
 }
 
 impl Plan {
-    fn make(run: &mut Run<'_>, orders: &[Subject], make_lots: bool) -> Result<Self> {
+    fn make(run: &mut Run<'_>, orders: &[Subject], options: ShipOptions) -> Result<Self> {
         let (workspace, mut catalogue) = (run.workspace, Catalogue::default());
         let (pending, time) = (PendingView::new(workspace), workspace.clock.now());
         let mut orders = run.read(&pending, orders)?;
@@ -118,16 +126,24 @@ impl Plan {
             report: ShippedParcels::default(),
         };
         let mut origins = BTreeMap::new();
+        let gone = if options.deduct_unknown {
+            in_stock::totals(workspace, None, |product| needed.contains_key(product))?
+        } else {
+            BTreeMap::new()
+        };
         for (product, amount) in needed {
+            let lot_unknown = gone.get(product);
+            let held_back = lot_unknown.map_or(0, |gone| plan.stock.hold_back(product, gone.millionths_in(gone.unit)));
             if amount > plan.stock.held(product) {
                 let origin = stated::origin(&pending, product)?.unwrap_or_else(|| plan.home.clone());
-                let shortage = plan.shortage(
+                let mut shortage = plan.shortage(
                     run,
                     (product, amount),
                     &origin,
                     &blocked.remove(product).unwrap_or_default(),
                 );
-                origins.extend((make_lots && shortage.can_make).then(|| (product.clone(), origin)));
+                shortage.lot_unknown = lot_unknown.filter(|_| held_back > 0).cloned();
+                origins.extend((options.make_lots && shortage.can_make).then(|| (product.clone(), origin)));
                 plan.report.shortages.push(shortage);
             }
         }
@@ -181,6 +197,7 @@ impl Plan {
             product: product.clone(),
             text: run.text(obstacle.unwrap_or("parcel-batch.short"), &values),
             can_make: obstacle.is_none(),
+            lot_unknown: None,
         }
     }
 
@@ -317,9 +334,9 @@ fn next_shipment(
     }
 }
 
-pub(super) fn preview(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
+pub(super) fn preview(workspace: &Workspace, orders: &[Subject], options: ShipOptions) -> Result<ShippedParcels> {
     let mut run = Run::new(workspace)?;
-    let plan = Plan::make(&mut run, orders, make_lots)?;
+    let plan = Plan::make(&mut run, orders, options)?;
     Ok(ShippedParcels {
         shipped: plan.parcels.into_iter().map(|(order, _)| order.order).collect(),
         problems: run.problems,
@@ -327,11 +344,19 @@ pub(super) fn preview(workspace: &Workspace, orders: &[Subject], make_lots: bool
     })
 }
 
-/// Ships those of the orders that are paid, unshipped and in stock. `make_lots` records a lot for what is short.
+/// Ships those of the orders that are paid, unshipped and in stock.
 pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
+    let options = ShipOptions {
+        make_lots,
+        ..ShipOptions::default()
+    };
+    ship_with(workspace, orders, options)
+}
+
+pub(super) fn ship_with(workspace: &Workspace, orders: &[Subject], options: ShipOptions) -> Result<ShippedParcels> {
     let exclusive = workspace.extension::<Exclusive>();
     let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
-    let mut plan = Plan::make(&mut run, orders, make_lots)?;
+    let mut plan = Plan::make(&mut run, orders, options)?;
     let mut shipped = Vec::new();
     for lots in plan.new_lots.chunks(CHUNK) {
         sign_changes(workspace, lots.to_vec())?;

@@ -26,6 +26,10 @@ pub struct ParcelShortage {
     pub text: String,
     /// Whether `make_lots` covers it.
     pub can_make: bool,
+    /// What is not free because it has left with its lot unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub lot_unknown: Option<Quantity>,
 }
 
 /// What shipping a selection has done, or would do.

@@ -1,7 +1,9 @@
 //! The calls of `unknown_lots`.
 
+use super::in_stock;
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLots, UnknownLotsSettled};
 use base::error::Result;
+use goods::supply_chain::stock_entry::parse_stock_day;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::calls;
@@ -24,8 +26,11 @@ calls!(
         /// The product.
         #[ts(type = "string")]
         product: Subject,
+        /// At the end of this day; without it, now.
+        #[ts(optional)]
+        day: Option<String>,
     ) -> Result<Quantity> {
-        super::list::total(workspace, &product)
+        in_stock::total(workspace, &product, parse_stock_day(workspace, day.as_deref())?)
     }
 
     /// Name the lots of such goods, or say that they did not leave or are deducted already.

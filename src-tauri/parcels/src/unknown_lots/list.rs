@@ -1,46 +1,17 @@
-//! Lists the goods whose lot is unknown, and tells which of them the stock still includes.
+//! Lists the goods whose lot is unknown.
 
+use super::in_stock::{included_since, is_in_stock};
 use super::shelf::{Held, stocks_of, unit_of};
 use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
 use base::error::Result;
 use goods::supply_chain::lot_identity::carton_number;
-use ledger::{Subject, Time};
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
-use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use trade::dispatches::unknown::{self, UnknownLotCause};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
-
-/// The stock does not include what left before its first lot, or before a count of all that is on hand. `None` if the
-/// product never had any.
-fn included_since(stocks: &[Held]) -> Option<Time> {
-    let counted = |held: &Held| held.counts.last().map(|(time, _)| *time);
-    let newest_count = stocks.iter().filter_map(counted).max();
-    let on_hand = stocks.iter().filter(|held| held.left > 0);
-    let all_counted = on_hand
-        .map(|held| held.made.max(counted(held)))
-        .fold(newest_count, Ord::min);
-    stocks.iter().filter_map(|held| held.made).min().max(all_counted)
-}
-
-fn is_in_stock(goods: &UnknownGoods, since: Option<Time>) -> bool {
-    !goods.is_deducted && goods.cause != UnknownLotCause::Unexplained && since.is_some_and(|since| goods.at >= since)
-}
-
-pub(super) fn total(workspace: &Workspace, product: &Subject) -> Result<Quantity> {
-    let pending = PendingView::new(workspace);
-    let unit = unit_of(&pending, product)?;
-    let all = unknown::of_products(workspace, [product])?;
-    let since = if all.is_empty() {
-        None
-    } else {
-        included_since(&stocks_of(&pending, product)?)
-    };
-    let included = all.iter().filter(|goods| is_in_stock(goods, since));
-    let amounts = included.map(|goods| goods.quantity(goods.sent, unit).millionths_in(unit));
-    Ok(Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit))
-}
 
 fn describe_product(pending: &PendingView<'_>, product: &Subject, stocks: &[Held]) -> Result<UnknownLotProduct> {
     let unit = unit_of(pending, product)?;

@@ -8,8 +8,8 @@ use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-use systems::logistics::records::Package;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::records::{Package, Packed};
 use systems::logistics::state::Stage;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Place, Quantity};
@@ -19,6 +19,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::parts;
 
 /// A packing that the ledger has rejected. This is a stored form.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -71,6 +72,21 @@ pub fn packings(pending: &PendingView<'_>, shipment: &Subject) -> Result<u32> {
         .iter()
         .filter(|decoded| matches!(&decoded.payload, Payload::Packed(packed) if packed.shipment == *shipment));
     Ok(saturating_u32(packed.count() as u64))
+}
+
+/// A shipment's packings that are not void and have any of these cartons' marks.
+pub fn packings_with_marks(pending: &PendingView<'_>, shipment: &Subject, cartons: &[Package]) -> Result<Vec<Packed>> {
+    let marks = BTreeSet::from_iter(cartons.iter().map(|package| &package.mark));
+    let mut found = Vec::new();
+    for decoded in pending.history(shipment)? {
+        if let Payload::Packed(packed) = parts::join(pending.workspace, decoded.payload, &[])?
+            && packed.shipment == *shipment
+            && packed.packages.iter().any(|package| marks.contains(&package.mark))
+        {
+            found.push(packed);
+        }
+    }
+    Ok(found)
 }
 
 /// The dispatch of a shipment whose lots are yet to be named.

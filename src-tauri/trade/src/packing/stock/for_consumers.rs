@@ -12,6 +12,19 @@ use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 
 impl Stock {
+    /// Leaves out so many millionths of what would be picked last, and returns how many there were.
+    pub fn hold_back(&mut self, product: &Subject, amount: i64) -> i64 {
+        let lots = self.free.entry(product.clone()).or_default();
+        let mut held_back = 0;
+        for lot in lots.iter_mut().rev() {
+            let share = lot.left.min(amount - held_back);
+            lot.left -= share;
+            held_back += share;
+        }
+        lots.retain(|lot| lot.left > 0);
+        held_back
+    }
+
     /// Our own and received lots, without those whose certificate has expired. Also returns, by product, the carton
     /// numbers of the lots that are on hand and blocked.
     pub fn for_consumers(

@@ -1,0 +1,95 @@
+//! Tells how much of the lots' stock has left with its lot unknown. Shipping, packing and the stock list ask here.
+
+use super::shelf::{Held, stocks_of, unit_of};
+use base::error::Result;
+use chrono::NaiveDate;
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::counts::Stock;
+use ledger::{Subject, Time};
+use std::collections::BTreeMap;
+use systems::shared::goods::Quantity;
+use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, today};
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+
+/// The stock does not include what left before its first lot, or before a count of all that is on hand. `None` if the
+/// product never had any.
+pub(super) fn included_since(stocks: &[Held]) -> Option<Time> {
+    let counted = |held: &Held| held.counts.last().map(|(time, _)| *time);
+    let newest_count = stocks.iter().filter_map(counted).max();
+    let on_hand = stocks.iter().filter(|held| held.left > 0);
+    let all_counted = on_hand
+        .map(|held| held.made.max(counted(held)))
+        .fold(newest_count, Ord::min);
+    stocks.iter().filter_map(|held| held.made).min().max(all_counted)
+}
+
+pub(super) fn is_in_stock(goods: &UnknownGoods, since: Option<Time>) -> bool {
+    !goods.is_deducted && goods.cause != UnknownLotCause::Unexplained && since.is_some_and(|since| goods.at >= since)
+}
+
+/// The stocks of a product as they were at the end of a past day.
+fn stocks_on(pending: &PendingView<'_>, product: &Subject, day: NaiveDate) -> Result<Vec<Held>> {
+    let mut stocks = stocks_of(pending, product)?;
+    let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;
+    let mut balances = BTreeMap::new();
+    for balance in model.stock_balances_on(day, Some(&our_product(pending, product)?), false)? {
+        balances.insert(
+            Stock::new(&balance.lot, balance.received_in.as_ref()),
+            balance.millionths,
+        );
+    }
+    for held in &mut stocks {
+        held.left = balances.get(&held.stock).copied().unwrap_or_default();
+        held.counts.retain(|(time, _)| day_of(*time) <= day);
+    }
+    Ok(stocks)
+}
+
+/// How much of these goods the product's stock includes, now or at the end of a past day.
+pub(super) fn sum(
+    pending: &PendingView<'_>,
+    product: &Subject,
+    all: &[UnknownGoods],
+    past_day: Option<NaiveDate>,
+) -> Result<Quantity> {
+    let unit = unit_of(pending, product)?;
+    let since = match past_day {
+        _ if all.is_empty() => None,
+        Some(day) => included_since(&stocks_on(pending, product, day)?),
+        None => included_since(&stocks_of(pending, product)?),
+    };
+    let amounts = all
+        .iter()
+        .filter(|goods| is_in_stock(goods, since) && past_day.is_none_or(|day| day_of(goods.at) <= day))
+        .map(|goods| goods.quantity(goods.sent, unit).millionths_in(unit));
+    Ok(Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit))
+}
+
+pub(super) fn total(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Quantity> {
+    let all = unknown::of_products(workspace, [product])?;
+    let past_day = day.filter(|day| *day < today(workspace));
+    sum(&PendingView::new(workspace), product, &all, past_day)
+}
+
+/// The [`total`] of each wanted product that has any.
+pub(crate) fn totals(
+    workspace: &Workspace,
+    day: Option<NaiveDate>,
+    is_wanted: impl Fn(&Subject) -> bool,
+) -> Result<BTreeMap<Subject, Quantity>> {
+    let pending = PendingView::new(workspace);
+    let mut found = BTreeMap::new();
+    for product in unknown::products(workspace)? {
+        // The SKU of an unexplained line may be that of a gift card.
+        if is_wanted(&product) && pending.try_state(&product)?.is_some() {
+            let quantity = total(workspace, &product, day)?;
+            if quantity.value > 0 {
+                found.insert(product, quantity);
+            }
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,114 @@
+//! Warns in the review of a packing or processing that takes goods which have left already.
+
+use super::in_stock;
+use super::shelf::stocks_of;
+use base::error::Result;
+use formats::decimal::Decimal;
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::counts::Stock;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::goods::Quantity;
+use systems::shared::stock::uses;
+use trade::consumers::is_shop_subject;
+use trade::dispatches::{self, unknown};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+use workspace::reads::if_here;
+use workspace::signing::types::SigningEffect;
+
+/// Compares what a record takes with the stock less the goods whose lot is unknown.
+pub struct UnknownLotWarning;
+
+impl BusinessSystem for UnknownLotWarning {
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        if !matches!(signing.payload, Payload::Packed(_) | Payload::Processed(_)) {
+            return Ok(Vec::new());
+        }
+        Ok(if_here(warnings(&PendingView::new(signing.workspace), signing.payload))?.unwrap_or_default())
+    }
+}
+
+/// The millionths that a record takes from each stock, less those of the cartons that it replaces.
+fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Stock, i64>> {
+    let mut taken = BTreeMap::<Stock, i64>::new();
+    for used in uses(payload) {
+        // A consumer's return takes from the parcel.
+        let is_return = used
+            .received_in
+            .map_or(Ok(false), |source| is_shop_subject(pending, source))?;
+        if used.goods.type_name() == "lot" && !is_return {
+            let sum = taken.entry(Stock::new(used.goods, used.received_in)).or_default();
+            *sum = sum.saturating_add(used.amount);
+        }
+    }
+    if let Payload::Packed(packed) = payload
+        && pending.signed_state(&packed.shipment)?.is_some()
+    {
+        for former in dispatches::packings_with_marks(pending, &packed.shipment, &packed.packages)? {
+            for used in uses(&Payload::Packed(former)) {
+                let sum = taken.entry(Stock::new(used.goods, used.received_in)).or_default();
+                *sum = sum.saturating_sub(used.amount);
+            }
+        }
+    }
+    Ok(taken)
+}
+
+fn warning(
+    pending: &PendingView<'_>,
+    product: &Subject,
+    gone: &Quantity,
+    taken: &BTreeMap<Stock, i64>,
+) -> Result<Option<SigningEffect>> {
+    let unit = gone.unit;
+    let mut left = -gone.millionths_in(unit);
+    let mut needed = 0_i64;
+    for held in stocks_of(pending, product)? {
+        let converted = |amount: i64| Quantity::from_millionths(amount, held.unit).millionths_in(unit);
+        // What is sold afloat comes from no shelf.
+        let from_shelf = taken.get(&held.stock).copied().unwrap_or_default().min(held.left);
+        needed = needed.saturating_add(converted(from_shelf));
+        left = left.saturating_add(converted(held.left));
+    }
+    let text = |quantity: &Quantity| Decimal::from_minor(quantity.value, quantity.scale.into()).to_string();
+    Ok((needed > left.max(0)).then(|| {
+        effect_message("consequence.stock-lot-unknown", [])
+            .with_value("article", number_of(product))
+            .with_value("gone", text(gone))
+            .with_value("left", text(&Quantity::from_millionths(left.max(0), unit)))
+    }))
+}
+
+fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningEffect>> {
+    let workspace = pending.workspace;
+    let taken = taken_by(pending, payload)?;
+    if taken.is_empty() {
+        return Ok(Vec::new());
+    }
+    let products = unknown::products(workspace)?;
+    if products.is_empty() {
+        return Ok(Vec::new());
+    }
+    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let mut articles = BTreeSet::new();
+    for stock in taken.keys() {
+        let balances = model.stock_balances(&stock.lot, false)?;
+        articles.extend(balances.into_iter().map(|balance| balance.product));
+    }
+    let mut found = Vec::new();
+    for product in &products {
+        if articles.contains(&our_product(pending, product)?) {
+            let mut all = unknown::of_products(workspace, [product])?;
+            // A packing settles its own shipment's dispatch.
+            all.retain(|goods| !matches!(payload, Payload::Packed(packed) if packed.shipment == goods.subject));
+            let gone = in_stock::sum(pending, product, &all, None)?;
+            found.extend(warning(pending, product, &gone, &taken)?);
+        }
+    }
+    Ok(found)
+}
