@@ -7,6 +7,8 @@ use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{call_error_code, call_ok, sign, test_profile};
 use crate::tests::import::files::preview::import_with;
+use base::convert::decode_base64;
+use calamine::Reader as _;
 use ledger::Subject;
 use serde_json::{Value, json};
 use trade::consumers::{self, SALE_FIELD};
@@ -126,9 +128,7 @@ fn what_a_later_lot_or_count_reflects_is_not_deducted_again() {
     settle(app, &orders, "not-deducted", &[]);
     assert_eq!(lamps(app), json!([100, 5, 8]));
 
-    let lines = json!([{ "lot": firm.subject("lot", "LAMP-1"), "quantity": pieces(95) }]);
-    let review = firm.call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
-    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    count_lamps(&firm, 95);
     assert_eq!(lamps(app), json!([95, 0, 8]));
     start_recall(&firm, &firm.subject("lot", "LAMP-1"));
     settle(app, &orders, "named", &["LAMP-1"]);
@@ -190,4 +190,30 @@ fn goods_that_have_left_are_not_shipped_again_unannounced() {
     assert_eq!(reply["shipped"], json!([orders[0]]));
     assert_eq!(reply["shortages"][0]["lot_unknown"]["value"], 3);
     assert_eq!(lamps(app), json!([3, 3, 3]));
+}
+
+fn count_lamps(firm: &ShopFixture, count: i64) {
+    let lines = json!([{ "lot": firm.subject("lot", "LAMP-1"), "quantity": pieces(count) }]);
+    let review = firm.call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+}
+
+#[test]
+fn the_stock_sheet_of_any_day_deducts_what_had_left() {
+    let firm = ShopFixture::new();
+    import_orders(&firm.app, COLLECTED, 3);
+    let last_row = |sheet: &str, days_ago: i64| {
+        let day = day_of(firm.workspace().clock.now().plus_millis(-days_ago * DAY_MILLIS));
+        let file = firm.call(json!({ "call": "stock-list-export", "day": day.to_string(), "language": "en" }));
+        let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+        let mut book = calamine::Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
+        let sheet = book.worksheet_range(sheet).unwrap();
+        let row = sheet.rows().next_back().unwrap();
+        [1, 3, 5, 6].map(|column: usize| row[column].to_string())
+    };
+    assert_eq!(last_row("By lot", 0), ["LAMP", "-3", "Shipped, lot unknown", ""]);
+    count_lamps(&firm, 97);
+    assert_eq!(last_row("By product", 5), ["LAMP", "100", "0", "100"]);
+    assert_eq!(last_row("By product", 1), ["LAMP", "100", "3", "97"]);
+    assert_eq!(last_row("By product", 0), ["LAMP", "97", "0", "97"]);
 }

@@ -8,7 +8,7 @@ use super::movements::{self, StockMovements, StockOnHand};
 use super::production::{self, LotMaterial};
 use super::stock_entry::{self, StockEntryLine, parse_stock_day};
 use super::stock_list::{self, Selection, StockList};
-use base::convert::{parse_language, parse_subject};
+use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
 use systems::supply_chain::records::AdjustmentReason;
@@ -126,22 +126,6 @@ calls!(
             with_spent: with_spent.unwrap_or_default(),
         };
         stock_list::page(workspace, &selection, offset.unwrap_or_default())
-    }
-
-    /// All stock by lot and by product, as a spreadsheet.
-    fn stock_list_export(
-        workspace: &Workspace,
-        /// At the end of this day; without it, now.
-        #[ts(optional)]
-        day: Option<String>,
-        /// `en`, `zh` or `de`.
-        language: String,
-    ) -> Result<GeneratedFile> {
-        stock_list::export(
-            workspace,
-            parse_stock_day(workspace, day.as_deref())?,
-            parse_language(&language)?,
-        )
     }
 
     /// What is on hand, in all and for 20 stocks.

@@ -30,7 +30,7 @@ pub mod shelves;
 mod sign_preview;
 pub mod stock;
 pub mod stock_entry;
-mod stock_list;
+pub mod stock_list;
 pub mod supplier_recalls;
 pub mod suppliers;
 

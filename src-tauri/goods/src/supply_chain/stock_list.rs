@@ -1,5 +1,6 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
+use super::articles::{our_product, units_fit};
 use super::blocking::blocked_now;
 use super::counts::{Stock, stock_model};
 use super::expiry;
@@ -24,6 +25,15 @@ use workspace::query::pending::PendingView;
 
 /// Products of a page.
 const PAGE_SIZE: usize = 20;
+/// The columns that only the sheet by lot has.
+const LOT_COLUMNS: [&str; 6] = [
+    "lot",
+    "expires",
+    "blocked",
+    "awaiting_delivery",
+    "in_transit",
+    "recalled",
+];
 
 /// The stock of a day.
 #[derive(Debug, Serialize, TS)]
@@ -204,8 +214,14 @@ pub(super) fn page(workspace: &Workspace, selection: &Selection, offset: u32) ->
     list(workspace, selection, offset as usize, PAGE_SIZE)
 }
 
-pub(super) fn export(workspace: &Workspace, day: Option<NaiveDate>, language: Language) -> Result<GeneratedFile> {
-    let list = list(
+/// `lot_unknown` is, by product, what has left and is not yet deducted from any lot.
+pub fn export(
+    workspace: &Workspace,
+    day: Option<NaiveDate>,
+    lot_unknown: &BTreeMap<Subject, Quantity>,
+    language: Language,
+) -> Result<GeneratedFile> {
+    let mut list = list(
         workspace,
         &Selection {
             day,
@@ -214,7 +230,22 @@ pub(super) fn export(workspace: &Workspace, day: Option<NaiveDate>, language: La
         0,
         usize::MAX,
     )?;
-    let bytes = workbook(&list, language).map_err(UserError::bad_reply)?;
+    let pending = PendingView::new(workspace);
+    let mut gone = BTreeMap::new();
+    for (product, quantity) in lot_unknown {
+        let product = our_product(&pending, product)?;
+        if list.products.iter().all(|listed| listed.product != product.as_str()) {
+            list.products.push(ProductStock {
+                product: product.to_string(),
+                number: number_of(&product),
+                name: names::row(workspace, &product)?.name,
+                on_hand: vec![Quantity::from_millionths(0, quantity.unit)],
+                lots: Vec::new(),
+            });
+        }
+        gone.insert(product.to_string(), quantity);
+    }
+    let bytes = workbook(&list, &gone, language).map_err(UserError::bad_reply)?;
     Ok(GeneratedFile::inline(format!("stock-{}.xlsx", list.day), &bytes))
 }
 
@@ -227,10 +258,24 @@ fn write_day(sheet: &mut Worksheet, row: u32, column: u16, day: &str) -> Result<
     }
 }
 
+fn number(quantity: &Quantity) -> f64 {
+    quantity.value as f64 / 10_f64.powi(quantity.scale.into())
+}
+
+/// What has left of a sum with its lot unknown, and what remains.
+fn deduction(sum: &Quantity, lot_unknown: Option<&Quantity>) -> [f64; 2] {
+    let gone = lot_unknown.filter(|gone| units_fit(gone.unit, sum.unit));
+    let gone = gone.map_or(0, |gone| gone.millionths_in(sum.unit));
+    [gone, sum.millionths_in(sum.unit) - gone].map(|amount| number(&Quantity::from_millionths(amount, sum.unit)))
+}
+
 /// One sheet by lot, and one with the sums by product.
-fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> {
+fn workbook(
+    list: &StockList,
+    lot_unknown: &BTreeMap<String, &Quantity>,
+    language: Language,
+) -> Result<Vec<u8>, XlsxError> {
     let text = |key: &str| translate(language, &format!("stock.list.{key}"), &[]);
-    let number = |quantity: &Quantity| quantity.value as f64 / 10_f64.powi(quantity.scale.into());
     let begin_row = |sheet: &mut Worksheet, row, product: &ProductStock, quantity: &Quantity| {
         write_day(sheet, row, 0, &list.day)?;
         sheet.write_string(row, 1, &product.number)?;
@@ -245,21 +290,14 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
     let mut book = Workbook::new();
 
     let sheet = book.add_worksheet().set_name(text("by-lot"))?;
-    let more = [
-        "lot",
-        "expires",
-        "blocked",
-        "awaiting_delivery",
-        "in_transit",
-        "recalled",
-    ]
-    .map(text);
+    let more = LOT_COLUMNS.map(text);
     sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
+    let mut rows = 1_u32..;
     let lots = list
         .products
         .iter()
         .flat_map(|product| product.lots.iter().map(move |lot| (product, lot)));
-    for (row, (product, lot)) in (1_u32..).zip(lots) {
+    for ((product, lot), row) in lots.zip(&mut rows) {
         begin_row(sheet, row, product, &lot.on_hand)?;
         sheet.write_string(row, 5, &lot.number)?;
         if let Some(day) = &lot.expires {
@@ -272,16 +310,31 @@ fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> 
         )?;
         sheet.write_number(row, 10, lot.recalled.as_ref().map_or(0.0, number))?;
     }
+    let shipped = list
+        .products
+        .iter()
+        .filter_map(|one| Some((one, *lot_unknown.get(&one.product)?)));
+    for ((product, gone), row) in shipped.zip(rows) {
+        begin_row(
+            sheet,
+            row,
+            product,
+            &Quantity::from_millionths(-gone.millionths_in(gone.unit), gone.unit),
+        )?;
+        sheet.write_string(row, 5, text("lot-unknown"))?;
+    }
     sheet.set_freeze_panes(1, 0)?.autofit();
 
     let sheet = book.add_worksheet().set_name(text("by-product"))?;
-    sheet.write_row_with_format(0, 0, &headings, &bold)?;
+    let more = ["lot-unknown", "remaining"].map(text);
+    sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
     let sums = list
         .products
         .iter()
         .flat_map(|product| product.on_hand.iter().map(move |sum| (product, sum)));
     for (row, (product, sum)) in (1_u32..).zip(sums) {
         begin_row(sheet, row, product, sum)?;
+        sheet.write_row(row, 5, deduction(sum, lot_unknown.get(&product.product).copied()))?;
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
     book.save_to_buffer()

@@ -2,8 +2,11 @@
 
 use super::in_stock;
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLots, UnknownLotsSettled};
+use base::convert::parse_language;
 use base::error::Result;
+use base::replies::GeneratedFile;
 use goods::supply_chain::stock_entry::parse_stock_day;
+use goods::supply_chain::stock_list;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::calls;
@@ -31,6 +34,20 @@ calls!(
         day: Option<String>,
     ) -> Result<Quantity> {
         in_stock::total(workspace, &product, parse_stock_day(workspace, day.as_deref())?)
+    }
+
+    /// All stock by lot and by product, with what has left with its lot unknown, as a spreadsheet.
+    fn stock_list_export(
+        workspace: &Workspace,
+        /// At the end of this day; without it, now.
+        #[ts(optional)]
+        day: Option<String>,
+        /// `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        let day = parse_stock_day(workspace, day.as_deref())?;
+        let lot_unknown = in_stock::totals(workspace, day, |_| true)?;
+        stock_list::export(workspace, day, &lot_unknown, parse_language(&language)?)
     }
 
     /// Name the lots of such goods, or say that they did not leave or are deducted already.
