@@ -217,3 +217,44 @@ fn the_stock_sheet_of_any_day_deducts_what_had_left() {
     assert_eq!(last_row("By product", 1), ["LAMP", "100", "3", "97"]);
     assert_eq!(last_row("By product", 0), ["LAMP", "97", "0", "97"]);
 }
+
+/// Of three collected lamps, one is restocked and one written off. The lot is named after its recall.
+fn name_after_returns(between: impl FnOnce(&ShopFixture)) -> ShopFixture {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    import_orders(app, COLLECTED, 2);
+    for (booked, restock) in [(0, false), (1, true)] {
+        let entry = json!({ "lines": [{ "line": 0, "quantity": 1, "restock": restock }] });
+        firm.call(json!({ "call": "parcel-return", "order": "#2", "entry": entry, "booked": booked }));
+    }
+    assert_eq!(lamps(app), json!([101, 3, 1]));
+    between(&firm);
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    settle(app, &json!([order(app, "#2")]), "named", &["LAMP-1"]);
+    let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": [lamp(app)] } }));
+    let mut holders = impact["holders"].as_array().unwrap().iter();
+    let shop = holders.find(|holder| holder["id"] == firm.partner.as_str()).unwrap();
+    assert_eq!(shop["totals"][0]["quantity"]["value"], 1);
+    firm
+}
+
+#[test]
+fn goods_that_came_back_before_their_lot_was_named_stay_returned() {
+    let firm = name_after_returns(|_| ());
+    assert_eq!(lamps(&firm.app), json!([98, 0, null]));
+    let sheet = firm.call(json!({ "call": "parcel", "order": order(&firm.app, "#2") }));
+    assert_eq!(sheet["counts"][0]["returned"], 2);
+    assert_eq!(sheet["order"]["sale"]["refunded_here"], 4_800);
+}
+
+#[test]
+fn a_count_or_scrap_of_returned_goods_outlasts_the_naming() {
+    let counted = name_after_returns(|firm| count_lamps(firm, 98));
+    assert_eq!(lamps(&counted.app), json!([98, 0, null]));
+    let emptied = name_after_returns(|firm| {
+        let lines = json!([{ "lot": firm.subject("lot", "LAMP-1"), "quantity": pieces(98) }]);
+        let review = firm.call(json!({ "call": "review-stock-entry", "reason": "scrap", "lines": lines }));
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    });
+    assert_eq!(lamps(&emptied.app)[0].as_i64().unwrap_or_default(), 0);
+}

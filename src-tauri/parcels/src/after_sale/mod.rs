@@ -1,6 +1,7 @@
 //! Returns, refunds, recalls to consumers and erasure.
 
 pub mod calls;
+pub(crate) mod earlier_returns;
 mod erasure;
 mod persons;
 mod recalls;

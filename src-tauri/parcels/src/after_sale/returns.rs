@@ -33,7 +33,7 @@ impl Details for ParcelReturn {
 }
 
 /// The returns of an order with their records, oldest first.
-fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, ParcelReturn)>> {
+pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, ParcelReturn)>> {
     let (workspace, mut found) = (pending.workspace, Vec::<(Hash, ParcelReturn)>::new());
     for decoded in pending.history(&notes_subject(&workspace.party(), order, false))? {
         let record = decoded.stored.record;
@@ -88,7 +88,7 @@ fn is_in_parcel(order: &ConsumerOrder, line: u32) -> bool {
 }
 
 /// The order with the shipment, if any, by which a line has left our stock.
-fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u32) -> Result<ConsumerOrder> {
+pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u32) -> Result<ConsumerOrder> {
     let mut sent = order.clone();
     if order.shipment.is_none() || !is_in_parcel(order, line) {
         for sold in &mut sent.sale.lines {

@@ -32,6 +32,8 @@ pub(super) struct Naming {
     pub(super) changes: Vec<Change>,
     /// A later count of its lots must be entered again.
     pub(super) is_counted_since: bool,
+    /// Some of the goods have come back since.
+    pub(super) has_returns: bool,
 }
 
 fn public(payload: Payload) -> Change {
@@ -80,7 +82,8 @@ fn journey(pending: &PendingView<'_>, packed: Packed, movements: Vec<Payload>, t
     let shipment = packed.shipment.clone();
     let mut changes = Vec::from_iter([Payload::Packed(packed)].into_iter().chain(movements).map(public));
     // Only the steps of a correction are checked for recalls.
-    if taken.is_counted_since && !recalled_at(workspace, taken.products.keys(), workspace.clock.now())?.is_empty() {
+    let is_correction = taken.is_counted_since || taken.has_returns;
+    if is_correction && !recalled_at(workspace, taken.products.keys(), workspace.clock.now())?.is_empty() {
         changes.insert(0, details::change(workspace, &shipment, &CarriesRecalled(true))?);
         changes.push(details::change(workspace, &shipment, &CarriesRecalled(false))?);
     }
@@ -213,6 +216,7 @@ pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[Unknow
     let changes = if subject.type_name() == "order" {
         let named = Vec::from_iter(goods.iter().filter(|one| left.is_named(&one.product)).cloned());
         let chosen = if named.is_empty() { goods } else { &named };
+        taken.has_returns = chosen.iter().any(|one| one.returned > 0);
         book_elsewhere(pending, &mut left, subject, chosen, &mut taken)?
     } else if let Some(dispatch) = dispatches::open(pending, subject)? {
         repack(pending, &mut left, subject, dispatch, &mut taken)?
@@ -224,5 +228,6 @@ pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[Unknow
     Ok(Naming {
         changes,
         is_counted_since: taken.is_counted_since,
+        has_returns: taken.has_returns,
     })
 }

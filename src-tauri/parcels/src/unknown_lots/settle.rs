@@ -1,8 +1,9 @@
 //! Signs what a person says of goods whose lot is unknown. A shipment or order that fails leaves the others alone.
 
-use super::naming;
+use super::naming::{self, Naming};
 use super::shelf::Shelf;
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLotsSettled};
+use crate::after_sale::earlier_returns::{self, Restocking};
 use crate::batch::run::{CHUNK, Exclusive, Run, Signed, sign};
 use crate::batch::unship;
 use crate::tracking;
@@ -72,14 +73,35 @@ fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) ->
     Ok(submit(run, Vec::from_iter(first))? * namings.len())
 }
 
+fn sign_with_returns(workspace: &Workspace, order: &Subject, naming: &Naming) -> Result<Signed> {
+    let in_count = late_entry::answer().or(naming.is_counted_since.then_some(true));
+    let attempt = |restocking: Restocking| {
+        late_entry::answering(in_count, || {
+            let mut steps = Correction::begin(None)?;
+            for change in &naming.changes {
+                steps.add(workspace, vec![change.clone()])?;
+            }
+            earlier_returns::add(workspace, &mut steps, order, restocking)?;
+            steps.into_records(workspace)
+        })
+    };
+    if naming.is_counted_since {
+        return attempt(Restocking::Stands);
+    }
+    // The rules refuse the void if the restocked goods were sold again.
+    attempt(Restocking::Replaced).or_else(|_| attempt(Restocking::Stands))
+}
+
 fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<usize> {
     let workspace = run.workspace;
     let pending = PendingView::new(workspace);
     let mut composer = Composer::new(workspace);
     let mut signed = Vec::new();
     let mut counted = Vec::new();
+    let mut returned = Vec::new();
     for (subject, goods) in entries {
         match naming::name(&pending, shelf, goods) {
+            Ok(naming) if naming.has_returns => returned.push((subject, naming)),
             Ok(naming) if naming.is_counted_since => counted.push((subject, naming.changes)),
             naming => signed.push((
                 subject,
@@ -90,6 +112,9 @@ fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<
     let mut settled = submit(run, signed)?;
     for namings in counted.chunks(CORRECTION_SIZE) {
         settled += sign_before_counts(run, namings)?;
+    }
+    for (order, naming) in returned {
+        settled += submit(run, vec![(order, sign_with_returns(workspace, order, &naming))])?;
     }
     follow_tracking(run, entries)?;
     Ok(settled)

@@ -89,6 +89,7 @@ pub(super) struct Taken {
     /// The youngest lot, and when it was made.
     pub(super) youngest: Option<(Time, Subject)>,
     pub(super) is_counted_since: bool,
+    pub(super) has_returns: bool,
     /// The product of each lot.
     pub(super) products: BTreeMap<Subject, Subject>,
 }
@@ -99,6 +100,7 @@ impl Taken {
             left_at,
             youngest: None,
             is_counted_since: false,
+            has_returns: false,
             products: BTreeMap::new(),
         }
     }

@@ -1,0 +1,97 @@
+//! Books the returns of goods that came back before their lot was named, so that a recall sees them come back.
+
+use super::restock;
+use super::returns::{as_sent, booked};
+use super::types::ParcelReturn;
+use crate::batch;
+use base::error::Result;
+use goods::supply_chain::lot_identity::carton_number;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::void::Void;
+use systems::supply_chain::records::AdjustmentReason;
+use trade::consumers::{self, types::ConsumerOrder};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::details;
+use workspace::signing::correction::{Correction, Step};
+
+/// What becomes of the stock entry by which a return has added its goods to a lot.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Restocking {
+    /// The return shipment replaces it.
+    Replaced,
+    /// A count or sale rests on it. What the return shipment brings is written off, or it would be in stock twice.
+    Stands,
+}
+
+/// Voids what a return has added to the lots that were sent. Returns their products and numbers.
+fn void_restocking(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    sent: &ConsumerOrder,
+    entry: &ParcelReturn,
+) -> Result<BTreeSet<(Subject, String)>> {
+    let pending = PendingView::new(workspace);
+    let contents = batch::contents(&pending, sent)?;
+    let mut voided = BTreeSet::new();
+    for id in &entry.records {
+        if let Payload::StockAdjusted(added) = Step::read(workspace, id)?.payload
+            && added.reason == AdjustmentReason::Count
+            && let Some(content) = contents.iter().find(|content| content.lot == added.lot)
+        {
+            voided.insert((content.product.clone(), carton_number(&pending, &content.lot)?));
+            steps.take_back(workspace, id)?;
+        }
+    }
+    Ok(voided)
+}
+
+/// Brings the order's returned goods back from the shipment that the steps so far have packed.
+pub(crate) fn add(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    order: &Subject,
+    restocking: Restocking,
+) -> Result<()> {
+    let shipment = steps.added.iter().find_map(|step| match &step.payload {
+        Payload::Packed(packed) => Some(packed.shipment.clone()),
+        _ => None,
+    });
+    let returns = booked(&PendingView::new(workspace), order)?;
+    for (id, mut entry) in returns {
+        let pending = PendingView::new(workspace);
+        let known = consumers::require(&pending, order)?;
+        let mut lines = Vec::new();
+        for back in &entry.lines {
+            if as_sent(&pending, &known, back.line)?.shipment == shipment {
+                lines.push(back.clone());
+            }
+        }
+        let Some(first) = lines.first() else { continue };
+        let sent = as_sent(&pending, &known, first.line)?;
+        let voided = match restocking {
+            Restocking::Replaced => void_restocking(workspace, steps, &sent, &entry)?,
+            Restocking::Stands => BTreeSet::new(),
+        };
+        for back in &mut lines {
+            let product = sent
+                .sale
+                .lines
+                .get(back.line as usize)
+                .and_then(|line| line.product.clone());
+            if product.zip(back.lot.clone()).is_none_or(|lot| !voided.contains(&lot)) {
+                back.restock = Some(false);
+            }
+        }
+        let part = ParcelReturn { lines, ..entry.clone() };
+        entry
+            .records
+            .extend(restock::bring_back(workspace, steps, &sent, &part)?);
+        // The note lists what a void of the return takes back.
+        steps.add_void(workspace, Void::of(&Step::read(workspace, &id)?.record)?)?;
+        steps.add(workspace, vec![details::change(workspace, order, &entry)?])?;
+    }
+    Ok(())
+}
