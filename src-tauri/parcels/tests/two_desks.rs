@@ -220,9 +220,9 @@ fn send(desk: &Machine, number: &str) {
     desk.sign("logistics.departed.1", departed, json!({}));
 }
 
-#[test]
-fn a_firms_shipment_keeps_its_cartons_and_departure() {
-    let mut desks = desks(|first| {
+/// Both know the order SO-1 of four lamps.
+fn desks_with_order() -> [Machine; 2] {
+    let desks = desks(|first| {
         first.sign(
             "parties.partner-named.1",
             json!({ "number": "K", "profile": test_profile() }),
@@ -236,6 +236,12 @@ fn a_firms_shipment_keeps_its_cartons_and_departure() {
     });
     let draft = json!({ "call": "packing-draft", "subject": desks[1].subject("order", "SO-1") });
     desks[1].wait_until(&draft, "the order", |_| true);
+    desks
+}
+
+#[test]
+fn a_firms_shipment_keeps_its_cartons_and_departure() {
+    let mut desks = desks_with_order();
     work_apart(&mut desks, |first| send(first, "S-1"), |second| send(second, "S-2"));
     let [first, second] = &desks;
     let unknown = wait_for_unknown(first, 1);
@@ -257,4 +263,47 @@ fn a_firms_shipment_keeps_its_cartons_and_departure() {
     let view = first.call(json!({ "call": "open", "subject": unknown[0] }))["view"].take();
     let lots = |carton: usize| view["packages"][carton]["contents"].as_array().unwrap().len();
     assert_eq!(json!([view["stage"], lots(0), lots(1)]), json!(["under-way", 2, 1]));
+}
+
+#[test]
+fn a_shipment_whose_number_was_taken_stays_shipped() {
+    let mut desks = desks_with_order();
+    work_apart(&mut desks, |first| send(first, "S-1"), |second| send(second, "S-1"));
+    let [first, second] = &desks;
+    let unknown = wait_for_unknown(first, 1);
+    wait_for_rejected(second, 0);
+    assert!(unknown[0].as_str().unwrap().contains(":S-1-"), "{unknown}");
+    assert_eq!(lamps(first.app()), json!([101, 4, 4]));
+    settle(first.app(), &unknown, "named", &["L2"]);
+    first.wait_until_sent();
+    assert_eq!(lamps(first.app()), json!([97, 0, null]));
+    let page = first.call(json!({ "call": "open", "subject": unknown[0] }));
+    assert_eq!(page["view"]["stage"], "under-way");
+}
+
+#[test]
+fn cartons_that_a_colleagues_have_displaced_get_a_shipment_of_their_own() {
+    let mut desks = desks_with_order();
+    let [first, second] = &desks;
+    let plan = json!({ "number": "S-1", "consignor": { "party": first.party },
+        "consignee": { "partner": first.subject("partner", "K") }, "orders": [first.subject("order", "SO-1")],
+        "legs": packing(first, "S-1")["input"]["legs"] });
+    first.sign("logistics.shipment-planned.1", plan, json!({}));
+    first.wait_until_sent();
+    let shipment = first.subject("shipment", "S-1");
+    second.wait_until(&json!({ "call": "open", "subject": shipment }), "the plan", |_| true);
+    let pack = |desk: &Machine, count: i64| {
+        let contents = json!([{ "subject": desk.subject("lot", "L1"), "quantity": pieces(count) }]);
+        let at = json!({ "time": desk.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
+        let packed = json!({ "shipment": shipment, "place": place("Ningbo", "CNNBO"), "at": at,
+            "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+        desk.sign("logistics.packed.1", packed, json!({}));
+    };
+    work_apart(&mut desks, |first| pack(first, 3), |second| pack(second, 1));
+    let [first, second] = &desks;
+    let unknown = wait_for_unknown(first, 1);
+    wait_for_rejected(second, 0);
+    assert_eq!(lamps(first.app()), json!([102, 1, 1]));
+    settle(first.app(), &unknown, "named", &[]);
+    wait_for_stock(first, 101);
 }

@@ -10,6 +10,7 @@ mod original;
 mod plan;
 mod proof;
 pub(crate) mod references;
+mod replan;
 mod shop_copies;
 pub mod types;
 pub(crate) mod unattended;

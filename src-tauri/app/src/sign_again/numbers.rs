@@ -74,7 +74,33 @@ pub(crate) fn note_discarded(workspace: &Workspace, rejected: &RejectedRecord) -
     Ok(())
 }
 
+/// Notes that the rejected work on a shipment now belongs to another. `first` is its plan, or else its packing.
+pub(super) fn note_moved(workspace: &Workspace, first: &Original, from: &Subject, to: &Subject) -> Result<()> {
+    let lost = LostNumber {
+        subject: from.clone(),
+        rejected_at: first.rejected.at.max(first.record().claimed()),
+        successor: Some(to.clone()),
+    };
+    // An entry under a record's id counts once that record is gone, and a packing stays.
+    let suffix = if first.creates.contains(from) { "" } else { "-moved" };
+    workspace
+        .local_store
+        .put(NAMESPACE, &format!("{}{suffix}", first.id()), &json!([lost]))?;
+    Ok(())
+}
+
 impl Numbers {
+    /// The subject that a record now means; `None` if the record that was to create it is discarded.
+    pub(super) fn current<'a>(&'a self, subject: &'a Subject, record: &Record) -> Option<&'a Subject> {
+        self.find(subject, record)
+            .map_or(Some(subject), |lost| lost.successor.as_ref())
+    }
+
+    /// A record's payload under the new numbers.
+    pub(super) fn payload(&self, record: &Record) -> Result<Payload> {
+        Ok(Payload::parse(record.kind(), &self.update_body(record)?)?)
+    }
+
     pub(super) fn load(workspace: &Workspace, originals: &[Original]) -> Result<Self> {
         let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
         let mut numbers = Self::default();

@@ -58,6 +58,13 @@ pub fn numbered_after(workspace: &Workspace, order: &Subject) -> Result<(Vec<Sub
     }
 }
 
+/// Whether [`numbered_after`] gives such a number.
+pub fn is_return_number(number: &str) -> bool {
+    number
+        .rsplit_once("-R")
+        .is_some_and(|(_, count)| count.parse::<u8>().is_ok())
+}
+
 pub(crate) fn now(workspace: &Workspace) -> Result<EventTime> {
     Ok(EventTime {
         time: workspace.clock.now(),
