@@ -9,5 +9,6 @@ pub(crate) mod fixtures;
 mod orders;
 mod page;
 mod papers;
+mod refunds;
 mod tracking;
 mod two_desks;

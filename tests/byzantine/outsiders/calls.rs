@@ -46,7 +46,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
     review-count-settlement review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
-    shop-save parcel-edit parcels-mark \
+    shop-save parcel-edit parcel-refund-assign parcels-mark \
     our-article our-article-save \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \

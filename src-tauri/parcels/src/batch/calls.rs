@@ -26,10 +26,14 @@ calls!(
         /// What has left with its lot unknown is not free.
         #[ts(optional)]
         deduct_unknown: Option<bool>,
+        /// Leave out orders until it is known what their refund was for.
+        #[ts(optional)]
+        ask_refunds: Option<bool>,
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
             deduct_unknown: deduct_unknown == Some(true),
+            ask_refunds: ask_refunds == Some(true),
         };
         super::ship::preview(workspace, &orders, options)
     }
@@ -46,10 +50,14 @@ calls!(
         /// What has left with its lot unknown is not free.
         #[ts(optional)]
         deduct_unknown: Option<bool>,
+        /// Leave out orders until it is known what their refund was for.
+        #[ts(optional)]
+        ask_refunds: Option<bool>,
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
             deduct_unknown: deduct_unknown == Some(true),
+            ask_refunds: ask_refunds == Some(true),
         };
         super::ship::ship_with(workspace, &orders, options)
     }

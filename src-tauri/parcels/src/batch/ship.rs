@@ -3,6 +3,7 @@
 use super::packing;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
+use crate::orders::refunds;
 use crate::unknown_lots::in_stock;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
@@ -32,6 +33,7 @@ const NUMBER_PREFIX: usize = 55;
 pub(super) struct ShipOptions {
     pub(super) make_lots: bool,
     pub(super) deduct_unknown: bool,
+    pub(super) ask_refunds: bool,
 }
 
 /// Millionths of each product's unit.
@@ -63,7 +65,7 @@ pub(super) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
 }
 
 fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
-    let is_refunded = order.paid_sale().refunded() > 0;
+    let is_refunded = order.paid_sale().refunded() > order.sale.refund_assigned.unwrap_or_default();
     let lacks_street = order
         .consumer
         .iter()
@@ -90,6 +92,30 @@ fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
     formats::table::join_names(subjects.into_iter().map(number_of))
 }
 
+/// The orders that need only stock. The others become problems.
+fn shippable(
+    run: &mut Run<'_>,
+    pending: &PendingView<'_>,
+    orders: &[Subject],
+    options: ShipOptions,
+    report: &mut ShippedParcels,
+) -> Result<Vec<ConsumerOrder>> {
+    let mut ready = Vec::new();
+    for order in run.read(pending, orders)? {
+        if let Some(key) = obstacle(&order) {
+            run.skip(&order, key);
+        } else if options.ask_refunds
+            && let Some(question) = refunds::question(pending, &order)?
+        {
+            run.skip(&order, "parcel-batch.refund-open");
+            report.refunds.get_or_insert_default().push(question);
+        } else {
+            ready.push(order);
+        }
+    }
+    Ok(ready)
+}
+
 /// The parcels of a selection, of which nothing is signed yet.
 struct Plan {
     at: EventTime,
@@ -106,8 +132,8 @@ impl Plan {
     fn make(run: &mut Run<'_>, orders: &[Subject], options: ShipOptions) -> Result<Self> {
         let (workspace, mut catalogue) = (run.workspace, Catalogue::default());
         let (pending, time) = (PendingView::new(workspace), workspace.clock.now());
-        let mut orders = run.read(&pending, orders)?;
-        orders.retain(|order| obstacle(order).inspect(|key| run.skip(order, key)).is_none());
+        let mut report = ShippedParcels::default();
+        let orders = shippable(run, &pending, orders, options, &mut report)?;
         let needed = demand(&orders);
         for product in needed.keys() {
             catalogue.add_product(&pending, product)?;
@@ -123,7 +149,7 @@ impl Plan {
             stock,
             new_lots: Vec::new(),
             parcels: Vec::new(),
-            report: ShippedParcels::default(),
+            report,
         };
         let mut origins = BTreeMap::new();
         let gone = if options.deduct_unknown {

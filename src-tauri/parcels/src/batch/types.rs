@@ -1,5 +1,6 @@
 //! The requests and replies of `batch`.
 
+use crate::orders::types::RefundQuestion;
 use base::replies::GeneratedFile;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -44,6 +45,10 @@ pub struct ShippedParcels {
     pub shortages: Vec<ParcelShortage>,
     /// Of the orders that are partly in stock: the lines that are short.
     pub short_parts: Vec<ParcelPart>,
+    /// The questions of the orders that `ask_refunds` has left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub refunds: Option<Vec<RefundQuestion>>,
 }
 
 /// What a parcel is among several of one sale.

@@ -1,7 +1,7 @@
 //! The calls of `orders`.
 
 use super::types::{ParcelEdit, ParcelFilter, ParcelMark, ParcelRows, ParcelSheet, ParcelsMarked, ShopEntry};
-use super::{edit, list};
+use super::{edit, list, refunds};
 use base::convert::parse_language;
 use base::error::Result;
 use base::replies::GeneratedFile;
@@ -71,6 +71,21 @@ calls!(
         changes: ParcelEdit,
     ) -> Result<ParcelSheet> {
         edit::edit(workspace, &order, changes)
+    }
+
+    /// Says which pieces of an unshipped order were refunded, and signs at once. They are neither shipped nor declared.
+    fn parcel_refund_assign(
+        workspace: &Workspace,
+        /// Its subject.
+        #[ts(type = "string")]
+        order: Subject,
+        /// That of the question. If the order has changed since, nothing is saved.
+        version: String,
+        /// The index of a line and its refunded pieces. Empty if all goods are still to be shipped.
+        lines: Vec<(u32, u32)>,
+    ) -> Result<ParcelSheet> {
+        refunds::assign(workspace, &order, &version, &lines)?;
+        edit::sheet(workspace, &order)
     }
 
     /// Marks consumers' orders as paid, cancelled or shipped elsewhere, or takes that back, and signs at once.

@@ -17,7 +17,7 @@ use workspace::query::pending::PendingView;
 /// Orders whose records are submitted together.
 const BATCH_ORDERS: usize = 200;
 
-fn version_of(order: &ConsumerOrder) -> String {
+pub(super) fn version_of(order: &ConsumerOrder) -> String {
     Hash::of(
         json!([order.sale, order.consumer, order.conflicts])
             .to_string()
@@ -47,6 +47,7 @@ pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelShee
         counts: Some(order.line_counts()),
         is_lot_unknown: Some(is_unpacked || unknown.iter().any(|goods| goods.cause == UnknownLotCause::Elsewhere)),
         shipments: Some(shipments.map(|one| (one.clone(), names::number_of(&one))).collect()),
+        refund: super::refunds::question(&pending, &order)?,
         products,
         version: version_of(&order),
         order,

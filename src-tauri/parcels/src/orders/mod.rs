@@ -3,6 +3,7 @@
 pub mod calls;
 mod edit;
 pub(crate) mod list;
+pub(crate) mod refunds;
 pub mod types;
 
 pub use list::add_home_entries;

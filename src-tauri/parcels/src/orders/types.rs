@@ -80,6 +80,36 @@ pub struct ParcelSheet {
     /// Further shipments with their numbers: a second parcel, and those that book goods sent elsewhere.
     #[ts(optional, type = "Array<[string, string]>")]
     pub shipments: Option<Vec<(Subject, String)>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub refund: Option<RefundQuestion>,
+}
+
+/// A refund of an unshipped order, of which the shop has not said what it was for.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RefundQuestion {
+    #[ts(type = "string")]
+    pub order: Subject,
+    pub number: String,
+    pub version: String,
+    /// In minor units.
+    pub amount: i64,
+    pub currency: String,
+    pub lines: Vec<RefundLine>,
+}
+
+/// A line whose pieces may have been refunded.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RefundLine {
+    /// Its position in the order, from 0.
+    pub line: u32,
+    pub sku: String,
+    pub title: String,
+    pub quantity: u32,
+    /// Of one piece, with VAT.
+    pub price: i64,
+    /// The proposed pieces of all lines cost the refunded amount, or are none.
+    pub proposed: u32,
 }
 
 /// Corrections of an order; what is absent stays.

@@ -32,9 +32,10 @@ pub(super) fn histories(sale: &ShopSale, versions: &[ShopSale]) -> Vec<LineHisto
     let history = |(at, line): (usize, &ShopLine)| {
         let earlier = versions.iter().filter_map(|version| version.lines.get(at));
         let earlier = Vec::from_iter(earlier.filter(|one| one.sku == line.sku));
+        // A line that is wholly refunded has neither pieces nor a product.
         let first = earlier
             .iter()
-            .rfind(|one| one.net == line.net && one.product == line.product && line.net > 0);
+            .rfind(|one| one.net == line.net && (line.quantity == 0 || (one.product == line.product && line.net > 0)));
         LineHistory {
             sold: first.map_or(line.quantity, |first| first.quantity.max(line.quantity)),
             returned: 0,
@@ -45,6 +46,18 @@ pub(super) fn histories(sale: &ShopSale, versions: &[ShopSale]) -> Vec<LineHisto
 }
 
 impl ConsumerOrder {
+    /// The sale with its refunded pieces, as the shop's exports go on listing them.
+    pub fn sale_before_refunds(&self) -> ShopSale {
+        let mut sale = self.sale.clone();
+        for (line, history) in sale.lines.iter_mut().zip(&self.histories) {
+            if line.quantity == 0 {
+                line.product.clone_from(&history.former_product);
+            }
+            line.quantity = history.sold;
+        }
+        sale
+    }
+
     /// The sale's lines, each with the value of the pieces that are sent.
     pub fn valued_lines(&self) -> Vec<ShopLine> {
         let mut lines = self.sale.lines.clone();

@@ -67,6 +67,10 @@ pub struct ShopSale {
     pub refunded_in_shop: i64,
     /// The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
     pub refunded_here: i64,
+    /// The refunded amount up to which it is known what is still to be shipped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub refund_assigned: Option<i64>,
     /// The marketplace's IOSS number, if the export has one.
     pub ioss: Option<String>,
     /// The address of the consumer's page: 128 random bits in hex.

@@ -52,6 +52,25 @@ impl Stated {
         self.goods - discount + self.freight - self.freight_discount + tax + self.duties + self.charges
     }
 
+    /// Some exports leave out refunded pieces, and keep the total and the VAT that is in their prices.
+    fn without_refunded(self, refunded: i64, modes: &[Vat]) -> Self {
+        let Some(total) = self.total.filter(|total| (1..*total).contains(&refunded)) else {
+            return self;
+        };
+        let shares = apportion(self.tax, &[total - refunded, refunded]);
+        let rest = Self {
+            tax: shares.first().copied().unwrap_or(self.tax),
+            charges: self.charges + refunded,
+            ..self
+        };
+        let adds_up = |stated: &Self, modes: &[Vat]| {
+            let (discount, vat) = stated.reading(modes);
+            stated.sum(discount, vat) == total
+        };
+        let fits = modes.contains(&Vat::Included) && adds_up(&rest, &[Vat::Included]);
+        if fits && !adds_up(&self, modes) { rest } else { self }
+    }
+
     /// The discount to deduct and the place of VAT that come nearest to the total. An order's discount may add to
     /// those of its lines, hold them, or be in the prices already.
     fn reading(&self, modes: &[Vat]) -> (i64, Vat) {
@@ -167,13 +186,12 @@ impl OrderRows<'_> {
 
     /// Gives each line its net amount and VAT, so that all parts add up to the file's total. None if it has no prices.
     pub(super) fn reconcile(&self, lines: &mut [Line], currency: &str) -> Option<ShopAmounts> {
-        let (stated, has_prices) = (
-            self.stated(lines, currency),
-            lines.iter().all(|line| line.amount.is_some()),
-        );
+        let stated = self.stated(lines, currency);
+        let has_prices = lines.iter().all(|line| line.amount.is_some());
         if lines.is_empty() || (!has_prices && stated.total.is_none()) {
             return None;
         }
+        let stated = stated.without_refunded(self.refunded(currency).unwrap_or_default(), self.vat_modes(currency));
         let (discount, vat) = stated.reading(self.vat_modes(currency));
         let total = stated.total.unwrap_or(stated.sum(discount, vat));
         let (mut goods, mut freight) = (stated.goods - discount, stated.freight - stated.freight_discount);

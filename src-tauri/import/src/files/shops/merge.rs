@@ -163,6 +163,9 @@ impl<'a> Merge<'a> {
         if is_same && !adds_vat {
             return Ok(());
         }
+        if old.refund_assigned.is_some() && has_same_goods(&self.known.sale_before_refunds(), new, has_products) {
+            return Ok(());
+        }
         let is_earlier = !is_same && self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
         if self.known.shipment.is_some() {
             if !is_earlier && new.refunded_in_shop == 0 {
@@ -203,6 +206,10 @@ impl<'a> Merge<'a> {
                 self.is_older || is_earlier,
             )
         {
+            // A shop that takes refunded pieces off the order lowers its total by as much.
+            let covered = old.amounts.total - new.amounts.total + old.refund_assigned.unwrap_or_default();
+            let is_covered = new.amounts.total < old.amounts.total && (1..=covered).contains(&new.refunded_in_shop);
+            self.sale.refund_assigned = new.refund_assigned.or(is_covered.then_some(new.refunded_in_shop));
             lines.extend(old.lines.iter().filter(|line| line.is_added.is_some()).cloned());
             (self.sale.lines, self.sale.amounts, self.sale.currency) =
                 (lines, new.amounts.clone(), new.currency.clone());

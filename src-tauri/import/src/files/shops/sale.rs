@@ -20,6 +20,8 @@ use trade::consumers::types::{ConsumerOrder, SentAhead, Shop, ShopLine, ShopSale
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
 /// Characters of a listing's title that become a new product's name.
 const MAX_NAME: usize = 100;
+/// Hungary's, the highest in the EU.
+const MAX_VAT_PERCENT: i64 = 27;
 const PRODUCT_TOPIC: &str = "shop-product";
 const NEW_PRODUCT: &str = "new-product";
 const NOT_SHIPPED: &str = "not-shipped";
@@ -79,10 +81,12 @@ impl SaleReader<'_> {
         status.apply(&mut sale);
         let refunded = self.refunded(&sale);
         sale.refunded_in_shop = refunded.unwrap_or_default();
+        sale.refund_assigned = refunded.filter(|_| self.lacks_refunded_pieces(&sale));
         let is_news = self
             .known
             .is_none_or(|known| known.shipment.is_none() && known.sale.refunded_in_shop < sale.refunded_in_shop);
-        if status == Status::Paid && is_news && (1..sale.amounts.total).contains(&sale.refunded_in_shop) {
+        let is_unexplained = sale.refund_assigned.is_none() && (1..sale.amounts.total).contains(&sale.refunded_in_shop);
+        if status == Status::Paid && is_news && is_unexplained {
             rows.warn(
                 "",
                 &amount_text(sale.refunded_in_shop, &sale.currency),
@@ -96,6 +100,16 @@ impl SaleReader<'_> {
             has_goods,
             states_refunds: refunded.is_some(),
         }
+    }
+
+    /// Whether the file lists only what is left, so that its total exceeds its lines by the refund, perhaps without VAT.
+    fn lacks_refunded_pieces(&self, sale: &ShopSale) -> bool {
+        if sale.refunded_in_shop == 0 {
+            return false;
+        }
+        let gap = sale.amounts.other - self.rows.once("charges", &sale.currency).unwrap_or_default();
+        let vat = sale.amounts.vat.min(gap * MAX_VAT_PERCENT / 100 + 1);
+        gap > 0 && (gap..=gap + vat).contains(&sale.refunded_in_shop)
     }
 
     /// Whether the shop has sent all goods itself, and keeps the order open for something else, such as a gift card.
