@@ -140,6 +140,7 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     }
     let started = Instant::now();
     let in_count = take_in_count(&mut request)?;
+    crate::renumbered_lots::resolve(app, &mut request)?;
     let reply = reporting_stored_records(|| late_entry::answering(in_count, || handler(app, request)));
     let elapsed = started.elapsed();
     match &reply {

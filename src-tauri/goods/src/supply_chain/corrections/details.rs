@@ -30,7 +30,7 @@ use workspace::signing::types::{Correcting, Review};
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct LotDetails {
-    /// The number on its cartons. The lot keeps its subject.
+    /// The number on its cartons. The lot keeps its subject; requests may also name it by that of the new number.
     pub number: Option<String>,
     #[ts(optional, type = "string")]
     pub product: Option<Subject>,
