@@ -31,7 +31,10 @@ fn sea_leg() -> Value {
 
 impl Bought {
     fn typed() -> Self {
-        let buyer = firm("Rhein Import", "DE");
+        Self::typed_by(firm("Rhein Import", "DE"))
+    }
+
+    fn typed_by(buyer: Machine) -> Self {
         let supplier = partner(&buyer, "S", "Ningbo Lamps", "CN");
         product(&buyer, "LAMP", "Lamp");
         let order = super::trade::order(&buyer, "purchase", &supplier, "LAMP");
@@ -379,6 +382,39 @@ fn a_shortage_that_was_counted_before_the_receipt_is_deducted_once() {
     bought.enter(json!({ "call": "review-stock-entry", "reason": "count", "lines": [line] }));
     bought.receive();
     assert_eq!(bought.places(), [70, 10, 0, 0]);
+}
+
+#[test]
+fn home_names_rejected_and_missing_goods_that_a_key_for_logistics_has_packed() {
+    let network = TestNetwork::under(1, RuleSet::Four);
+    let seller = network.join("Ningbo Lamps", "CN", "exporter");
+    let typed = Bought::typed_by(network.join("Main Import", "DE", "buyer"));
+    let from_member = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
+    for (bought, packed, excess, balance) in [
+        (typed, 75, "5 pcs", [80, 5, 0]),
+        (from_member, 90, "20 pcs", [90, 0, 10]),
+    ] {
+        bought.receive();
+        bought.plan_sale();
+        let home = json!({ "call": "home" });
+        let overdrawn = |home: &Value| home_entry(home, "stock-overdrawn");
+        assert_eq!(overdrawn(&bought.buyer.call(home.clone())), None);
+        let (mut gate, _) = network.add_device(&bought.buyer, "Gate", "logistics.*");
+        gate.start();
+        gate.sign(
+            "logistics.packed.1",
+            bought.packing(packed)["payloads"][0]["body"].take(),
+            json!({}),
+        );
+        let home = bought
+            .buyer
+            .wait_until(&home, "the packing", |home| overdrawn(home).is_some());
+        let entry = overdrawn(&home).unwrap();
+        assert_eq!(entry["row"]["number"], "YB");
+        assert_eq!(entry["names"]["excess"]["en"], excess);
+        assert_eq!(bought.recall(["on_hand", "with_customers"]), [0, packed]);
+        assert_eq!(bought.recall(["total", "blocked", "not_received"]), balance);
+    }
 }
 
 #[test]
