@@ -88,6 +88,7 @@ pub(super) fn run(context: &CliContext, args: &ConformityArgs) -> Result<u8> {
         }
         ConformityCommand::Claims { subject, out } => {
             let client = Client::open_readable(context)?;
+            super::lot_numbers::note_later_deliveries(context, &client, subject)?;
             let page = client.call(json!({ "call": "supplier-claims", "subject": subject }))?;
             match out {
                 None => print_json(&page)?,

@@ -1,8 +1,8 @@
 //! `sealroad labels` and `sealroad serials`.
 
-use super::CliContext;
 use super::client::Client;
 use super::output::outln;
+use super::{CliContext, lot_numbers};
 use app::{ErrorCode, Result};
 use base::convert::{decode_base64, encode_base64};
 use base::files::read_file;
@@ -118,7 +118,9 @@ pub(super) fn labels(context: &CliContext, args: &LabelsArgs) -> Result<u8> {
         let error = ErrorCode::UnknownChoice.at("out");
         return Err(error.with("value", format).with("expected", "pdf, zpl, csv"));
     }
-    let reply = Client::open_unlocked(context)?.call(json!({ "call": "labels", "request": {
+    let client = Client::open_unlocked(context)?;
+    lot_numbers::deliveries(context, &client, &args.subject)?;
+    let reply = client.call(json!({ "call": "labels", "request": {
         "subject": args.subject, "base_url": args.base_url, "format": format, "symbol": args.symbol,
         "stock": args.stock, "start": args.start, "dpi": args.dpi, "series": args.series, "from": args.from,
         "count": args.count, "without_serials": args.without_serials, "hidden_code": args.hidden_code,
@@ -142,6 +144,21 @@ fn print_series(line: &Value) {
     );
 }
 
+/// The page of a lot's serial numbers, with those of its later deliveries.
+fn all_series(context: &CliContext, client: &Client, lot: &str) -> Result<Value> {
+    let read = |subject: &str| client.call(json!({ "call": "serials", "subject": subject }));
+    let mut page = read(lot)?;
+    for subject in lot_numbers::deliveries(context, client, lot)?.iter().skip(1) {
+        let later = read(subject)?;
+        let count: u64 = [&page, &later].iter().filter_map(|one| one["serials"].as_u64()).sum();
+        page["serials"] = json!(count);
+        if let Some(series) = page["series"].as_array_mut() {
+            series.extend(later["series"].as_array().into_iter().flatten().cloned());
+        }
+    }
+    Ok(page)
+}
+
 /// Runs a command of `sealroad serials`.
 pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
@@ -159,6 +176,7 @@ pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<
                 None if *random => json!({ "random": count }),
                 None => json!({ "range": { "first": first, "count": count } }),
             };
+            lot_numbers::note_later_deliveries(context, &client, lot)?;
             let line = client.call(json!({ "call": "serials-issue", "subject": lot, "source": source }))?;
             match *json {
                 true => outln!("{line}"),
@@ -166,13 +184,14 @@ pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<
             }
         }
         SerialsCommand::List { lot, json } => {
-            let page = client.call(json!({ "call": "serials", "subject": lot }))?;
+            let page = all_series(context, &client, lot)?;
             match *json {
                 true => outln!("{page}"),
                 false => page["series"].as_array().into_iter().flatten().for_each(print_series),
             }
         }
         SerialsCommand::Check { lot, serial, json } => {
+            let lot = lot_numbers::with_serial(context, &client, lot, serial)?;
             let check = client.call(json!({ "call": "serial-check", "subject": lot, "serial": serial }))?;
             let (message, exit) = match check["made"].as_bool() {
                 Some(true) => ("terminal.serial-made", 0),
@@ -186,6 +205,7 @@ pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<
             return Ok(exit);
         }
         SerialsCommand::Withdraw { lot, series, reason } => {
+            lot_numbers::note_later_deliveries(context, &client, lot)?;
             client.call(json!({ "call": "serials-withdraw", "subject": lot, "series": series, "reason": reason }))?;
             context.print("terminal.series-withdrawn", &[]);
         }

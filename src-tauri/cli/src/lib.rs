@@ -21,6 +21,7 @@ mod imports;
 mod keys;
 mod keys_output;
 mod labels;
+mod lot_numbers;
 mod mailbox;
 mod maintenance;
 mod market;

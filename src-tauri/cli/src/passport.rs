@@ -1,7 +1,7 @@
 //! `sealroad passport`: writes product passports as one file or as a static site, or serves them.
 
 use super::client::Client;
-use super::{CliContext, absolute_path, passport_server, print_output};
+use super::{CliContext, absolute_path, lot_numbers, passport_server, print_output};
 use app::Result;
 use base::convert::decode_base64;
 use clap::Subcommand;
@@ -50,8 +50,15 @@ pub(super) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8>
     match command {
         PassportCommand::Serve(args) => passport_server::run(context, args),
         PassportCommand::File { subject, serial, out } => {
+            let client = Client::open_unlocked(context)?;
+            let subject = if let Some(serial) = serial {
+                lot_numbers::with_serial(context, &client, subject, serial)?
+            } else {
+                lot_numbers::note_later_deliveries(context, &client, subject)?;
+                subject.clone()
+            };
             let call = json!({ "call": "passport-file", "subject": subject, "serial": serial });
-            let file = Client::open_unlocked(context)?.call(call)?;
+            let file = client.call(call)?;
             let content = decode_base64(file["content"].as_str().unwrap_or_default(), "content")?;
             context.save(out, &content).map(|()| 0)
         }
@@ -65,7 +72,20 @@ pub(super) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8>
             let folder = absolute_path(Some(out.as_path()))?;
             let call = json!({ "call": "passport-publish", "subject": subject, "outdated": outdated,
                 "base_url": base_url, "out": folder });
-            let site: PassportSite = Client::open_unlocked(context)?.call_as(call)?;
+            let client = Client::open_unlocked(context)?;
+            let mut site: PassportSite = client.call_as(call)?;
+            let deliveries = subject
+                .as_ref()
+                .map(|text| lot_numbers::deliveries(context, &client, text));
+            for delivery in deliveries.transpose()?.unwrap_or_default().iter().skip(1) {
+                let call =
+                    json!({ "call": "passport-publish", "subject": delivery, "base_url": base_url, "out": folder });
+                let mut later: PassportSite = client.call_as(call)?;
+                later.urls.retain(|url| !site.urls.contains(url));
+                site.urls.extend(later.urls);
+                site.files = site.files.saturating_add(later.files);
+                site.needs_error_page |= later.needs_error_page;
+            }
             for url in site.other_sites.iter().flatten() {
                 context.eprint("passport.other-site", &[("url", url.as_str())]);
             }

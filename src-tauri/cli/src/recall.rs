@@ -1,7 +1,7 @@
 //! `sealroad recall`: lists what a recall reaches, or signs the recall and writes its letters.
 
 use super::client::Client;
-use super::trace::{quantity_text, resolve};
+use super::trace::{quantity_text, resolve, resolve_goods};
 use super::{CliContext, maintenance, print_output};
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
@@ -82,12 +82,12 @@ pub(super) struct RecallArgs {
 }
 
 impl RecallArgs {
-    fn scope(&self, client: &Client) -> Result<RecallScope> {
-        let goods = |text: &String| resolve(client, text, &["lot", "item", "product"]);
+    fn scope(&self, context: &CliContext, client: &Client) -> Result<RecallScope> {
+        let goods = |text: &String| resolve_goods(context, client, text, &["lot", "item", "product"]);
         let supplier = self.supplier.as_ref();
         let supplier = supplier.map(|text| resolve(client, text, &["partner", "party"]));
         Ok(RecallScope {
-            subjects: self.subjects.iter().map(goods).collect::<Result<_>>()?,
+            subjects: self.subjects.iter().map(goods).collect::<Result<Vec<_>>>()?.concat(),
             supplier: supplier.transpose()?,
             site: self.site.clone(),
             from: self.from.clone(),
@@ -107,7 +107,7 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
     let known = args.case.as_ref().map(|number| read_case(&json!(number))).transpose()?;
     let scope = match &known {
         Some(page) => page.scope.clone(),
-        None => args.scope(&client)?,
+        None => args.scope(context, &client)?,
     };
     let impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
     if let Some(path) = &args.list {

@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::governance::{list_field, localized_name, text_field};
-use super::{CliContext, maintenance, print_output};
+use super::{CliContext, lot_numbers, maintenance, print_output};
 use crate::output::outln;
 use app::{ErrorCode, Result};
 use clap::Args;
@@ -20,10 +20,10 @@ pub(super) struct TraceArgs {
     json: bool,
 }
 
-/// The one subject of these types that an identifier, a number, a name or a label stands for.
-pub(super) fn resolve(client: &Client, text: &str, types: &[&str]) -> Result<String> {
+/// The subjects of these types that an identifier, a number, a name or a label may stand for.
+fn candidates(client: &Client, text: &str, types: &[&str]) -> Result<Vec<String>> {
     if text.contains("did:key:") && !text.contains("://") {
-        return Ok(text.to_owned());
+        return Ok(vec![text.to_owned()]);
     }
     let found = client.call(json!({ "call": "search", "text": text, "limit": 100 }))?;
     let is_named = |row: &Value| {
@@ -53,7 +53,25 @@ pub(super) fn resolve(client: &Client, text: &str, types: &[&str]) -> Result<Str
     } else {
         matching
     };
-    let mut subjects: Vec<String> = meant.into_iter().map(|row| text_field(row, "subject")).collect();
+    Ok(meant.into_iter().map(|row| text_field(row, "subject")).collect())
+}
+
+/// The one subject of these types that a text stands for.
+pub(super) fn resolve(client: &Client, text: &str, types: &[&str]) -> Result<String> {
+    only(text, candidates(client, text, types)?)
+}
+
+/// Like [`resolve`], but the number of one of our lots stands for all its deliveries.
+pub(super) fn resolve_goods(context: &CliContext, client: &Client, text: &str, types: &[&str]) -> Result<Vec<String>> {
+    let found = candidates(client, text, types)?;
+    let deliveries = lot_numbers::deliveries(context, client, text)?;
+    if !deliveries.is_empty() && found.iter().all(|subject| deliveries.contains(subject)) {
+        return Ok(deliveries);
+    }
+    Ok(vec![only(text, found)?])
+}
+
+fn only(text: &str, mut subjects: Vec<String>) -> Result<String> {
     match subjects.len() {
         0 => Err(ErrorCode::UnknownSubject.at("subject").with("value", text)),
         1 => Ok(subjects.remove(0)),
@@ -73,8 +91,9 @@ pub(super) fn quantity_text(context: &CliContext, quantity: &Quantity) -> String
 /// Runs the command.
 pub(super) fn run(context: &CliContext, args: &TraceArgs) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    let subject = resolve(&client, &args.subject, &["lot", "item", "shipment"])?;
-    let trace = client.call(json!({ "call": "trace", "subject": subject, "whole": true }))?;
+    let subjects = resolve_goods(context, &client, &args.subject, &["lot", "item", "shipment"])?;
+    let trace = client
+        .call(json!({ "call": "trace", "subject": subjects.first(), "also": subjects.get(1..), "whole": true }))?;
     print_output(&trace, args.json, |trace| print_trace(context, trace))
 }
 

@@ -8,6 +8,7 @@ use crate::testing::network::Machine;
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pdf_call, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
+use base::convert::decode_base64;
 use goods::sightings::served::{PassportReply, PassportRequest, PassportVisit, answer};
 use goods::supply_chain::lot_identity::{may_hold, new_delivery};
 use serde_json::{Value, json};
@@ -467,4 +468,42 @@ fn a_script_names_a_renumbered_lot_by_the_subject_of_its_new_number() {
     let cargo = packing(firm, &plan(firm, "S-2", &dealer.hansa), content(&new, 5));
     let review = firm.call(json!({ "call": "review", "payloads": [pots, cargo] }));
     assert_eq!(review["problems"], json!([]));
+}
+
+#[test]
+fn a_number_labels_and_traces_all_deliveries_and_a_later_label_shows_it() {
+    let dealer = Dealer::new();
+    let firm = &dealer.firm;
+    let first = dealer.receive("KX-9", 60);
+    let second = dealer.receive("KX-9", 40);
+    let pots = dealer.receive_from(&dealer.supplier, "POT", "KX-9", 5);
+    for (lot, serial) in [(&first, "A1"), (&second, "B1")] {
+        let source = json!({ "range": { "first": serial, "count": 2 } });
+        firm.call(json!({ "call": "serials-issue", "subject": lot, "source": source }));
+    }
+    let labels = |from: &str| {
+        let request =
+            json!({ "subject": "KX-9", "base_url": "pans.example", "format": "csv", "from": from, "count": 2 });
+        let reply = firm.call(json!({ "call": "labels", "request": request }));
+        let table = decode_base64(reply["file"]["content"].as_str().unwrap(), "").unwrap();
+        let table = String::from_utf8(table).unwrap();
+        Value::from_iter(table.lines().skip(1).map(|line| Value::from_iter(line.split(','))))
+    };
+    let rows = labels("A2");
+    assert_eq!(column(&rows, "/3"), json!(["A2", "B1"]));
+    assert_eq!(column(&rows, "/2"), json!(["KX-9", "KX-9"]));
+    assert_eq!(column(&labels("B2"), "/3"), json!(["B2"]));
+    for code in [rows[1][4].as_str().unwrap(), "(01)04012345111118(10)KX-9(21)B1"] {
+        assert_eq!(dealer.search(code)["exact"], second, "{code}");
+    }
+    let request = json!({ "subject": second, "symbol": "gs1-128", "stock": "a4-8", "without_serials": true });
+    let printed = firm.call(json!({ "call": "labels", "request": request }));
+    let pdf = decode_base64(printed["file"]["content"].as_str().unwrap(), "").unwrap();
+    assert_shows(&pdf, &["KX-9"], &["KX-9/"]);
+
+    let lots = firm.call(json!({ "call": "lots-numbered", "number": "KX-9" }));
+    assert_eq!(column(&lots, "/deliveries"), json!([[first, second], [pots]]));
+    deliver(firm, "S-1", &dealer.hansa, content(&second, 30));
+    let trace = firm.call(json!({ "call": "trace", "subject": first, "also": [second] }));
+    assert_eq!(column(&trace["nodes"], "/row/number"), json!(["KX-9", "KX-9", "S-1"]));
 }

@@ -148,6 +148,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     let late = json!({ "when": { "short": {} }, "owes": { "in-proportion": { "times": 10_000, "cap": 2_000 } } });
     let mut calls = vec![
         json!({ "call": "open", "subject": subject }),
+        json!({ "call": "lots-numbered", "number": subject }),
         json!({ "call": "trace", "subject": subject }),
         json!({ "call": "stock-on-hand", "subject": subject }),
         json!({ "call": "stock-list", "subject": subject }),

@@ -13,6 +13,7 @@ pub(crate) mod types;
 use crate::serials::query::{CodeSecret, Labelled};
 use crate::serials::series::excerpt;
 use crate::serials::{self, find_goods, require_series};
+use crate::supply_chain::lot_identity::lots_numbered;
 use address::{Address, is_gs1_value};
 use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result};
@@ -38,8 +39,9 @@ const MAX_LABELS: u32 = 5_000;
 const MAX_ZPL_BYTES: usize = 96 << 20;
 /// The most characters of a GS1-128 symbol (General Specifications, 5.4).
 const MAX_GS1_128_LENGTH: usize = 48;
+const CSV_HEADER: &str = "\u{feff}article,gtin,lot,serial,url,hidden_code\r\n";
 
-/// What all labels of a request have in common.
+/// What all labels of one subject have in common.
 struct Template {
     /// Of the product, or of the lot, also for an item.
     address: Address,
@@ -210,9 +212,9 @@ impl Template {
 
     /// One row for each label. No cell is altered, as a print shop prints it; one that a spreadsheet would run as a
     /// formula is refused.
-    fn table(&self, units: &[Option<&str>], secret: Option<&CodeSecret>) -> Result<String> {
-        let mut text = String::from("\u{feff}article,gtin,lot,serial,url,hidden_code\r\n");
-        for serial in units.iter().copied() {
+    fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
+        let mut text = String::new();
+        for serial in units.iter().map(Option::as_deref) {
             let (url, code) = (
                 self.url(serial)?,
                 secret.zip(serial).map(|(secret, one)| secret.code(one)),
@@ -286,6 +288,85 @@ fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -
     Ok(file)
 }
 
+/// The labels of one subject.
+struct Run {
+    template: Template,
+    /// The serial number of each.
+    units: Vec<Option<String>>,
+    secret: Option<CodeSecret>,
+    is_secret_new: bool,
+}
+
+impl Run {
+    fn new(
+        workspace: &Workspace,
+        request: &LabelRequest,
+        template: Template,
+        units: Vec<Option<String>>,
+    ) -> Result<Self> {
+        let mut secret = None;
+        let mut is_secret_new = false;
+        if request.hidden_code == Some(true) {
+            let known = serials::query::code_secrets(workspace, &template.address.goods)?
+                .into_iter()
+                .next();
+            is_secret_new = known.is_none();
+            let fresh = Hash(node::random()?);
+            secret = Some(known.unwrap_or(CodeSecret { secret: fresh }));
+        }
+        Ok(Self {
+            template,
+            units,
+            secret,
+            is_secret_new,
+        })
+    }
+
+    fn draw(&self, serial: Option<&str>) -> Result<LabelDrawing> {
+        let code = self
+            .secret
+            .as_ref()
+            .zip(serial)
+            .map(|(secret, serial)| secret.code(serial));
+        self.template.draw(serial, code)
+    }
+}
+
+/// At most `most` labels with serial numbers, and the number after them. A lot number covers all its deliveries.
+fn serial_runs(workspace: &Workspace, request: &LabelRequest, mut most: usize) -> Result<(Vec<Run>, Option<String>)> {
+    let lot = lots_numbered(workspace, &request.subject)?.into_iter().next();
+    let subjects = lot.map_or_else(|| vec![request.subject.clone()], |lot| lot.deliveries);
+    let mut request = request.clone();
+    let mut runs = Vec::new();
+    let mut refusal = None;
+    for subject in subjects {
+        request.subject = subject;
+        let template = Template::new(workspace, &request)?;
+        let serials = match template.select(workspace, &request, most) {
+            // Another delivery may have the series or the first number.
+            Err(error) if error.code == ErrorCode::SerialsNoSeries || error.code == ErrorCode::SerialsUnknown => {
+                refusal = Some(error);
+                continue;
+            }
+            selected => selected?.unwrap_or_default(),
+        };
+        request.from = None;
+        let next = serials.get(most).cloned();
+        let units = Vec::from_iter(serials.into_iter().take(most).map(Some));
+        most -= units.len();
+        if !units.is_empty() {
+            runs.push(Run::new(workspace, &request, template, units)?);
+        }
+        if next.is_some() {
+            return Ok((runs, next));
+        }
+    }
+    match refusal {
+        Some(error) if runs.is_empty() => Err(error),
+        _ => Ok((runs, None)),
+    }
+}
+
 /// One file of labels.
 pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<LabelFile> {
     let (template, format) = (Template::new(workspace, request)?, request.format.unwrap_or_default());
@@ -303,29 +384,28 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
         return Err(ErrorCode::LabelsStart.at("start").with("most", positions));
     }
     let most = request.count.unwrap_or(limit) as usize;
-    let selected = template.select(workspace, request, most)?;
-    let next = selected.as_ref().and_then(|all| all.get(most).cloned());
+    let (mut runs, next) = serial_runs(workspace, request, most)?;
     if next.is_some() && request.count.is_none() {
         return Err(too_many());
     }
-    let units: Vec<Option<&str>> = match &selected {
-        Some(all) => all.iter().take(most).map(|serial| Some(serial.as_str())).collect(),
-        None if request.hidden_code == Some(true) => return Err(ErrorCode::LabelsNeedSerials.at("hidden_code")),
-        None => vec![None; request.count.unwrap_or(1) as usize],
-    };
-    let (mut secret, mut is_new) = (None, false);
-    if request.hidden_code == Some(true) {
-        let known = serials::query::code_secrets(workspace, &template.address.goods)?
-            .into_iter()
-            .next();
-        is_new = known.is_none();
-        let fresh = Hash(node::random()?);
-        secret = Some(known.unwrap_or(CodeSecret { secret: fresh }));
+    if runs.is_empty() {
+        if request.hidden_code == Some(true) {
+            return Err(ErrorCode::LabelsNeedSerials.at("hidden_code"));
+        }
+        let copies = vec![None; request.count.unwrap_or(1) as usize];
+        runs.push(Run::new(
+            workspace,
+            request,
+            Template::new(workspace, request)?,
+            copies,
+        )?);
     }
-    let secret = secret.as_ref();
-    let code = |serial: Option<&str>| secret.zip(serial).map(|(secret, serial)| secret.code(serial));
-    let labels = units.iter().map(|serial| template.draw(*serial, code(*serial)));
-    let first = units.first().copied().flatten();
+    let mut units: Vec<(&Run, Option<&str>)> = Vec::new();
+    for run in &runs {
+        units.extend(run.units.iter().map(|serial| (run, serial.as_deref())));
+    }
+    let labels = units.iter().map(|(run, serial)| run.draw(*serial));
+    let first = units.first().and_then(|(_, serial)| *serial);
     let number = Vec::from_iter([Some(template.address.printed.as_str()), first].into_iter().flatten()).join("-");
     let (ending, content) = match format {
         LabelFormat::Pdf => {
@@ -334,9 +414,21 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
             ("pdf", render::write_pdf(&template.stock, labels, start - 1, about)?)
         }
         LabelFormat::Zpl => ("zpl", zpl_file(&template.stock, labels)?),
-        LabelFormat::Csv => ("csv", template.table(&units, secret)?.into_bytes()),
+        LabelFormat::Csv => {
+            let mut text = CSV_HEADER.to_owned();
+            for run in &runs {
+                text += &run.template.table(&run.units, run.secret.as_ref())?;
+            }
+            ("csv", text.into_bytes())
+        }
     };
-    remember(workspace, &template, secret.filter(|_| is_new))?;
+    for run in &runs {
+        remember(
+            workspace,
+            &run.template,
+            run.secret.as_ref().filter(|_| run.is_secret_new),
+        )?;
+    }
     Ok(LabelFile {
         file: GeneratedFile::inline(file_name("labels", &number, ending), &content),
         count: units.len() as u32,

@@ -1,6 +1,7 @@
 //! The calls of `trace`.
 
 use super::types::Trace;
+use crate::supply_chain::lot_identity::{self, NumberedLot};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -14,7 +15,19 @@ calls!(
         /// True for all nodes, however many.
         #[ts(optional)]
         whole: Option<bool>,
+        /// Further subjects to start from, such as the other deliveries of a lot.
+        #[ts(optional)]
+        also: Option<Vec<String>>,
     ) -> Result<Trace> {
-        super::trace(workspace, &subject, whole == Some(true))
+        super::trace(workspace, &subject, &also.unwrap_or_default(), whole == Some(true))
+    }
+
+    /// Our lots that bear a number. Where a call takes a number, it means the first.
+    fn lots_numbered(
+        workspace: &Workspace,
+        /// The number on the cartons.
+        number: String,
+    ) -> Result<Vec<NumberedLot>> {
+        lot_identity::lots_numbered(workspace, &number)
     }
 );

@@ -212,8 +212,8 @@ impl Graph<'_> {
     }
 
     /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
-    fn walk(&mut self, start: &Subject, direction: i32) -> Result<()> {
-        let mut queue = VecDeque::from([(start.clone(), 0)]);
+    fn walk(&mut self, starts: &BTreeSet<Subject>, direction: i32) -> Result<()> {
+        let mut queue = VecDeque::from_iter(starts.iter().map(|start| (start.clone(), 0)));
         let next = if direction < 0 { incoming_flows } else { outgoing_flows };
         while let Some((subject, step)) = queue.pop_front() {
             for flow in next(self.workspace, &subject)? {
@@ -308,24 +308,28 @@ fn trace_edge(flow: Flow) -> TraceEdge {
     }
 }
 
-/// Returns the graph around a subject in both directions, with all its nodes if `is_whole`.
-pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Result<Trace> {
-    let subject = parse_subject(subject)?;
-    if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
-        return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
+/// Returns the graph around subjects in both directions, with all its nodes if `is_whole`.
+pub(crate) fn trace(workspace: &Workspace, first: &str, others: &[String], is_whole: bool) -> Result<Trace> {
+    let mut starts = BTreeSet::new();
+    for text in others.iter().map(String::as_str).chain([first]) {
+        let subject = parse_subject(text)?;
+        if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
+            return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
+        }
+        starts.insert(subject);
     }
     let events = EventLinks::load(workspace)?;
     let mut graph = Graph {
         workspace,
         events: &events,
         event_edges: BTreeMap::new(),
-        steps: BTreeMap::from([(subject.clone(), 0)]),
+        steps: starts.iter().map(|start| (start.clone(), 0)).collect(),
         edges: BTreeMap::new(),
         limit: if is_whole { usize::MAX } else { MAX_NODES },
         truncated: false,
     };
-    graph.walk(&subject, -1)?;
-    graph.walk(&subject, 1)?;
+    graph.walk(&starts, -1)?;
+    graph.walk(&starts, 1)?;
     let mut nodes = Vec::with_capacity(graph.steps.len());
     for (subject, step) in &graph.steps {
         nodes.push(trace_node(workspace, subject, *step)?);

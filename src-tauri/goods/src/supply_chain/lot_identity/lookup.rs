@@ -8,11 +8,13 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::State;
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::Row;
+use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -51,6 +53,40 @@ pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subjec
         .into_iter()
         .next()
         .or(stored))
+}
+
+/// One of our lots with all its deliveries.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct NumberedLot {
+    /// The article number of its product.
+    pub article: String,
+    /// Its supplier, or our own firm.
+    pub supplier: LocalText,
+    /// Their subjects, the first to bear the number first.
+    pub deliveries: Vec<String>,
+}
+
+/// Our lots that go by a number. The number alone means the first.
+pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<NumberedLot>> {
+    let mut found = Vec::new();
+    if number.parse::<Subject>().is_ok() {
+        return Ok(found);
+    }
+    let mut index = LotIndex::open(workspace)?;
+    let mut rest = index.own_lots(number, None)?;
+    while let Some(first) = rest.first().cloned() {
+        let same = index.matches([&first])?.same;
+        if let Some(identity) = index.identity(&first)? {
+            let deliveries = rest.iter().filter(|lot| same.contains(*lot));
+            found.push(NumberedLot {
+                article: identity.product.as_ref().map(names::number_of).unwrap_or_default(),
+                supplier: names::display_name(workspace, &identity.supplier)?,
+                deliveries: deliveries.map(Subject::to_string).collect(),
+            });
+        }
+        rest.retain(|lot| !same.contains(lot));
+    }
+    Ok(found)
 }
 
 /// The stored number for a lot that a person enters, and the records to sign after its making. If that lot exists, the

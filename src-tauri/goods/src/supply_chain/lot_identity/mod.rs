@@ -14,8 +14,8 @@ pub(super) use identity::Identity;
 pub(super) use index::derive;
 pub(crate) use index::successor;
 pub use index::{LotIndex, Matches, same_lots};
+pub use lookup::{NumberedLot, join_deliveries, lots_numbered, search, search_cartons};
 pub(crate) use lookup::{entered_lot, own_lot};
-pub use lookup::{join_deliveries, search, search_cartons};
 pub use numbers::{
     LotNumber, NewDelivery, all_numbers, attested_number, carton_number, has_number, new_delivery, renumber,
 };
