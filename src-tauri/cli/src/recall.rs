@@ -11,7 +11,7 @@ use clap::Args;
 use goods::supply_chain::recall_types::RecallScope;
 use parcels::after_sale::types::ParcelRecall;
 use recall::cases::types::{RecallPage, RecallTemplate};
-use recall::impact::types::{ImpactHolder, RecallImpact};
+use recall::impact::types::{ImpactGap, ImpactHolder, RecallImpact};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
@@ -51,10 +51,19 @@ pub(super) struct RecallArgs {
     /// List the affected lots and their holders, and sign nothing.
     #[arg(long, conflicts_with_all = ["risk", "letters"])]
     dry_run: bool,
-    /// Show a recall that is signed already, by its number, and write its files again. Signs nothing.
+    /// Show a recall that is signed already, by its number, and write its files again.
     #[arg(long, value_name = "NUMBER")]
     #[arg(conflicts_with_all = ["subjects", "supplier", "site", "from", "to", "received", "dry_run", "risk"])]
     case: Option<String>,
+    /// Sign that a lot which the recall asks about holds its goods: its number or subject.
+    #[arg(long, value_name = "LOT", requires = "case")]
+    include: Vec<String>,
+    /// Sign that such a lot is not the same, so that it is picked again.
+    #[arg(long, value_name = "LOT", requires = "case")]
+    exclude: Vec<String>,
+    /// Take back an exclusion.
+    #[arg(long, value_name = "LOT", requires = "case")]
+    ask_again: Vec<String>,
     /// The risk, which sets the hazard and standard texts in three languages.
     #[arg(long, value_parser = RISKS, required_unless_present_any = ["dry_run", "case"])]
     risk: Option<String>,
@@ -97,6 +106,42 @@ impl RecallArgs {
     }
 }
 
+/// The subjects of the gaps that these numbers or subjects name.
+fn asked_lots(gaps: &[ImpactGap], texts: &[String]) -> Result<Vec<String>> {
+    let mut lots = Vec::new();
+    for text in texts {
+        let named = Vec::from_iter(gaps.iter().filter(|gap| gap.number == *text || gap.subject == *text));
+        if named.is_empty() {
+            return Err(ErrorCode::UnknownSubject.at("lot").with("value", text));
+        }
+        lots.extend(named.into_iter().map(|gap| gap.subject.clone()));
+    }
+    Ok(lots)
+}
+
+/// Signs the answers to the questions of a recall, if any are given, and reads it.
+fn answer_and_read(client: &Client, id: &str, args: &RecallArgs) -> Result<RecallPage> {
+    let read = json!({ "call": "recall-case", "id": id });
+    let page: RecallPage = client.call_as(read.clone())?;
+    if args.include.is_empty() && args.exclude.is_empty() && args.ask_again.is_empty() {
+        return Ok(page);
+    }
+    let gaps = [page.holdings.gaps, page.holdings.excluded].concat();
+    let included = asked_lots(&gaps, &args.include)?;
+    let answers = [
+        (asked_lots(&gaps, &args.exclude)?, true),
+        (asked_lots(&gaps, &args.ask_again)?, false),
+    ];
+    for (lots, excluded) in answers.iter().filter(|(lots, _)| !lots.is_empty()) {
+        client.call(json!({ "call": "recall-exclude", "id": id, "lots": lots, "excluded": excluded }))?;
+    }
+    if !included.is_empty() {
+        let prepared = client.call(json!({ "call": "recall-extend", "id": id, "subjects": included }))?;
+        client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
+    }
+    client.call_as(read)
+}
+
 /// Runs the command.
 pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
     let (client, _copy) = match args.dry_run {
@@ -104,12 +149,19 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
         false => (Client::open_unlocked(context)?, None),
     };
     let read_case = |id: &Value| -> Result<RecallPage> { client.call_as(json!({ "call": "recall-case", "id": id })) };
-    let known = args.case.as_ref().map(|number| read_case(&json!(number))).transpose()?;
+    let known = args
+        .case
+        .as_ref()
+        .map(|number| answer_and_read(&client, number, args))
+        .transpose()?;
     let scope = match &known {
         Some(page) => page.scope.clone(),
         None => args.scope(context, &client)?,
     };
-    let impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
+    let mut impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
+    if let Some(page) = &known {
+        impact.gaps.clone_from(&page.holdings.gaps);
+    }
     if let Some(path) = &args.list {
         let call = json!({ "call": "recall-list", "scope": scope, "language": context.language.tag() });
         save(&client, call, path)?;

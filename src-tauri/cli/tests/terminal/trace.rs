@@ -120,3 +120,29 @@ fn letters_are_written_with_a_recall_and_again_without_signing_another() {
         "{unsold:?}"
     );
 }
+
+#[test]
+fn a_recall_names_other_lots_of_its_number_and_takes_answers_about_similar_ones() {
+    let folder = TempFolder::new("trace");
+    let data = folder.path_of("data");
+    let file = folder.path_of("in.csv");
+    let run = |arguments: &[&str]| {
+        let output = sealroad(&[arguments, &["--data", &data]].concat());
+        assert!(output.status.success(), "{output:?}");
+        output
+    };
+    std::fs::write(&file, "SKU,Name,Unit\n007,Lamp,pcs\n008,Shade,pcs\n").unwrap();
+    run(&["import", &file, "--as", "products"]);
+    let rows = ["L7,007", "L7,008", "L-7,007"].map(|lot| format!("{lot},5,2025-03-04,CN,Ningbo\n"));
+    std::fs::write(&file, format!("Lot,SKU,Quantity,Date,Origin,Place\n{}", rows.concat())).unwrap();
+    run(&["import", &file, "--as", "lots"]);
+    let signed = run(&["recall", "L7", "--risk=fire", "--json"]);
+    assert!(String::from_utf8_lossy(&signed.stderr).contains("008 from My firm"));
+    let page = stdout_json(&signed);
+    let number = page["summary"]["number"].as_str().unwrap();
+    for (answer, expected) in [("--exclude", [0, 1]), ("--ask-again", [1, 1]), ("--include", [0, 2])] {
+        let page = stdout_json(&run(&["recall", "--case", number, answer, "L-7", "--json"]));
+        let counts = ["gaps", "lots"].map(|name| page["holdings"][name].as_array().unwrap().len());
+        assert_eq!(counts, expected, "{answer}");
+    }
+}
