@@ -4057,6 +4057,19 @@ id: string,
  * The goods, such as the lots that its gaps name.
  */
 subjects: Array<string>, }
+| { "call": "recall-exclude", 
+/**
+ * The id or number of the recall, or the id of a notice.
+ */
+id: string, 
+/**
+ * Subjects of its gaps with the code `possibly-same-lot`.
+ */
+lots: Array<string>, 
+/**
+ * False takes that back.
+ */
+excluded: boolean, }
 | { "call": "recall-cases", }
 | { "call": "recall-case", 
 /**
@@ -18748,6 +18761,10 @@ balances?: Array<RecallBalance>,
  */
 gaps: Array<ImpactGap>, 
 /**
+ * The gaps that a person has answered with "not the same lot".
+ */
+excluded?: Array<ImpactGap>, 
+/**
  * What is with us.
  */
 own: RecallHolding, 
@@ -19721,6 +19738,7 @@ export type Replies = {
 "recall-list": GeneratedFile,
 "recall-review": RecallReview,
 "recall-extend": RecallReview,
+"recall-exclude": SignResult,
 "recall-cases": Array<RecallSummary>,
 "recall-case": RecallPage,
 "recall-paper": GeneratedFile,
