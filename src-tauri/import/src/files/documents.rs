@@ -8,6 +8,7 @@ use super::groups::{self, RowGroup};
 use super::preview::MAX_PREVIEW_ROWS;
 use super::rows::{Remark, SheetReader};
 use super::shops::ImportShop;
+use super::stock_questions::Counts;
 use super::tally::{self, Outcomes};
 use super::types::{ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, RowProblem};
 use super::{invoice, lot, notes, order, packing, profile, questions, row_problem};
@@ -27,6 +28,8 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::submit::sign_all;
+use workspace::signing::correction::Correction;
+use workspace::signing::late_entry;
 use workspace::signing::review::sign_changes;
 use workspace::signing::sign::{compose_all, find_problems};
 use workspace::signing::types::SignResult;
@@ -65,6 +68,8 @@ pub(super) struct Document {
     pub(super) follow_up: Option<Build>,
     /// A consumer's order that is then cancelled or changed on the ledger, as its sale says.
     pub(super) to_align: Option<Subject>,
+    /// Whether the stock counts after its date included it. With an answer it is signed alone, with what follows for them.
+    pub(super) in_count: Option<bool>,
 }
 
 impl Document {
@@ -147,6 +152,29 @@ pub(super) struct DocumentPlan {
     pub(super) outcomes: Outcomes,
 }
 
+fn read(
+    context: &mut Context<'_>,
+    group: &mut RowGroup<'_>,
+    reader: &SheetReader<'_>,
+    counts: Option<&Counts<'_>>,
+) -> Result<Option<Document>> {
+    let mut document = match reader.sheet {
+        SheetKind::Partners => profile::read(context, group)?,
+        SheetKind::Lots => lot::read(context, group)?,
+        SheetKind::Orders => order::read(context, group)?,
+        SheetKind::Packing => packing::read(context, group, reader)?,
+        SheetKind::Invoices => invoice::read(context, group)?,
+        SheetKind::Products | SheetKind::Shipments | SheetKind::Events => None,
+    };
+    if let Some(counts) = counts
+        && let Some(document) = &mut document
+        && !group.has_errors()
+    {
+        document.in_count = counts.ask(context, group.first(), document)?;
+    }
+    Ok(document)
+}
+
 /// Reads all rows and checks each document against the rules.
 pub(super) fn plan(
     mut context: Context<'_>,
@@ -163,15 +191,9 @@ pub(super) fn plan(
         }
     }
     let (mut identical, mut outcomes) = (0, Outcomes::new());
+    let counts = Counts::load(context.workspace, sheet)?;
     for mut group in groups::group_rows(&mut context, sheet, rows) {
-        let document = match sheet {
-            SheetKind::Partners => profile::read(&mut context, &mut group)?,
-            SheetKind::Lots => lot::read(&mut context, &mut group)?,
-            SheetKind::Orders => order::read(&mut context, &mut group)?,
-            SheetKind::Packing => packing::read(&mut context, &mut group, reader)?,
-            SheetKind::Invoices => invoice::read(&mut context, &mut group)?,
-            SheetKind::Products | SheetKind::Shipments | SheetKind::Events => None,
-        };
+        let document = read(&mut context, &mut group, reader, counts.as_ref())?;
         // A reader that leaves rows out lists the others.
         let listed = document
             .as_ref()
@@ -299,10 +321,11 @@ pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
 /// Splits documents into those that are signed together. A packing takes its goods from what the one before has left.
 pub(super) fn batches(sheet: SheetKind, documents: &[Document]) -> impl Iterator<Item = &[Document]> {
     let longest = documents.iter().map(|document| document.rows.len()).max().unwrap_or(1);
-    documents.chunks(match sheet {
+    let chunks = documents.chunks(match sheet {
         SheetKind::Packing => 1,
         _ => (BATCH_ROWS / longest.max(1)).max(1),
-    })
+    });
+    chunks.flat_map(|chunk| chunk.chunk_by(|one, next| one.in_count.is_none() && next.in_count.is_none()))
 }
 
 /// Moves the documents that the rules refuse to the report.
@@ -368,10 +391,24 @@ pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Resul
     Ok(changes)
 }
 
+/// What the user has said of the counts after a batch.
+fn in_count(batch: &[Document]) -> Option<bool> {
+    batch.first()?.in_count
+}
+
 /// Why these documents could not be signed now.
 pub(super) fn first_problem(workspace: &Workspace, documents: &[Document]) -> Result<Option<UserError>> {
     let identity = workspace.identity();
     let sign = || {
+        if let Some(answer) = in_count(documents) {
+            return late_entry::answering(Some(answer), || {
+                let changes = changes_of(workspace, documents)?;
+                let mut steps = Correction::begin(None)?;
+                steps.add(workspace, changes)?;
+                // Each step is checked as it is added.
+                steps.into_records(workspace).map(|_| Vec::new())
+            });
+        }
         let (payloads, private): (Vec<_>, Vec<_>) = changes_of(workspace, documents)?.into_iter().unzip();
         for payload in &payloads {
             hooks::check_before_review(workspace, payload)?;
@@ -395,7 +432,13 @@ pub(super) fn sign(
     language: Language,
     on_signed: &dyn Fn(SignResult) -> Result<()>,
 ) -> Result<Vec<RowProblem>> {
-    let sign = |documents: &[Document]| sign_changes(workspace, changes_of(workspace, documents)?);
+    let sign = |documents: &[Document]| {
+        let sign = || sign_changes(workspace, changes_of(workspace, documents)?);
+        match in_count(documents) {
+            None => sign(),
+            answer => late_entry::answering(answer, sign),
+        }
+    };
     match sign(batch) {
         Ok(signed) => {
             on_signed(signed)?;

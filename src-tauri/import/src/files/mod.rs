@@ -73,6 +73,7 @@ pub mod status;
 mod status_columns;
 mod status_rows;
 mod status_sheet;
+mod stock_questions;
 mod stored_order;
 mod streets;
 pub mod survey;

@@ -1,12 +1,12 @@
 //! Reads the packing list of one shipment: a new shipment of an order, or one that is planned already.
 
 use super::context::Context;
-use super::documents::Document;
+use super::documents::{Build, Document};
 use super::groups::RowGroup;
 use super::packing_rows::{Line, read_lines};
 use super::rows::SheetReader;
 use super::types::ImportChange;
-use super::{packing_totals, packing_weights};
+use super::{packing_totals, packing_weights, stock_questions};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n;
@@ -22,6 +22,7 @@ use trade::packing;
 use trade::packing::query::packing_list;
 use trade::packing::query::shipped::shipped;
 use trade::packing::types::{Container, PackedLine, PackingDraft, PackingInput, PackingList, PackingRow, Pallets};
+use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 
@@ -88,16 +89,25 @@ pub(super) fn read(
         );
         (input.number, input.legs) = (number.clone().unwrap_or_default(), legs);
     }
-    let (input, needs_number) = (draft.input, !is_planned && number.is_none());
+    let needs_number = !is_planned && number.is_none();
     document.values = values;
-    document.build = Some(Box::new(move |workspace| {
+    document.build = Some(build(context, group, draft.input, needs_number)?);
+    Ok(Some(document))
+}
+
+fn build(context: &Context<'_>, group: &mut RowGroup<'_>, input: PackingInput, needs_number: bool) -> Result<Build> {
+    let numbered = move |workspace: &Workspace| -> Result<PackingInput> {
         let mut input = input.clone();
         if needs_number {
             input.number = packing::next_number(workspace)?;
         }
-        packing::packing_changes(workspace, &input)
-    }));
-    Ok(Some(document))
+        Ok(input)
+    };
+    let takes_expired = context.file.options.ask_stock != Some(true);
+    stock_questions::check_packing(context, group.first(), &numbered(context.workspace)?, takes_expired);
+    Ok(Box::new(move |workspace| {
+        Ok(packing::unreviewed(workspace, &numbered(workspace)?, takes_expired)?.changes)
+    }))
 }
 
 /// The lines with each weight counted once, compared with the sheet's totals.

@@ -43,6 +43,9 @@ pub struct ImportOptions {
     pub answers: Option<BTreeMap<String, String>>,
     /// Ask about unread columns that may matter; none: only if the call has no mapping.
     pub ask_columns: Option<bool>,
+    /// Rows wait for answers about later stock counts and younger lots, and take no expired lot unless they name it.
+    /// Otherwise they are imported with a warning.
+    pub ask_stock: Option<bool>,
     /// Import hidden rows too.
     pub hidden_rows: Option<bool>,
     /// An ETA column fills the ETA alone. Otherwise it also gives a new shipment its agreed date, if no column does.

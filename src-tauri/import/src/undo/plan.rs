@@ -72,13 +72,20 @@ fn subject_of(record: &Record, payload: &Payload) -> Result<Option<Subject>> {
 pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, LaterWork)> {
     let ids = import_history::records_of(workspace, import)?;
     let (mut units, mut places, mut first) = (Vec::<Unit>::new(), BTreeMap::new(), None);
+    let mut imported = BTreeSet::from_iter(ids.iter().copied());
     for id in &ids {
         let Some(record) = find_record(workspace, id)? else {
             continue;
         };
+        let payload = Payload::parse(record.kind(), record.body_json())?;
+        // A count that the import has entered again is still a person's work, and stays.
+        if matches!(payload.voided().unwrap_or(&payload), Payload::StockAdjusted(_)) {
+            imported.remove(id);
+            continue;
+        }
         first.get_or_insert(*id);
         if marks::stands(workspace, &record)?
-            && let Some(subject) = subject_of(&record, &Payload::parse(record.kind(), record.body_json())?)?
+            && let Some(subject) = subject_of(&record, &payload)?
             && !is_gone(workspace, &subject, id)?
         {
             let place = *places.entry(subject.to_string()).or_insert(units.len());
@@ -94,7 +101,7 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
     units.reverse();
     units.sort_by_key(Unit::level);
     let mut later = LaterWork {
-        imported: ids.into_iter().collect(),
+        imported,
         uses: places.into_keys().map(|subject| (subject, Uses::default())).collect(),
         read: None,
         first: first.filter(|_| !units.is_empty()),

@@ -22,6 +22,7 @@ pub(crate) mod run;
 mod shops;
 mod status;
 mod status_phrases;
+mod stock;
 mod undo;
 mod unprintable;
 mod values;

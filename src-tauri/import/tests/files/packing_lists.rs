@@ -53,7 +53,10 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
     let (workspace, shipment) = (app.workspace().unwrap(), own(app, "shipment", number));
     let input = packing::draft(&workspace, shipment.as_str()).unwrap().input;
     assert!(
-        packing::packing_changes(&workspace, &input).unwrap().is_empty(),
+        packing::unreviewed(&workspace, &input, false)
+            .unwrap()
+            .changes
+            .is_empty(),
         "{number}"
     );
     packing::query::packing_list(&workspace, &shipment).unwrap()

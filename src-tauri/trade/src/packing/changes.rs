@@ -15,12 +15,13 @@ use goods::serials::query::product_of;
 use goods::supply_chain::articles::PackedAs;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
-use ledger::Subject;
+use goods::supply_chain::stock::on_hand;
+use ledger::{Subject, Time};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -164,16 +165,26 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place,
 pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
 /// Likewise for a lot that may hold recalled goods.
 pub(super) const MADE_FOR_SUSPECTED: &str = "consequence.stock-suspected-short";
+/// Likewise for a lot that was made after the packing.
+pub(super) const MADE_FOR_YOUNGER: &str = "consequence.stock-younger-short";
+pub(super) const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
+
+/// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
+fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> Result<Option<SigningEffect>> {
+    for held in on_hand(pending.workspace, [product])? {
+        if matches!(pending.try_state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
+            let number = names::shown_number(pending, &held.lot)?;
+            return Ok(Some(effect_message(MADE_FOR_YOUNGER, []).with_value("lot", number)));
+        }
+    }
+    Ok(None)
+}
 
 fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     for (product, needed) in demand(cartons) {
         let is_short = needed.millionths_in(needed.unit) > stock.held(product);
-        let code = if is_short {
-            MADE_FOR_EXPIRED
-        } else {
-            "consequence.stock-expired-left"
-        };
+        let code = if is_short { MADE_FOR_EXPIRED } else { EXPIRED_LEFT };
         for (lot, day) in stock.expired(product) {
             warnings.push(expiry::effect(pending, code, lot, day)?);
         }
@@ -189,6 +200,17 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
     Ok(warnings)
 }
 
+fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
+    for range in cartons {
+        let is_recalled = |product: &&Subject| target.catalogue.article(product).is_some_and(|one| one.is_recalled);
+        if let Some(product) = range.contents.iter().map(|(product, _)| product).find(is_recalled) {
+            let field = format!("rows.{}.product", range.row);
+            return Err(ErrorCode::PackingRecalled.at(&field).with("value", number_of(product)));
+        }
+    }
+    Ok(())
+}
+
 /// Adds the records that pack these cartons, and returns their packages.
 fn pack(
     workspace: &Workspace,
@@ -200,12 +222,8 @@ fn pack(
     let freed = target.former.as_ref().map_or(&[][..], |former| &former.packages);
     let Matched { mut kept, added, .. } = match_cartons(freed, &target.catalogue, cartons);
     let (cartons, has_departed) = (&added, target.existing.as_ref().is_some_and(Existing::has_departed));
-    for range in cartons.iter().filter(|_| !has_departed) {
-        let is_recalled = |product: &&Subject| target.catalogue.article(product).is_some_and(|one| one.is_recalled);
-        if let Some(product) = range.contents.iter().map(|(product, _)| product).find(is_recalled) {
-            let field = format!("rows.{}.product", range.row);
-            return Err(ErrorCode::PackingRecalled.at(&field).with("value", number_of(product)));
-        }
+    if !has_departed {
+        refuse_recalled(target, cartons)?;
     }
     let (place, usual) = usual_event(workspace, target, start);
     let mut at = input.at.clone().unwrap_or(usual);
@@ -228,6 +246,9 @@ fn pack(
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
     stock.reserve(&pending, cartons)?;
     planned.left_out = lots_left_out(&pending, &stock, cartons)?;
+    if target.takes_expired {
+        stock.admit_expired();
+    }
     let new_lots = Lookups::run(|lookups| {
         let origin = |product: &Subject| {
             let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
@@ -242,6 +263,7 @@ fn pack(
     for (lot, made) in new_lots? {
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
         planned.changes.push(public(lot_record(&made, &place, &at)));
+        planned.left_out.extend(younger_lot(&pending, &made.product, made_by)?);
         planned.made.push(made);
     }
     kept.extend(cartons.iter().flat_map(|range| stock.pack(range)));

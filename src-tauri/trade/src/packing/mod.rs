@@ -82,14 +82,30 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
     Ok(PackingPreview { list, problems })
 }
 
+/// A packing that is signed without a review.
+pub struct Unreviewed {
+    pub changes: Vec<Change>,
+    /// The numbers of the expired lots of its products.
+    pub expired: Vec<String>,
+    /// Those of lots that were made after it, and in whose place it makes a new one.
+    pub younger: Vec<String>,
+}
+
 /// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
 /// has the field `rows.INDEX.MEMBER`.
-pub fn packing_changes(workspace: &Workspace, input: &PackingInput) -> Result<Vec<Change>> {
+pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_expired: bool) -> Result<Unreviewed> {
     let (mut target, packing) = read_valid(workspace, input)?;
+    target.takes_expired = takes_expired;
     let planned = changes::plan(workspace, &mut target, input, &packing)?;
+    let lots = |code: &str| {
+        let warnings = planned.left_out.iter().filter(|warning| warning.code == code);
+        Vec::from_iter(warnings.filter_map(|warning| warning.values.get("lot").cloned()))
+    };
+    let expired = [changes::EXPIRED_LEFT, changes::MADE_FOR_EXPIRED].map(lots).concat();
+    let younger = lots(changes::MADE_FOR_YOUNGER);
     // No review would say that these goods may be leaving under a new number.
     for warning in planned.left_out {
-        if warning.code == changes::MADE_FOR_EXPIRED {
+        if warning.code == changes::MADE_FOR_EXPIRED && !takes_expired {
             let mut refusal = ErrorCode::StockExpired.at("rows");
             refusal.values = warning.values;
             return Err(refusal);
@@ -100,7 +116,11 @@ pub fn packing_changes(workspace: &Workspace, input: &PackingInput) -> Result<Ve
             return Err(ErrorCode::PackingRecalled.at("rows").with("value", lot));
         }
     }
-    Ok(planned.changes)
+    Ok(Unreviewed {
+        changes: planned.changes,
+        expired,
+        younger,
+    })
 }
 
 /// The review of the records for an input.

@@ -191,6 +191,14 @@ impl Stock {
             .collect()
     }
 
+    /// Lets the expired lots be taken after all others.
+    pub fn admit_expired(&mut self) {
+        for (product, lots) in std::mem::take(&mut self.expired) {
+            let lots = lots.into_iter().map(|(held, _)| held).filter(|held| held.left > 0);
+            self.free.entry(product).or_default().extend(lots);
+        }
+    }
+
     /// Asks about the later counts that missed goods which these cartons may have taken.
     pub(super) fn ask_about_counts(&self, cartons: &[Cartons]) {
         for range in cartons {

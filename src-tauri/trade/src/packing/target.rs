@@ -59,6 +59,8 @@ pub(super) struct Target {
     pub(super) orders: Vec<OrderView>,
     /// Whether they are not those of the existing shipment.
     pub(super) is_moved: bool,
+    /// Whether expired lots fill what the others leave short.
+    pub(super) takes_expired: bool,
     pub(super) consignee: PartyRef,
     /// Knows the products of the orders and the goods that are packed.
     pub(super) catalogue: Catalogue,
@@ -76,6 +78,7 @@ impl Target {
                 existing: None,
                 former: None,
                 corrected: None,
+                takes_expired: false,
                 is_moved: false,
                 consignee: order.buyer.clone(),
                 orders: vec![order],
@@ -179,6 +182,7 @@ impl Target {
             }),
             former: None,
             corrected: None,
+            takes_expired: false,
             is_moved: false,
             orders,
             catalogue,

@@ -14,13 +14,14 @@ use super::booking::booking_day;
 use super::counts::{Stock, stock_model};
 use super::lot_identity::carton_number;
 use super::receipts;
-use base::error::Result;
+use base::error::{ErrorCode, Result, UserError};
 use changes::StockChanges;
 use chrono::NaiveDate;
 use ledger::Hash;
 use lot_counts::LotCounts;
 use recount::StoredCount;
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
@@ -30,6 +31,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
+use workspace::records::details::Change;
 use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
 use workspace::signing::types::SigningEffect;
@@ -94,6 +96,27 @@ impl BusinessSystem for LateEntries {
         }
         counts_in_the_way(workspace, payloads).map(drop)
     }
+}
+
+/// The day of the first count about which a review of these records would ask, for a caller that opens none.
+pub fn next_count_day(workspace: &Workspace, build: impl FnOnce() -> Result<Vec<Change>>) -> Result<Option<String>> {
+    // The trial always ends in a refusal, since that lists the counts.
+    let Err(refusal) = late_entry::answering(None, || -> Result<Infallible> {
+        let changes = build()?;
+        let mut trial = Correction::begin(None)?;
+        trial.add(workspace, changes)?;
+        LateEntries.close_correction(workspace, &mut trial)?;
+        Err(ErrorCode::BadRecord.into())
+    });
+    if refusal.is_storage_failure() {
+        return Err(refusal);
+    }
+    let Some(listed) = refusal.values.get("later_counts") else {
+        return Ok(None);
+    };
+    let counts: Vec<serde_json::Value> = serde_json::from_str(listed).map_err(UserError::bad_reply)?;
+    let days = counts.iter().filter_map(|count| count.get("day")?.as_str());
+    Ok(days.min().map(str::to_owned))
 }
 
 /// The day on which a record says that goods were made or moved.

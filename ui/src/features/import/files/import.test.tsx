@@ -223,7 +223,11 @@ describe("import preview", () => {
 
   it("shows new, changed and unchanged rows, then opens the list", async () => {
     const { user, transport, button } = await open(false);
-    expect(requestsOf(transport, "import-preview")[0]?.options).toMatchObject({ language: "en", eta_only: true });
+    expect(requestsOf(transport, "import-preview")[0]?.options).toMatchObject({
+      language: "en",
+      eta_only: true,
+      ask_stock: true,
+    });
     expect(screen.getByTestId("import-partners")).toHaveTextContent(/Shop \(Germany\) · Maker$/);
     expect(screen.getByTestId("import-unread")).toHaveTextContent("Price");
     expect(screen.getByTestId("import-new")).toHaveTextContent("18,500.5 kg");

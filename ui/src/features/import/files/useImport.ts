@@ -47,6 +47,7 @@ function usePreview() {
           language,
           eta_only: true,
           ask_columns: true,
+          ask_stock: true,
           max_problems: MAX_PROBLEMS,
         },
       });
