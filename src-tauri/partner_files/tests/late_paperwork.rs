@@ -184,10 +184,10 @@ fn a_later_delivery_stands_in_for_one_that_was_used_since() {
     trader.receive(20, -20);
     trader.receive(40, -6);
     trader.submit(trader.sale(20, -2));
+    let refusal = trader.firm.app().call(trader.sale(21, -13)).unwrap_err();
+    assert_eq!(refusal["code"], "packing.lot-short");
     trader.submit(trader.sale(8, -13));
     assert_eq!([-14, -13, -6, 0].map(|day| trader.stock(day)[0]), [20, 12, 52, 32]);
-    let refusal = trader.firm.app().call(trader.sale(13, -12)).unwrap_err();
-    assert_eq!(refusal["code"], "packing.lot-short");
     trader.count(9, -10);
     assert_eq!([-11, -10, -6, 0].map(|day| trader.stock(day)[0]), [12, 9, 49, 29]);
 }

@@ -4,6 +4,7 @@ use super::blocking::{recalled_at, suspected_at};
 use super::counts::{Stock, stock_model};
 use super::inbound::awaited_in;
 use super::late_entries::lot_counts::LotCounts;
+use super::late_entries::making_day;
 use super::{expiry, late_entries, receipts, shelves, stock};
 use base::error::Result;
 use chrono::NaiveDate;
@@ -234,7 +235,7 @@ fn divide_by_day(
 }
 
 /// The stocks of these products that were made by `time`, for a movement of `day`: by expiry date, then oldest first.
-/// A later delivery of a lot that was on hand then may state a later making.
+/// A later delivery of a lot that was on hand then may need a [`making_day::correction`].
 pub fn candidates(
     workspace: &Workspace,
     products: &BTreeSet<Subject>,
@@ -274,7 +275,14 @@ pub fn candidates(
     if is_backdated {
         found = divide_by_day(workspace, products, found, day)?;
     }
-    found.retain(|one| one.priority.made <= time || one.priority.source == Source::SameLot);
-    found.sort_by_key(|one| one.priority);
-    Ok(found)
+    let mut usable = Vec::new();
+    for one in found {
+        if one.priority.made <= time
+            || (one.priority.source == Source::SameLot && making_day::can_correct(&pending, &one.stock)?)
+        {
+            usable.push(one);
+        }
+    }
+    usable.sort_by_key(|one| one.priority);
+    Ok(usable)
 }

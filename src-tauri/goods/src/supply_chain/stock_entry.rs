@@ -1,12 +1,11 @@
 //! Reviews a stock count or scrap, of now or of the end of a past day.
 
 use super::booking::booking_day;
-use super::corrections::redate_lot;
 use super::counts::{Count, Stock, lot_state, stock_model};
 use super::late_entries::lot_counts::LotCounts;
+use super::late_entries::making_day;
 use super::late_entries::recount::{self, StoredCount};
 use super::lot_identity::carton_number;
-use super::receipts;
 use super::shelves::{self, Shelf};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
@@ -165,28 +164,17 @@ impl Sheet<'_> {
         Ok(counts.find(|next| next.count.day() > day && (is_whole_lot || next.stock() == *stock)))
     }
 
-    /// Whether an entry of this time can name a delivery. A receipt without a day of making has stated its own day for
-    /// that, so such a delivery first gets the day of an `earlier` one.
-    fn make_as_old(&mut self, delivery: &Stock, earlier: &Stock, at: &EventTime) -> Result<bool> {
-        if lot_state(self.workspace, &delivery.lot)?.at <= at.time {
-            return Ok(true);
-        }
-        let pending = PendingView::new(self.workspace);
-        if delivery.received_in.is_some() || receipts::delivery_of(&pending, delivery)?.is_none() {
-            return Ok(false);
-        }
-        let mut made = at.clone();
-        made.time = lot_state(self.workspace, &earlier.lot)?.at.min(at.time);
-        redate_lot(self.workspace, &mut self.steps, &delivery.lot, made)?;
-        Ok(true)
-    }
-
     /// Takes a shortage off any delivery of the lot, since later entries have used those that were counted. Returns the rest.
     fn take_from_later_deliveries(&mut self, stock: &Stock, mut difference: i64) -> Result<i64> {
         for other in shelves::deliveries(self.workspace, stock)? {
             let at = self.time(&other)?;
             let share = difference.max(-other.total(self.workspace)?);
-            if share < 0 && self.make_as_old(&other, stock, &at)? {
+            if share >= 0 {
+                continue;
+            }
+            let redated = making_day::correction(self.workspace, &other, &at)?;
+            self.steps.add(self.workspace, Vec::from_iter(redated))?;
+            if lot_state(self.workspace, &other.lot)?.at <= at.time {
                 other.add_share(self.workspace, &mut self.steps, share, &at)?;
                 difference -= share;
             }

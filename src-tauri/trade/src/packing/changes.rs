@@ -271,6 +271,7 @@ fn pack(
     let contents = packages.iter().flat_map(|package| &package.contents);
     for lot in BTreeSet::from_iter(contents.map(|content| &content.subject)) {
         target.catalogue.add_carton_number(&pending, lot)?;
+        planned.changes.extend(stock.redating(workspace, lot, &at)?);
     }
     at.time = stock.youngest().map_or(at.time, |made| made.max(at.time));
     planned.changes.push(public(Payload::Packed(Packed {

@@ -10,6 +10,8 @@ use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::articles::{our_product, stock_product};
+use goods::supply_chain::counts;
+use goods::supply_chain::late_entries::making_day;
 use goods::supply_chain::lot_identity::{carton_number, has_number, same_lots};
 use goods::supply_chain::picking::{self, Candidate, Obstacle, Priority};
 use goods::supply_chain::shelves::labelled_lot;
@@ -17,10 +19,11 @@ use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::State;
 use systems::logistics::records::{Content, Package};
-use systems::shared::goods::{Quantity, Unit};
+use systems::shared::goods::{EventTime, Quantity, Unit};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
 use workspace::signing::late_entry::{self, LaterCount};
 
 /// Characters of the shipment's number that begin the number of a new lot, which may have 60.
@@ -72,6 +75,8 @@ pub struct Stock {
     suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
     /// By product, the counts since the packing that missed goods.
     short_counts: BTreeMap<Subject, Vec<LaterCount>>,
+    /// The deliveries that stand in for earlier ones, and state a making after the packing.
+    made_later: BTreeSet<Subject>,
     /// When the youngest of the lots that were taken was made.
     youngest: Option<Time>,
 }
@@ -151,7 +156,10 @@ impl Stock {
                 .or_default()
                 .extend(found.short_count);
             let mut priority = found.priority;
-            priority.made = priority.made.min(time);
+            if priority.made > time {
+                priority.made = time;
+                stock.made_later.insert(lot.clone());
+            }
             let is_surplus = matches!(&*found.state, State::Lot(state) if state.found_with.is_some());
             let held = StockLot {
                 found_with: is_surplus.then(|| labelled_lot(&pending, &lot)).transpose()?,
@@ -189,6 +197,14 @@ impl Stock {
         lots.filter(|(held, _)| held.left > 0)
             .map(|(_, number)| number.clone())
             .collect()
+    }
+
+    /// The record that must precede a packing of this lot, if any.
+    pub(super) fn redating(&self, workspace: &Workspace, lot: &Subject, at: &EventTime) -> Result<Option<Change>> {
+        if !self.made_later.contains(lot) {
+            return Ok(None);
+        }
+        making_day::correction(workspace, &counts::Stock::new(lot, None), at)
     }
 
     /// Lets the expired lots be taken after all others.

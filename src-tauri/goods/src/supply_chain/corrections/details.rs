@@ -46,7 +46,7 @@ pub struct LotDetails {
 }
 
 /// A correction without values. The record keeps its note, whatever language its reader has.
-pub(super) fn blank(about: &Subject, record: Hash, reason: Option<&str>) -> Corrected {
+pub(in crate::supply_chain) fn blank(about: &Subject, record: Hash, reason: Option<&str>) -> Corrected {
     let notes =
         || [Language::En, Language::Zh, Language::De].map(|language| translate(language, "stock.entered-wrongly", &[]));
     Corrected {

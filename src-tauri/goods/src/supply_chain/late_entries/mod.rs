@@ -6,6 +6,7 @@
 
 mod changes;
 pub(super) mod lot_counts;
+pub mod making_day;
 mod new_stock;
 pub mod overturned;
 pub(super) mod recount;

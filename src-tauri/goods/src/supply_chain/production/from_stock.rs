@@ -6,6 +6,7 @@ use crate::supply_chain::articles::units_fit;
 use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::counts::Stock;
 use crate::supply_chain::expiry;
+use crate::supply_chain::late_entries::making_day;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
 use crate::supply_chain::picking::{self, Candidate, Obstacle};
 use crate::supply_chain::shelves::labelled_lot;
@@ -39,8 +40,7 @@ impl Batch<'_> {
                 }
                 None => true,
             };
-            // The rules let no processing precede the making of an input.
-            if is_meant && one.priority.made <= at.time {
+            if is_meant {
                 found.push(one);
             }
         }
@@ -100,6 +100,10 @@ impl Batch<'_> {
                 None => ErrorCode::MaterialNoStock.with("value", material.material.as_deref().unwrap_or_default()),
             };
             return Err(refusal.with("left", Quantity::from_millionths(wanted - needed, quantity.unit)));
+        }
+        for (stock, _) in picked.keys() {
+            self.changes
+                .extend(making_day::correction(self.workspace, stock, &self.lot.at)?);
         }
         let inputs = picked.into_iter().map(|((stock, unit), amount)| {
             let quantity = Quantity::from_millionths(amount, unit);

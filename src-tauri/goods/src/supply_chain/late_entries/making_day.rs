@@ -1,0 +1,37 @@
+//! Lets an entry take a delivery that came after it. The rules let nothing precede the making of a lot, and a receipt
+//! without a day of making states its own. An earlier delivery of the same lot shows that the goods are older.
+
+use crate::supply_chain::corrections::details::blank;
+use crate::supply_chain::counts::{Stock, lot_state};
+use crate::supply_chain::{receipts, shelves};
+use base::error::Result;
+use systems::Payload;
+use systems::shared::goods::EventTime;
+use systems::supply_chain::records::Corrected;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+
+/// Whether a stock is a bought-in lot of ours, which enters the books on the day of its arrival whenever it was made.
+pub(in crate::supply_chain) fn can_correct(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {
+    Ok(stock.received_in.is_none() && if_here(receipts::delivery_of(pending, stock))?.flatten().is_some())
+}
+
+/// The record that gives a delivery the earliest making of its lot, if an entry of this time needs that and can have it.
+pub fn correction(workspace: &Workspace, stock: &Stock, at: &EventTime) -> Result<Option<Change>> {
+    let state = lot_state(workspace, &stock.lot)?;
+    if state.at <= at.time || !can_correct(&PendingView::new(workspace), stock)? {
+        return Ok(None);
+    }
+    let mut made = at.clone();
+    for other in shelves::deliveries(workspace, stock)? {
+        made.time = made.time.min(lot_state(workspace, &other.lot)?.at);
+    }
+    let corrected = Corrected {
+        at: Some(made),
+        ..blank(&stock.lot, state.founded, None)
+    };
+    Ok(Some((Payload::GoodsCorrected(corrected), PrivateValues::new())))
+}
