@@ -2511,15 +2511,6 @@ with_spent?: boolean,
  * Products to skip.
  */
 offset?: number, }
-| { "call": "stock-list-export", 
-/**
- * At the end of this day; without it, now.
- */
-day?: string, 
-/**
- * `en`, `zh` or `de`.
- */
-language: string, }
 | { "call": "stock-on-hand", 
 /**
  * A product or lot.
@@ -2564,7 +2555,16 @@ subject: string,
 /**
  * True for all nodes, however many.
  */
-whole?: boolean, }
+whole?: boolean, 
+/**
+ * Further subjects to start from, such as the other deliveries of a lot.
+ */
+also?: Array<string>, }
+| { "call": "lots-numbered", 
+/**
+ * The number on the cartons.
+ */
+number: string, }
 | { "call": "verify", 
 /**
  * The file, base64.
@@ -3277,6 +3277,19 @@ order: string,
  * What changes.
  */
 changes: ParcelEdit, }
+| { "call": "parcel-refund-assign", 
+/**
+ * Its subject.
+ */
+order: string, 
+/**
+ * That of the question. If the order has changed since, nothing is saved.
+ */
+version: string, 
+/**
+ * The index of a line and its refunded pieces. Empty if all goods are still to be shipped.
+ */
+lines: Array<[number, number]>, }
 | { "call": "parcels-mark", 
 /**
  * Their subjects.
@@ -3301,7 +3314,20 @@ product?: string, }
 /**
  * The product.
  */
-product: string, }
+product: string, 
+/**
+ * At the end of this day; without it, now.
+ */
+day?: string, }
+| { "call": "stock-list-export", 
+/**
+ * At the end of this day; without it, now.
+ */
+day?: string, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
 | { "call": "unknown-lots-settle", 
 /**
  * Shipments and orders, as `unknown-lots` lists them.
@@ -4301,7 +4327,15 @@ orders: Array<string>,
 /**
  * As if a lot were recorded for what is short.
  */
-make_lots?: boolean, }
+make_lots?: boolean, 
+/**
+ * What has left with its lot unknown is not free.
+ */
+deduct_unknown?: boolean, 
+/**
+ * Leave out orders until it is known what their refund was for.
+ */
+ask_refunds?: boolean, }
 | { "call": "parcels-ship", 
 /**
  * The orders.
@@ -4310,7 +4344,15 @@ orders: Array<string>,
 /**
  * Record a lot for what is short.
  */
-make_lots?: boolean, }
+make_lots?: boolean, 
+/**
+ * What has left with its lot unknown is not free.
+ */
+deduct_unknown?: boolean, 
+/**
+ * Leave out orders until it is known what their refund was for.
+ */
+ask_refunds?: boolean, }
 | { "call": "parcels-unship", 
 /**
  * The orders.
@@ -7667,7 +7709,11 @@ goods: Array<DeclaredProduct>,
 /**
  * Pallets and loose cartons, if these are counted: the packing records show only cartons.
  */
-pallets?: number, };
+pallets?: number, 
+/**
+ * The quantities were entered, not taken from the orders or the packing.
+ */
+has_own_quantities?: boolean, };
 
 export type DeclarationDraft = { 
 /**
@@ -7698,6 +7744,10 @@ columns: Array<DeclarationCell>,
  * The products.
  */
 rows: Array<DeclarationRow>, 
+/**
+ * What the shipment is taken to hold, while nothing is packed.
+ */
+assumed?: Array<AssumedGoods>, 
 /**
  * The statutory units to choose from.
  */
@@ -7776,6 +7826,10 @@ boxes: { [key in DeclarationBox]?: string },
  * Cells by product subject.
  */
 goods: { [key in string]: { [key in DeclarationCell]?: string } }, 
+/**
+ * What the shipment holds of the draft's `assumed` goods. Ignored once it is packed.
+ */
+quantities?: Array<AssumedGoods>, 
 /**
  * Costs between the invoice and the FOB value, as decimals.
  */
@@ -8701,7 +8755,7 @@ orders: Array<string>,
  */
 delivered: string | null, 
 /**
- * What was received, by article number.
+ * What was received and is in no file, by article number.
  */
 goods: Array<[string, Quantity]>, };
 
@@ -13348,7 +13402,7 @@ name: string, };
 
 export type LotDetails = { 
 /**
- * The number on its cartons. The lot keeps its subject.
+ * The number on its cartons. The lot keeps its subject; requests may also name it by that of the new number.
  */
 number?: string, product?: string, 
 /**
@@ -14314,6 +14368,20 @@ readers: Array<LocalText>, };
 
 export type NoticeKind = "recall" | "revocation" | "voiding" | "correction";
 
+export type NumberedLot = { 
+/**
+ * The article number of its product.
+ */
+article: string, 
+/**
+ * Its supplier, or our own firm.
+ */
+supplier: LocalText, 
+/**
+ * Their subjects, the first to bear the number first.
+ */
+deliveries: Array<string>, };
+
 export type NumberedParcels = { 
 /**
  * The orders that now have the given numbers.
@@ -14976,6 +15044,10 @@ product: string,
  * Its article number.
  */
 number: string, 
+/**
+ * Our article number, if it is a member's product that is tied to one.
+ */
+our_number?: string, 
 /**
  * Its current name.
  */
@@ -16831,7 +16903,7 @@ is_lot_unknown?: boolean,
 /**
  * Further shipments with their numbers: a second parcel, and those that book goods sent elsewhere.
  */
-shipments?: Array<[string, string]>, };
+shipments?: Array<[string, string]>, refund?: RefundQuestion, };
 
 export type ParcelShortage = { product: string, 
 /**
@@ -16841,7 +16913,11 @@ text: string,
 /**
  * Whether `make_lots` covers it.
  */
-can_make: boolean, };
+can_make: boolean, 
+/**
+ * What is not free because it has left with its lot unknown.
+ */
+lot_unknown?: Quantity, };
 
 export type ParcelSite = { 
 /**
@@ -16970,6 +17046,7 @@ products?: { [key in string]: string },
 own_lot_numbers?: boolean, 
 /**
  * The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
+ * Several, separated by commas, if it was received in parts.
  */
 shipment?: string, };
 
@@ -19251,6 +19328,26 @@ request: string,
  */
 came: boolean, };
 
+export type RefundLine = { 
+/**
+ * Its position in the order, from 0.
+ */
+line: number, sku: string, title: string, quantity: number, 
+/**
+ * Of one piece, with VAT.
+ */
+price: number, 
+/**
+ * The proposed pieces of all lines cost the refunded amount, or are none.
+ */
+proposed: number, };
+
+export type RefundQuestion = { order: string, number: string, version: string, 
+/**
+ * In minor units.
+ */
+amount: number, currency: string, lines: Array<RefundLine>, };
+
 export type Regime = "eu-h7" | "eu-h1" | "cn9610" | "cn9710" | "cn9810" | "cn0110" | "cn1210";
 
 export type Registered = { 
@@ -19545,12 +19642,12 @@ export type Replies = {
 "review-stock-entry": Review,
 "review-count-settlement": Review,
 "stock-list": StockList,
-"stock-list-export": GeneratedFile,
 "stock-on-hand": StockOnHand,
 "stock-movements": StockMovements,
 "stock-export": GeneratedFile,
 "order-products": Array<CatalogProduct>,
 "trace": Trace,
+"lots-numbered": Array<NumberedLot>,
 "verify": Verdict,
 "verify-code": Verdict,
 "network": NetworkPage,
@@ -19646,11 +19743,13 @@ export type Replies = {
 "parcels-export": GeneratedFile,
 "parcel": ParcelSheet,
 "parcel-edit": ParcelSheet,
+"parcel-refund-assign": ParcelSheet,
 "parcels-mark": ParcelsMarked,
 "shops": Array<ShopEntry>,
 "shop-save": ShopEntry,
 "unknown-lots": UnknownLots,
 "unknown-lots-total": Quantity,
+"stock-list-export": GeneratedFile,
 "unknown-lots-settle": UnknownLotsSettled,
 "bulk-draft": BulkDraft,
 "trains": Array<Train>,
@@ -21632,6 +21731,10 @@ export type ShipmentMatch = {
  */
 chosen: string | null, 
 /**
+ * The others, if it was received in parts.
+ */
+parts?: Array<string>, 
+/**
  * The likeliest first.
  */
 candidates: Array<EnteredShipment>, };
@@ -21904,7 +22007,11 @@ warnings: Array<ParcelProblem>, shortages: Array<ParcelShortage>,
 /**
  * Of the orders that are partly in stock: the lines that are short.
  */
-short_parts: Array<ParcelPart>, };
+short_parts: Array<ParcelPart>, 
+/**
+ * The questions of the orders that `ask_refunds` has left out.
+ */
+refunds?: Array<RefundQuestion>, };
 
 export type ShippedPart = { 
 /**
@@ -22077,6 +22184,10 @@ refunded_in_shop: number,
  * The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
  */
 refunded_here: number, 
+/**
+ * The refunded amount up to which it is known what is still to be shipped.
+ */
+refund_assigned?: number, 
 /**
  * The marketplace's IOSS number, if the export has one.
  */
