@@ -136,11 +136,16 @@ impl Draw<'_> {
                 rejected,
             });
         }
+        // A count can only have included a lot that it lists.
+        let is_counted_later = lines
+            .iter()
+            .flat_map(|line| self.book.moves_of(line.lot))
+            .any(|entry| entry.cause == Cause::Count && entry.day > day);
         Some(Receipt {
             delivery,
             day,
             lines,
-            is_in_count: self.dice.below(3)? > 0,
+            is_in_count: self.dice.below(3)? > 0 && is_counted_later,
         })
     }
 
@@ -197,12 +202,7 @@ impl Draw<'_> {
     fn sell(&mut self) -> Option<Step> {
         let lot = self.lot(Book::is_pickable)?;
         let day = self.dice.among(&[-13, -7, TODAY, TODAY])?;
-        // Later moves may all have taken from the deliveries that were there on that day.
-        let later = self
-            .book
-            .moves_of(lot)
-            .filter(|entry| entry.day > day && entry.from == Place::OnHand);
-        let left = self.book.balance(lot, Place::OnHand, day) - later.map(|entry| entry.pieces).sum::<i64>();
+        let left = self.book.balance(lot, Place::OnHand, day).min(self.book.on_hand(lot));
         let pieces = self.dice.up_to(left * 2 / 3)?;
         let sale = Sale {
             retailer: self.dice.below(RETAILERS)?,

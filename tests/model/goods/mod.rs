@@ -102,7 +102,7 @@ fn goods_equal_the_model_alone() {
 fn goods_equal_the_model_on_two_computers() {
     run(
         || Clerk::new(Office::of_two()),
-        78,
+        233,
         &["TwoDesks", "NameLot", "TakeBack", "Restart"],
     );
 }
