@@ -37,6 +37,7 @@ import {
   sanctionsWarnings,
   useSigning,
 } from "./signing";
+import { UnknownLotWarnings } from "./UnknownLotWarnings";
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
@@ -317,6 +318,7 @@ export function ReviewScreen(props: ReviewProps) {
         <Banner key={n} tone="late" title={t("consequences.container-elsewhere", f.values(effect))} />
       ))}
       <ExpiryWarnings review={review} />
+      <UnknownLotWarnings review={review} />
       {props.warning}
       <ReviewedRecords {...props} />
       <div className="sr-fingerprint">

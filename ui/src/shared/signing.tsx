@@ -53,10 +53,17 @@ export function expiryWarnings(review: Review) {
   return effects.filter(({ code }) => code.startsWith("consequence.stock-expired"));
 }
 
+/** What a review says of goods that it takes although they have left with their lot unknown. */
+export function unknownLotWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => code === "consequence.stock-lot-unknown");
+}
+
 const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequence.stock-");
 
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
+  if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0) return true;
   if (expiryWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;

@@ -28,7 +28,7 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
       <tr>
         <th colSpan={3} scope="rowgroup">
           <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
-          <UnknownLots product={product.product} />
+          <UnknownLots product={product.product} day={day} />
         </th>
         {places.map((place) => (
           <td key={place} className="sr-right">

@@ -6,9 +6,9 @@ import { QueryError } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { routeUrl } from "../../../shared/route";
 
-export function UnknownLots({ product }: { product: string }) {
+export function UnknownLots({ product, day }: { product: string; day?: string }) {
   const { t, f } = useLocale();
-  const asked = useCall({ call: "unknown-lots-total", product });
+  const asked = useCall({ call: "unknown-lots-total", product, day });
   if (!asked.data?.value) return <QueryError query={asked} />;
   return (
     <Warning>

@@ -2,14 +2,29 @@
 
 import { Button, Checkbox } from "@mantine/core";
 import { useState } from "react";
-import type { ParcelPart } from "../../../api/generated";
+import type { ParcelPart, ParcelShortage } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Paragraph, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
+import { UnknownLotLinks } from "../../../shared/UnknownLotWarnings";
+import { Refund } from "../orders/Refund";
 import { PrintButton } from "../papers/extension";
 import { Numbers } from "./Numbers";
 import { Problems } from "./Problems";
+
+/** Further questions move up as these are answered. */
+const REFUNDS_SHOWN = 3;
+
+function Shortage({ product, text, lot_unknown }: ParcelShortage) {
+  const { t, f } = useLocale();
+  if (!lot_unknown) return <Warning>{text}</Warning>;
+  return (
+    <Warning>
+      {text} {t("unknown-lots.not-free", { quantity: f.quantity(lot_unknown) })} <UnknownLotLinks product={product} />
+    </Warning>
+  );
+}
 
 function SplitShort({ parts, onDone }: { parts: ParcelPart[]; onDone(): void }) {
   const { t } = useLocale();
@@ -35,7 +50,7 @@ export function Ship({ orders }: { orders: string[] }) {
   const { t } = useLocale();
   const [makeLots, setMakeLots] = useState(false);
   const ship = useRefreshingMutation<"parcels-ship">();
-  const request = { orders, make_lots: makeLots };
+  const request = { orders, make_lots: makeLots, deduct_unknown: true, ask_refunds: true };
   const preview = useCall(
     { call: "parcels-ship-preview", ...request },
     { enabled: ship.isIdle || ship.isError, fresh: true, keepPrevious: true },
@@ -63,6 +78,9 @@ export function Ship({ orders }: { orders: string[] }) {
               data-testid="batch-make-lots"
             />
           )}
+          {plan.refunds?.slice(0, REFUNDS_SHOWN).map((question) => (
+            <Refund key={question.version} question={question} onDone={() => preview.refetch()} />
+          ))}
           <SplitShort parts={plan.short_parts} onDone={() => preview.refetch()} />
           <ErrorBanner error={ship.error ?? preview.error} />
           <ButtonRow>
@@ -75,8 +93,8 @@ export function Ship({ orders }: { orders: string[] }) {
               {t("parcel-batch.ship-count", { number })}
             </Button>
           </ButtonRow>
-          {plan.shortages.map(({ product, text }) => (
-            <Warning key={product}>{text}</Warning>
+          {plan.shortages.map((shortage) => (
+            <Shortage key={shortage.product} {...shortage} />
           ))}
         </>
       )}

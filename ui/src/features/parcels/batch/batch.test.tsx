@@ -35,7 +35,9 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   await waitFor(() => expect(screen.getByTestId("batch-sign").hasAttribute("disabled")).toBe(false));
   await click("batch-sign");
   const field = await screen.findByTestId("batch-scan");
-  expect(requestsOf(core, "parcels-ship")).toEqual([{ call: "parcels-ship", orders, make_lots: false }]);
+  expect(requestsOf(core, "parcels-ship")).toEqual([
+    { call: "parcels-ship", orders, make_lots: false, deduct_unknown: true, ask_refunds: true },
+  ]);
   for (const value of ["LUMA-1", "LUMA-1", "YT260001", "LUMA-2", "YT260002"]) {
     fireEvent.change(field, { target: { value } });
     fireEvent.submit(field);
@@ -96,4 +98,25 @@ it("sends only one piece again, and asks for replies in the window's language", 
     },
   ]);
   expect(requestsOf(core, "settings")[0]?.window_language).toBe("en");
+});
+
+it("proposes the refunded pieces, and leads to the lots of goods that have left", async () => {
+  const order = `order:${ME}:LUMA-1`;
+  const lines = [{ line: 1, sku: "LAMP", title: "", quantity: 6, price: 2400, proposed: 4 }];
+  const refunds = [{ order, number: "#1", version: "v", amount: 9600, currency: "EUR", lines }];
+  const lot_unknown = { value: 3, scale: 0, unit: "H87" } as const;
+  const shortages = [{ product: `product:${ME}:CABLE`, text: "CABLE is short.", can_make: false, lot_unknown }];
+  const core = renderApp(READY_SESSION, "#/parcels", {
+    "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
+    "parcels-select": () => [order],
+    "parcels-ship-preview": () => ({ shipped: [], problems: [], warnings: [], shortages, short_parts: [], refunds }),
+    "parcel-refund-assign": () => ({}) as never,
+  });
+  fireEvent.click(await screen.findByRole("checkbox"));
+  fireEvent.click(await screen.findByTestId("batch-ship"));
+  expect((await screen.findByText("Name the lot")).getAttribute("href")).toContain("CABLE");
+  fireEvent.click(await screen.findByTestId("refund-assign"));
+  await expect
+    .poll(() => requestsOf(core, "parcel-refund-assign"))
+    .toMatchObject([{ order, version: "v", lines: [[1, 4]] }]);
 });

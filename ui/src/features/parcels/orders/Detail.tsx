@@ -27,6 +27,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { EXTENSIONS, ParcelActions } from "./Actions";
 import { Conflicts } from "./Conflicts";
 import { EditDialog } from "./EditDialog";
+import { Refund } from "./Refund";
 
 const marksOf = ({ sale, shipment, stage }: ConsumerOrder): Record<ParcelMark, boolean> => ({
   paid: !sale.is_paid,
@@ -133,7 +134,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
   const sheet = useCall({ call: "parcel", order: row.subject });
   const [edited, setEdited] = useState<string>();
   if (!sheet.isSuccess) return <QueryStatus query={sheet} />;
-  const { order } = sheet.data;
+  const { order, refund } = sheet.data;
   return (
     <DetailPage key={row.subject} subject={row.subject}>
       <HelpTopic page="parcels" />
@@ -160,6 +161,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
           <Banner tone="late" title={t("home.entries.parcel-cancelled", { number: order.sale.number })} />
         )}
         <Conflicts order={order} />
+        {refund && <Refund key={refund.version} question={refund} onDone={() => sheet.refetch()} />}
         <OrderFacts order={order} />
         <OtherShipments sheet={sheet.data} number={row.number} />
       </DetailTop>
