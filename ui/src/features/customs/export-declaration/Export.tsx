@@ -16,6 +16,7 @@ import type { Body } from "../../../shared/payload";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { revealUnpicked } from "../../../shared/SearchSelect";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { AssumedGoodsInputs, statedGoods, type TypedQuantities } from "../cases/AssumedGoods";
 import { translateCitation } from "../cases/names";
 import { BoxFields, CostFields, type FieldsProps, FilingFields, isAboutGoods } from "./Boxes";
 import { Checks } from "./Checks";
@@ -55,6 +56,13 @@ function RegimeChoice({ draft, typed, set }: FieldsProps) {
   );
 }
 
+function PartQuantities({ draft: { assumed }, typed, set }: FieldsProps) {
+  if (!assumed) return null;
+  const change = (texts: TypedQuantities) =>
+    set({ quantityTexts: texts, quantities: statedGoods(assumed, texts) ?? typed.quantities });
+  return <AssumedGoodsInputs assumed={assumed} typed={typed.quantityTexts ?? {}} onChange={change} />;
+}
+
 function Inputs(props: FieldsProps) {
   const { t } = useLocale();
   const { draft, typed, problems, set } = props;
@@ -63,6 +71,7 @@ function Inputs(props: FieldsProps) {
   return (
     <>
       <RegimeChoice {...props} />
+      <PartQuantities {...props} />
       {draft.amends && <Hint data-testid="amends">{t("declaration.amends", { number: draft.form.number })}</Hint>}
       {[...draft.problems, ...draft.warnings]
         .filter((problem) => !hasField(problem))
@@ -133,8 +142,10 @@ function Editor({ shipment, saved }: { shipment: string; saved?: { id: string; v
   }
   if (!draft) return <QueryStatus query={query} />;
   const focusError = () => page.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+  const hasQuantities = statedGoods(draft.assumed ?? [], typed.quantityTexts ?? {}) !== null;
   const start = async () => {
     if (revealUnpicked()) return;
+    if (!hasQuantities) return focusError();
     setTried(true);
     await kept.save();
     const request = { call: "declaration-review", shipment, input: toInput(typed) } as const;
@@ -153,7 +164,7 @@ function Editor({ shipment, saved }: { shipment: string; saved?: { id: string; v
             {t("forms.review")}
           </Button>
         </WhenUnlocked>
-        <FormFiles subject={shipment} input={() => toInput(typed)} />
+        {hasQuantities && <FormFiles subject={shipment} input={() => toInput(typed)} />}
         {!draft.amends && <GeneralFormButton draft={draft} shipment={shipment} />}
         <Soft role="status" data-testid="open-points">
           {draft.problems.length > 0 && t("declaration.open", { count: draft.problems.length })}

@@ -93,6 +93,20 @@ describe("the export declaration", () => {
     expect(screen.getByTestId("field-boxes.transport")).toHaveProperty("value", "6 Post");
   });
 
+  it("asks for the quantities of an unpacked shipment", async () => {
+    const goods = (value: number) => [{ product: product(0), quantity: { value, scale: 0, unit: "H87" as const } }];
+    const transport = open([], { assumed: goods(900) });
+    fireEvent.change(await screen.findByDisplayValue("900"), { target: { value: "400" } });
+    fireEvent.click(screen.getByTestId("review"));
+    await waitFor(() => expect(requestsOf(transport, "declaration-review")).toHaveLength(1));
+    expect(requestsOf(transport, "declaration-review")[0]?.input).toEqual({
+      boxes: {},
+      goods: {},
+      costs: {},
+      quantities: goods(400),
+    });
+  });
+
   it("continues the shipment's draft", async () => {
     const form = { about: SHIPMENT, values: { boxes: { "exit-office": "北仑海关" } } };
     open([{ id: "d1", kind: "customs.export", form, changed: "2026-11-20T03:01:00.000Z" }]);

@@ -1,7 +1,8 @@
 // What the user has typed into an export declaration, and its conversion to the core's input.
 
-import type { DeclarationInput, Regime, UserError } from "../../../api/generated";
+import type { AssumedGoods, DeclarationInput, Regime, UserError } from "../../../api/generated";
 import type { GridRow } from "../../../shared/grid/Grid";
+import type { TypedQuantities } from "../cases/AssumedGoods";
 import { formatDecimalInput, parseDecimalInput } from "../cases/amounts";
 
 /** Only what was typed; all else comes from the core, so that an old draft never hides a newer record. */
@@ -11,6 +12,9 @@ export type Typed = {
   /** Cells by product. */
   goods: Record<string, GridRow>;
   costs: GridRow;
+  quantityTexts?: TypedQuantities;
+  /** What those texts last meant. */
+  quantities?: AssumedGoods[];
   authority?: string;
   reason?: string;
 };
@@ -38,7 +42,7 @@ export function convert(texts: GridRow, isNumber: (name: string) => boolean): Re
   return Object.fromEntries(entries);
 }
 
-export function toInput({ boxes, goods, costs, ...rest }: Typed): DeclarationInput {
+export function toInput({ boxes, goods, costs, quantityTexts: _, ...rest }: Typed): DeclarationInput {
   return {
     ...rest,
     boxes: convert(boxes, isDecimal),

@@ -22,10 +22,10 @@ interface LotInputsProps {
   set(lots: LotRow[]): void;
 }
 
-function isEditable({ known: { source, expected } }: LotRow, column: Column): boolean {
+function isEditable({ known: { source, expected, lot } }: LotRow, column: Column): boolean {
   const isOurs = source === "typed" || (source === "untracked" && !expected);
   if (column === "number") return isOurs;
-  return column !== "expires" || isOurs || source === "advised";
+  return column !== "expires" || isOurs || lot !== null;
 }
 
 function LotInputRow({ detail, lots, problemOf, set, row, at }: LotInputsProps & { row: LotRow; at: number }) {

@@ -1,12 +1,15 @@
 // The table of an order's lines: quantities ordered, in transit, received, rejected and returned, with prices.
 
 import type { Detail, OrderView, Prices, Quantity } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Subline } from "../../../components/Blocks";
 import { subtractQuantity } from "../../../shared/form/numbers";
 import { useLocale } from "../../../shared/format";
 import { totalPrice } from "../../../shared/PrivateFields";
 import { SubjectLink } from "../../../shared/RecordBody";
 import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
 import { shownPrice } from "../../../shared/sales/terms";
+import { useSession } from "../../../shared/session";
 import { useReturns } from "../billing/OrderBilling";
 import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 
@@ -64,14 +67,33 @@ function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = [])
   );
 }
 
+/** Names the products of an order; in a purchase from a member, with our article numbers. */
+function useProductName(detail: Detail, view: OrderView) {
+  const { t, f } = useLocale();
+  const { party } = useSession();
+  const enabled = "party" in view.seller && "party" in view.buyer && view.buyer.party === party;
+  const sheet = useCall({ call: "order-sheet", order: view.subject }, { enabled });
+  const ours = new Map(sheet.data?.lines.map((line) => [line.product, line.our_number]));
+  return (id: string) => {
+    const number = ours.get(id);
+    return (
+      <>
+        <SubjectLink id={id} names={detail.names} />
+        {number && <Subline>{f.pair(t("sales.articles.ours"), number)}</Subline>}
+      </>
+    );
+  };
+}
+
 export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }) {
   const prices = pricesOf(detail, view);
   const lines = view.lines.map(({ product, ordered }) => ({ product, quantity: ordered }));
   const calculation = useCalculation(termsOf(detail, view), lines, prices);
+  const nameOf = useProductName(detail, view);
   if (!calculation) return <ProductTable {...{ detail, view, prices }} />;
   return (
     <>
-      <CalculationTable calculation={calculation} nameOf={(id) => <SubjectLink id={id} names={detail.names} />} />
+      <CalculationTable calculation={calculation} nameOf={nameOf} />
       {view.shipments.length > 0 && <ProductTable detail={detail} view={view} />}
     </>
   );
@@ -79,6 +101,7 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
 
 function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderView; prices?: Prices }) {
   const { t, f } = useLocale();
+  const nameOf = useProductName(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
   const columns = quantityColumns(detail, view, useReturns(view)?.quantities);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
@@ -114,9 +137,7 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
         <tbody>
           {view.lines.map((line, index) => (
             <tr key={line.product}>
-              <th scope="row">
-                <SubjectLink id={line.product} names={detail.names} />
-              </th>
+              <th scope="row">{nameOf(line.product)}</th>
               {columns.map(({ name, quantity: quantityOf }) => {
                 const amount = quantityOf(line, index);
                 return <td key={name}>{amount?.value ? f.quantity(amount) : "–"}</td>;

@@ -1,4 +1,4 @@
-// Tests the page of a purchase from a supplier without a key.
+// Tests the page of a purchase.
 
 import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
@@ -156,4 +156,12 @@ it("proposes a truck for a domestic purchase", () => {
   detail.names = { ...detail.names, [`partner:${ME}:S`]: { ...detail.row, country: "CN" } };
   const plan = FORMS.find(({ kind }) => kind === "logistics.shipment-planned");
   expect(plan?.start?.({ detail, me: ME, country: "CN" } as never).legs).toMatchObject([{}, { mode: "truck" }]);
+});
+
+it("shows our article number beside a member's", async () => {
+  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail({ buyer: { party: ME } }),
+    "order-sheet": () => ({ lines: [{ product: M.TOWEL, our_number: "HK-100" }] }),
+  } as never);
+  expect(await screen.findByText("Our article number: HK-100")).toBeTruthy();
 });
