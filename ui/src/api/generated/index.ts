@@ -11461,6 +11461,11 @@ answers?: { [key in string]: string },
  */
 ask_columns?: boolean, 
 /**
+ * Rows wait for answers about later stock counts and younger lots, and take no expired lot unless they name it.
+ * Otherwise they are imported with a warning.
+ */
+ask_stock?: boolean, 
+/**
  * Import hidden rows too.
  */
 hidden_rows?: boolean, 
