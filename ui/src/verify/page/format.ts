@@ -2,7 +2,7 @@
 
 import { findTradePlace } from "../../shared/places";
 import type { SubjectLabel } from "./evidence-index";
-import type { Translator } from "./i18n";
+import { LANGUAGES, type Translator } from "./i18n";
 import type { LocalText, Material, Moment, Place, Quantity } from "./values";
 
 /** Joins the non-empty parts into one line. */
@@ -37,18 +37,27 @@ export function materialText(i18n: Translator, { name, hs, origin }: Material): 
   return joinParts(localText(i18n, name) ?? unnamed, from);
 }
 
+/** Whether a name is just that of the country, in any of the page's languages. */
+function isCountryName(name: string, code: string): boolean {
+  const names = Object.keys(LANGUAGES).map((tag) => new Intl.DisplayNames(tag, { type: "region" }).of(code));
+  return [code, ...names].some((known) => known?.toLowerCase() === name.trim().toLowerCase());
+}
+
 /** Translates a known town. Any other name is shown as written, followed by its town if known. */
 export function placeText(i18n: Translator, place: Place | null): string | null {
   if (place === null) return null;
   const names = findTradePlace(place.locode ?? undefined)?.name;
   const town = names?.[i18n.language];
   const isTown = names !== undefined && [...Object.values(names), place.locode].includes(place.name);
+  const country = place.country === null ? null : countryName(i18n, place.country);
+  const comma = i18n.translate("comma");
+  const written = isTown ? town : place.name;
   const parts = [
-    isTown ? town : place.name,
+    place.country !== null && isCountryName(place.name, place.country) ? null : written,
     isTown || place.name.includes(town ?? "") ? null : town,
-    place.country === null ? null : countryName(i18n, place.country),
+    written?.endsWith(`${comma}${country}`) ? null : country,
   ];
-  return parts.filter(Boolean).join(i18n.translate("comma"));
+  return [...new Set(parts.filter(Boolean))].join(comma);
 }
 
 function formatLocal(i18n: Translator, { time, offset }: Moment, style: Intl.DateTimeFormatOptions): string {

@@ -113,9 +113,10 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
   const { translator, goods } = view;
   const [locode, at] = [textAt(goods.lot, "locode"), asMoment(valueAt(goods.lot, "at"))];
   const [origin, country] = [textAt(goods.lot, "origin"), locode?.slice(0, 2) ?? null];
+  const town = locode && placeName(view, locode);
+  const countryName = translator.country(country) ?? "";
   const place =
-    locode &&
-    translator.text("town-in-country", { town: placeName(view, locode), country: translator.country(country) ?? "" });
+    !town || town === countryName ? town : translator.text("town-in-country", { town, country: countryName });
   const names = [...new Set(listAt(goods.lot, "materials").map((one) => materialName(view, one)))];
   const first = names.slice(0, FIRST_MATERIALS).join(translator.text("list-comma"));
   const description = translator.local(asLocalText(valueAt(goods.product, "description")));

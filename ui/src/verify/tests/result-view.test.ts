@@ -132,6 +132,9 @@ test("shows none of a refused file's contents", () => {
 
 test("formats places, times and quantities exactly and localised", () => {
   const [en, de] = [new Translator("en"), new Translator("de")];
+  for (const name of ["China", "中国", "CN"])
+    expect(placeText(en, { name, locode: null, country: "CN" })).toBe("China");
+  expect(placeText(en, { name: "Yiwu, China", locode: null, country: "CN" })).toBe("Yiwu, China");
   expect(placeText(en, { name: "三号仓库", locode: "CNNBO", country: "CN" })).toBe("三号仓库, Ningbo, China");
   expect(placeText(de, { name: "Hof 3", locode: null, country: null })).toBe("Hof 3");
   expect(momentText(de, { time: "2026-10-01T00:00:00.000Z", offset: -210 })).toBe("30.09.2026, 20:30 UTC−3:30");
