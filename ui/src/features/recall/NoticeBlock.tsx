@@ -1,15 +1,16 @@
 // Says that a supplier's notice blocks its goods, and lets someone release them.
 
 import type { RecallPage } from "../../api/generated";
-import { useCallMutation } from "../../api/hooks";
+import { useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { ReleaseButton } from "./ReleaseButton";
 
 export function NoticeBlock({ page: { summary, holdings } }: { page: RecallPage }) {
-  const { t } = useLocale();
-  const { mutate, error, isPending } = useCallMutation<"recall-release">();
+  const { t, f } = useLocale();
+  const { mutate, error, isPending } = useRefreshingMutation<"recall-release">();
   const isReleased = summary.supplier?.released === true;
   const toggle = () => mutate({ call: "recall-release", notice: summary.id, released: !isReleased });
   return (
@@ -19,9 +20,19 @@ export function NoticeBlock({ page: { summary, holdings } }: { page: RecallPage 
       {holdings.lots.every((lot) => lot.own) && (
         <WhenUnlocked>
           <ButtonRow>
-            <SecondaryButton onClick={toggle} loading={isPending} data-testid="recall-release">
-              {t(isReleased ? "recall.notice-block" : "recall.notice-release")}
-            </SecondaryButton>
+            {isReleased ? (
+              <SecondaryButton onClick={toggle} loading={isPending}>
+                {t("recall.notice-block")}
+              </SecondaryButton>
+            ) : (
+              <ReleaseButton
+                id="recall-release"
+                label={t("recall.notice-release")}
+                question={t("recall.notice-release-question", { name: f.local(summary.supplier?.name) })}
+                loading={isPending}
+                onRelease={toggle}
+              />
+            )}
           </ButtonRow>
         </WhenUnlocked>
       )}

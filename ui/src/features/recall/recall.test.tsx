@@ -3,7 +3,7 @@
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms } from "../../api/generated";
+import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms, SignResult } from "../../api/generated";
 import { subjectUrl } from "../../shared/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
@@ -192,4 +192,17 @@ it("reviews the inclusion of a lot in a recall that has begun", async () => {
   await userEvent.click(await screen.findByTestId("recall-include"));
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-extend")).toMatchObject([{ id: "1", subjects: [LOT] }]);
+});
+
+it("asks before it releases the goods of a supplier's notice", async () => {
+  const supplier = { name: { en: "Ningbo Lamps" }, status: "open" };
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "received", terms, supplier };
+  const ours = { ...holdings, lots: holdings.lots.map((lot) => ({ ...lot, own: true })) };
+  const page = { summary, scope: { subjects: [LOT] }, holdings: ours, closing: null } as RecallPage;
+  const more = { "recall-case": () => page, "recall-release": () => ({}) as SignResult };
+  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  await userEvent.click(await screen.findByTestId("recall-release"));
+  expect(requestsOf(transport, "recall-release")).toEqual([]);
+  await userEvent.click(await screen.findByTestId("recall-release-confirm"));
+  expect(requestsOf(transport, "recall-release")).toMatchObject([{ notice: "1", released: true }]);
 });
