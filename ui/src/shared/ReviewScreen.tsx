@@ -30,8 +30,8 @@ import { useSession } from "./session";
 import {
   awaitedShipments,
   containerWarnings,
-  expiryWarnings,
   isRecallWarning,
+  lotWarnings,
   recallWarnings,
   SIGN_KEY_QUIET_MS,
   sanctionsWarnings,
@@ -244,10 +244,13 @@ function ReviewedRecords({ review, names: known, previous, summary }: ReviewProp
   );
 }
 
-function ExpiryWarnings({ review }: { review: Review }) {
+function LotWarnings({ review }: { review: Review }) {
   const { t, f } = useLocale();
-  return expiryWarnings(review).map(({ code, values }, n) => {
-    const title = t(code.replace("consequence.", "consequences."), { lot: values.lot, date: f.date(values.date) });
+  return lotWarnings(review).map(({ code, values }, n) => {
+    const title = t(code.replace("consequence.", "consequences."), {
+      lot: values.lot,
+      date: values.date && f.date(values.date),
+    });
     return <Banner key={n} tone="late" title={title} id="review-expired" />;
   });
 }
@@ -317,7 +320,7 @@ export function ReviewScreen(props: ReviewProps) {
       {containerWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.container-elsewhere", f.values(effect))} />
       ))}
-      <ExpiryWarnings review={review} />
+      <LotWarnings review={review} />
       <UnknownLotWarnings review={review} />
       {props.warning}
       <ReviewedRecords {...props} />

@@ -47,10 +47,10 @@ export function containerWarnings(review: Review) {
   return effects.filter(({ code }) => code === "consequence.container-elsewhere");
 }
 
-/** What a review says of expired lots that it takes or leaves out. */
-export function expiryWarnings(review: Review) {
+/** What a review says of expired or possibly recalled lots that it takes or leaves out. */
+export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
-  return effects.filter(({ code }) => code.startsWith("consequence.stock-expired"));
+  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected)/.test(code));
 }
 
 /** What a review says of goods that it takes although they have left with their lot unknown. */
@@ -66,7 +66,7 @@ export function hasWarnings(review: Review): boolean {
   if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0) return true;
-  if (expiryWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
+  if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");

@@ -15,7 +15,7 @@ import { Chip } from "../../components/Chip";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
 import { PossibleHolders } from "./PossibleHolders";
-import { type IncludeLots, isUncertainLot, UncertainLots } from "./UncertainLots";
+import { isUncertainLot, UncertainLots, type UncertainLotsProps } from "./UncertainLots";
 import "./recall.css";
 
 /** Rows of a list on the screen; the spreadsheet has all. */
@@ -137,15 +137,11 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
   );
 }
 
-export function Holders({
-  holdings,
-  actions,
-  onInclude,
-}: { holdings: RecallHoldings; onInclude?: IncludeLots } & Pick<HolderProps, "actions">) {
+export function Holders({ holdings, actions, onInclude, recall }: UncertainLotsProps & Pick<HolderProps, "actions">) {
   const { t } = useLocale();
   const { own, customers, gaps, lots } = holdings;
-  const uncertain = <UncertainLots gaps={gaps} onInclude={onInclude} />;
-  if (lots.length === 0 && gaps.some(isUncertainLot)) return uncertain;
+  const uncertain = <UncertainLots holdings={holdings} recall={recall} onInclude={onInclude} />;
+  if (lots.length === 0 && (gaps.some(isUncertainLot) || holdings.excluded)) return uncertain;
   if (lots.length === 0 && !holdings.possible_holders)
     return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
   const figures = ["recall.affected", "recall.recovered"];

@@ -130,7 +130,12 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions,
         {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
       </div>
       <Section title={t("recall.holders")}>
-        <Holders holdings={holdings} actions={actions && withFile} onInclude={onInclude} />
+        <Holders
+          holdings={holdings}
+          actions={actions && withFile}
+          recall={onInclude && summary.id}
+          onInclude={onInclude}
+        />
       </Section>
       <AffectedLots holdings={holdings} />
       <Section title={t("recall.why")}>

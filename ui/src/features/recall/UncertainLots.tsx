@@ -1,21 +1,47 @@
 // Asks whether a recall is to include the lots that may hold its goods.
 
 import { Stack } from "@mantine/core";
-import type { ImpactGap } from "../../api/generated";
-import { ButtonRow, Link, SecondaryButton, Warning } from "../../components/Blocks";
+import type { ImpactGap, RecallHoldings } from "../../api/generated";
+import { useRefreshingMutation } from "../../api/hooks";
+import { ButtonRow, Hint, Link, SecondaryButton, Warning } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { ReleaseButton } from "./ReleaseButton";
 
 export type IncludeLots = (lots: string[]) => void;
 
 export const isUncertainLot = ({ code }: ImpactGap) => code === "possibly-same-lot" || code === "not-marked";
 
-export function UncertainLots({ gaps, onInclude }: { gaps: ImpactGap[]; onInclude?: IncludeLots }) {
+export interface UncertainLotsProps {
+  holdings: RecallHoldings;
+  /** The id of the recall or notice, if it takes answers. */
+  recall?: string;
+  onInclude?: IncludeLots;
+}
+
+export function UncertainLots({ holdings: { gaps, excluded = [] }, recall, onInclude }: UncertainLotsProps) {
   const { t } = useLocale();
+  const { mutate, error, isPending } = useRefreshingMutation<"recall-exclude">();
   const lots = gaps.filter(isUncertainLot);
-  if (lots.length === 0) return null;
+  if (lots.length === 0 && excluded.length === 0) return null;
+  const suspected = lots.filter(({ code }) => code === "possibly-same-lot").map((gap) => gap.subject);
+  const excludeButton = (subjects: string[], label: string) =>
+    recall && (
+      <WhenUnlocked>
+        <ReleaseButton
+          id="recall-exclude"
+          label={label}
+          question={t("recall.exclude-question")}
+          loading={isPending}
+          onRelease={() => mutate({ call: "recall-exclude", id: recall, lots: subjects, excluded: true })}
+        />
+      </WhenUnlocked>
+    );
   return (
     <Stack gap="sm" mb="md">
+      <ErrorBanner error={error} />
       {lots.map(({ code, subject, number }) => (
         <div key={subject} data-testid="recall-uncertain">
           <Warning>
@@ -26,6 +52,7 @@ export function UncertainLots({ gaps, onInclude }: { gaps: ImpactGap[]; onInclud
               <SecondaryButton onClick={() => onInclude([subject])} data-testid="recall-include">
                 {t("recall.include", { number })}
               </SecondaryButton>
+              {code === "possibly-same-lot" && excludeButton([subject], t("recall.exclude"))}
             </ButtonRow>
           )}
         </div>
@@ -35,8 +62,25 @@ export function UncertainLots({ gaps, onInclude }: { gaps: ImpactGap[]; onInclud
           <SecondaryButton onClick={() => onInclude(lots.map((gap) => gap.subject))}>
             {t("recall.include-all")}
           </SecondaryButton>
+          {suspected.length > 1 && excludeButton(suspected, t("recall.exclude-all"))}
         </ButtonRow>
       )}
+      {excluded.map(({ subject, number }) => (
+        <div key={subject}>
+          <Hint>
+            {t("recall.excluded", { number })} <Link href={subjectUrl(subject)}>{t("recall.open-lot")}</Link>
+          </Hint>
+          {recall && (
+            <WhenUnlocked>
+              <SecondaryButton
+                onClick={() => mutate({ call: "recall-exclude", id: recall, lots: [subject], excluded: false })}
+              >
+                {t("recall.notice-block")}
+              </SecondaryButton>
+            </WhenUnlocked>
+          )}
+        </div>
+      ))}
     </Stack>
   );
 }

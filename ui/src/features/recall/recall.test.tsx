@@ -206,3 +206,20 @@ it("asks before it releases the goods of a supplier's notice", async () => {
   await userEvent.click(await screen.findByTestId("recall-release-confirm"));
   expect(requestsOf(transport, "recall-release")).toMatchObject([{ notice: "1", released: true }]);
 });
+
+it("answers that a lot is not the same, and takes such an answer back", async () => {
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
+  const gap = { code: "possibly-same-lot", subject: LOT, number: "j-14" };
+  const other = lotRow(1).subject;
+  const asking = { ...holdings, gaps: [gap], excluded: [{ ...gap, subject: other }] };
+  const page = { summary, scope: { subjects: [LOT] }, holdings: asking, closing: null } as RecallPage;
+  const more = { "recall-case": () => page, "recall-exclude": () => ({}) as SignResult };
+  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  await userEvent.click(await screen.findByTestId("recall-exclude"));
+  await userEvent.click(await screen.findByTestId("recall-exclude-confirm"));
+  await userEvent.click(await screen.findByRole("button", { name: "Block again" }));
+  expect(requestsOf(transport, "recall-exclude")).toMatchObject([
+    { id: "1", lots: [LOT], excluded: true },
+    { id: "1", lots: [other], excluded: false },
+  ]);
+});
