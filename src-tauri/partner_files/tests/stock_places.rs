@@ -389,6 +389,7 @@ fn home_names_rejected_and_missing_goods_that_a_key_for_logistics_has_packed() {
     let network = TestNetwork::under(1, RuleSet::Four);
     let seller = network.join("Ningbo Lamps", "CN", "exporter");
     let typed = Bought::typed_by(network.join("Main Import", "DE", "buyer"));
+    make(&typed.buyer, "YC", &typed.buyer.subject("product", "LAMP"), 50);
     let from_member = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
     for (bought, packed, excess, balance) in [
         (typed, 75, "5 pcs", [80, 5, 0]),
@@ -414,7 +415,32 @@ fn home_names_rejected_and_missing_goods_that_a_key_for_logistics_has_packed() {
         assert_eq!(entry["names"]["excess"]["en"], excess);
         assert_eq!(bought.recall(["on_hand", "with_customers"]), [0, packed]);
         assert_eq!(bought.recall(["total", "blocked", "not_received"]), balance);
+        let unknown = bought.buyer.call(json!({ "call": "unknown-lots" }));
+        assert_eq!(unknown["rows"][0]["quantity"], pieces(packed - 70));
+        if bought.received_in.is_null() {
+            name_the_lot_of_the_excess(&bought, packed - 70);
+        }
     }
+}
+
+/// The warehouse has taken what lot YB lacked from lot YC.
+fn name_the_lot_of_the_excess(bought: &Bought, excess: i64) {
+    let buyer = &bought.buyer;
+    let list = json!({ "call": "unknown-lots" });
+    let row = buyer.call(list.clone())["rows"][0].take();
+    let recall = json!({ "call": "recall-impact", "scope": { "subjects": [buyer.subject("lot", "YC")] } });
+    let before = buyer.call(recall.clone());
+    assert_eq!(before["possible_holders"][0]["totals"][0]["quantity"], pieces(excess));
+
+    let reply = buyer.call(
+        json!({ "call": "unknown-lots-settle", "subjects": [row["subject"]], "answer": "named",
+        "lots": [{ "product": row["product"], "lot": "YC" }] }),
+    );
+    assert_eq!(reply, json!({ "settled": 1, "problems": [] }));
+    buyer.wait_until_sent();
+    assert_eq!(buyer.call(list)["rows"], json!([]));
+    assert_eq!(bought.recall(["with_customers", "blocked"]), [70, 10]);
+    assert_eq!(buyer.call(recall)["balances"][0]["with_customers"], pieces(excess));
 }
 
 #[test]

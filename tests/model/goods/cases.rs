@@ -98,6 +98,10 @@ fn a_recall_lists_the_parcels_of_two_desks_that_picked_one_lot() {
     recall_after(
         Office::of_two(),
         Channel::Typed,
-        &[Step::TwoDesks { product: 0, pieces: 5 }],
+        &[Step::TwoDesks {
+            product: 0,
+            pieces: 5,
+            named: None,
+        }],
     );
 }

@@ -113,7 +113,10 @@ impl Clerk {
             }
             Step::ParcelBack(parcel) => self.take_parcel_back(parcel, book),
             Step::SentAhead { .. } => self.import_order(book.parcels.len() - 1, true, book),
-            Step::TwoDesks { .. } => self.ship_at_two_desks(book),
+            Step::TwoDesks { named, .. } => {
+                self.ship_at_two_desks(book)?;
+                named.map_or(Ok(()), |lot| self.name_lot(book.parcels.len() - 1, lot, book))
+            }
             Step::NameLot { parcel, lot } => self.name_lot(parcel, lot, book),
             Step::Count { lot, day, found } => self.count(lot, day, found, book),
             Step::Renumber(lot) => self.renumber(lot, book),

@@ -231,7 +231,12 @@ impl Draw<'_> {
             .up_to((stock - book.shipped_with_lot_unknown(product)).min(12))?;
         Some(match self.dice.below(4)? {
             0 => Step::SentAhead { product, pieces },
-            1 if self.setting.has_two_desks && shelf.len() > 1 => Step::TwoDesks { product, pieces },
+            1 if self.setting.has_two_desks && shelf.len() > 1 => Step::TwoDesks {
+                product,
+                pieces,
+                // The ledger may take such a packing, which until its lot is named counts against the rejected goods.
+                named: (pieces.min(shelf[0].pieces) <= not_accepted(book, shelf[0].lot)).then_some(shelf[1].lot),
+            },
             _ => Step::ShipParcel { product, pieces },
         })
     }
@@ -280,6 +285,16 @@ impl Draw<'_> {
         let is_ready = has_delivered && !book.has_supplier_joined && !has_late_file(book, Channel::Joining);
         is_ready.then_some(Step::SupplierJoins)
     }
+}
+
+/// What the receipts of a lot have found missing or have rejected.
+fn not_accepted(book: &Book, lot: usize) -> i64 {
+    let received = || (0..book.deliveries.len()).filter(|at| book.is_received(*at));
+    let loads = received().flat_map(|at| &book.deliveries[at].loads);
+    let sent: i64 = loads.filter(|load| load.lot == lot).map(|load| load.pieces).sum();
+    let moves = received().flat_map(|at| book.receipt_of(at));
+    let accepted = moves.filter(|entry| entry.lot == lot && entry.to == Place::OnHand);
+    sent - accepted.map(|entry| entry.pieces).sum::<i64>()
 }
 
 /// Whether all that was accepted of a delivery is certain to be there.

@@ -72,23 +72,29 @@ impl Clerk {
         self.go_to_main_desk()?;
         self.import_order(first, false, book)?;
         self.import_order(second, false, book)?;
-        self.office.hand_over(|_| Ok(()))?;
+        let preview = json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?] });
+        self.office.hand_over(|office| {
+            same(
+                "offered at the second desk",
+                &office.call(preview.clone())?["shipped"],
+                &preview["orders"],
+            )
+        })?;
         self.ship_parcel(second)?;
         self.office.change_desk_apart();
         self.ship_parcel(first)?;
-        let again = json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?] });
         self.office.hand_over(|office| {
             office.wait_until_sent();
             same(
                 "offered again at the second desk",
-                &office.call(again.clone())?["shipped"],
+                &office.call(preview.clone())?["shipped"],
                 &json!([]),
             )
         })?;
         self.office.hand_over(|office| {
             same(
                 "offered again at the main desk",
-                &office.call(again.clone())?["shipped"],
+                &office.call(preview.clone())?["shipped"],
                 &json!([]),
             )
         })

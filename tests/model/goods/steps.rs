@@ -49,6 +49,8 @@ pub enum Step {
     TwoDesks {
         product: usize,
         pieces: i64,
+        /// The lot that the second desk really took, if it says so at once.
+        named: Option<usize>,
     },
     NameLot {
         parcel: usize,
@@ -125,9 +127,12 @@ impl Book {
                 }
             }
             Step::SentAhead { product, pieces } => self.add_parcel(product, pieces),
-            Step::TwoDesks { product, pieces } => {
+            Step::TwoDesks { product, pieces, named } => {
                 self.ship_parcel(product, self.shelf(product)[0].pieces);
                 self.add_parcel(product, pieces);
+                if let Some(lot) = named {
+                    self.fill_parcel(self.parcels.len() - 1, lot, pieces);
+                }
             }
             Step::NameLot { parcel, lot } => self.fill_parcel(parcel, lot, self.parcels[parcel].pieces),
             Step::Count { lot, day, found } => self.count(lot, day, found),

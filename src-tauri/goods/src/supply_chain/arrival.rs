@@ -4,7 +4,7 @@
 use super::booking::booking_day;
 use super::counts::Stock;
 use super::receipts::{Finding, Receipts};
-use super::{home, rejected};
+use super::{overdrawn, rejected};
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
@@ -159,7 +159,7 @@ impl<'a> Delivery<'a> {
         }
         let is_reduced = finding.is_some_and(|finding| finding.missing > 0 || finding.rejected > 0);
         if is_reduced && matches!(place, StockPlace::OnHand) {
-            derivation.or_mark(home::derive_overdrawn(derivation, &stock, self.shipment, unit))?;
+            derivation.or_mark(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
         }
         Ok(Some(Entered { day, place, is_reduced }))
     }

@@ -1,15 +1,13 @@
-//! Home page entries for goods that we made, carried or bought: recalls, overdrawn stocks and expiring certificates.
+//! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
-use super::corrections::quantity_text;
-use super::counts::Stock;
 use super::lot_records::LotRecords;
 use super::stock::product_of;
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result};
+use base::error::Result;
 use ledger::{Subject, Time};
 use node::RowQuery;
 use systems::State;
-use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::state::LotState;
 use systems::supply_chain::view::RecallView;
@@ -125,32 +123,6 @@ pub(super) fn derive_lot(
         if let Some(entry) = lot_recall(workspace, subject, product)? {
             derivation.add_news(HomeColumn::Watch, entry);
         }
-    }
-    Ok(())
-}
-
-/// Names a stock whose missing or rejected goods were taken by a computer that did not know the goods receipt.
-pub(super) fn derive_overdrawn(
-    derivation: &Derivation<'_>,
-    stock: &Stock,
-    shipment: &Subject,
-    unit: Unit,
-) -> Result<()> {
-    let usable = match stock.total(derivation.workspace) {
-        Err(error) if error.code == ErrorCode::StockNotHeld => return Ok(()),
-        total => total?,
-    };
-    if usable < 0 {
-        let mut entry = home_entry(
-            "stock-overdrawn",
-            None,
-            None,
-            &[("shipment", names::number_of(shipment))],
-        );
-        entry.subject = Some(stock.lot.to_string());
-        let excess = Quantity::from_millionths(usable.saturating_neg(), unit);
-        entry.names.insert("excess".to_owned(), quantity_text(&excess));
-        derivation.add_task(HomeColumn::Now, entry);
     }
     Ok(())
 }

@@ -20,6 +20,7 @@ pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;
 mod movements;
+pub mod overdrawn;
 pub mod picking;
 mod production;
 pub mod recall_cases;

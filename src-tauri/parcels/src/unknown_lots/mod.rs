@@ -4,6 +4,7 @@ pub mod calls;
 pub(crate) mod in_stock;
 mod list;
 mod naming;
+mod overdrawn;
 mod settle;
 mod shelf;
 pub mod types;

@@ -82,7 +82,7 @@ fn journey(pending: &PendingView<'_>, packed: Packed, movements: Vec<Payload>, t
     let shipment = packed.shipment.clone();
     let mut changes = Vec::from_iter([Payload::Packed(packed)].into_iter().chain(movements).map(public));
     // Only the steps of a correction are checked for recalls.
-    let is_correction = taken.is_counted_since || taken.has_returns;
+    let is_correction = taken.is_counted_since || taken.has_returns || taken.replaces_packing;
     if is_correction && !recalled_at(workspace, taken.products.keys(), workspace.clock.now())?.is_empty() {
         changes.insert(0, details::change(workspace, &shipment, &CarriesRecalled(true))?);
         changes.push(details::change(workspace, &shipment, &CarriesRecalled(false))?);
@@ -100,6 +100,15 @@ fn packed_as(pending: &PendingView<'_>, shipment: &Subject, taken: &Taken) -> Re
     let stated: PackedAs = details::read(pending.workspace, shipment)?.unwrap_or_default();
     foreign.extend(stated.0);
     details::change(pending.workspace, shipment, &PackedAs(Vec::from_iter(foreign))).map(Some)
+}
+
+/// The records of a packing that takes the place and time of a void one.
+pub(super) fn replacement(pending: &PendingView<'_>, mut packed: Packed, taken: &Taken) -> Result<Vec<Change>> {
+    packed.at.time = packed_at(pending, taken, 0)?.time;
+    let articles = packed_as(pending, &packed.shipment, taken)?;
+    let mut changes = journey(pending, packed, Vec::new(), taken)?;
+    changes.extend(articles);
+    Ok(changes)
 }
 
 fn repack(

@@ -1,6 +1,7 @@
 //! Signs what a person says of goods whose lot is unknown. A shipment or order that fails leaves the others alone.
 
 use super::naming::{self, Naming};
+use super::overdrawn;
 use super::shelf::Shelf;
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLotsSettled};
 use crate::after_sale::earlier_returns::{self, Restocking};
@@ -13,6 +14,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use trade::consumers::elsewhere::{self, Booked};
 use trade::consumers::types::ConsumerOrder;
+use trade::dispatches::overdrawn::Overdraft;
 use trade::dispatches::unknown::{self, UnknownGoods};
 use trade::{consumers, dispatches};
 use workspace::open_ledger::Workspace;
@@ -120,6 +122,17 @@ fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<
     Ok(settled)
 }
 
+/// One at a time, since an older packing fits its stock only once the newer ones have left that.
+fn replace_packings(run: &mut Run<'_>, shelf: &mut Shelf, overdrafts: &[Overdraft]) -> Result<usize> {
+    let mut replaced = BTreeSet::new();
+    let mut settled = 0;
+    for overdraft in overdrafts.iter().filter(|one| replaced.insert(one.record)) {
+        let signed = overdrawn::replace(run.workspace, shelf, overdraft, overdrafts);
+        settled += submit(run, vec![(&overdraft.packed.shipment, signed)])?;
+    }
+    Ok(settled)
+}
+
 /// An empty shipment could not depart, whatever the carrier reported.
 fn follow_tracking(run: &mut Run<'_>, entries: &[Entry]) -> Result<()> {
     let pending = PendingView::new(run.workspace);
@@ -221,7 +234,10 @@ pub(super) fn settle(
     let pending = PendingView::new(workspace);
     let mut entries = Vec::<Entry>::new();
     let mut unread = Vec::new();
-    for subject in BTreeSet::from_iter(subjects) {
+    let mut overdrafts = dispatches::overdrawn::all(workspace)?;
+    overdrafts.retain(|one| answer == UnknownLotAnswer::Named && subjects.contains(&one.packed.shipment));
+    let overdrawing = BTreeSet::from_iter(overdrafts.iter().map(|one| &one.packed.shipment));
+    for subject in &BTreeSet::from_iter(subjects) - &overdrawing {
         match goods_of(&pending, subject, products) {
             Ok(goods) => entries.push((subject.clone(), goods)),
             Err(error) => unread.push((subject, Err(error))),
@@ -236,7 +252,7 @@ pub(super) fn settle(
             shelf.add_product(&pending, product, lots)?;
         }
     }
-    let mut settled = 0;
+    let mut settled = replace_packings(&mut run, &mut shelf, &overdrafts)?;
     for entries in entries.chunks(CHUNK) {
         settled += match answer {
             UnknownLotAnswer::Named => name_lots(&mut run, &mut shelf, entries)?,

@@ -90,6 +90,7 @@ pub(super) struct Taken {
     pub(super) youngest: Option<(Time, Subject)>,
     pub(super) is_counted_since: bool,
     pub(super) has_returns: bool,
+    pub(super) replaces_packing: bool,
     /// The product of each lot.
     pub(super) products: BTreeMap<Subject, Subject>,
 }
@@ -101,6 +102,7 @@ impl Taken {
             youngest: None,
             is_counted_since: false,
             has_returns: false,
+            replaces_packing: false,
             products: BTreeMap::new(),
         }
     }
@@ -227,21 +229,26 @@ impl Shelf {
                     contents.push(picked.clone());
                 }
             }
-            match packages.last_mut().filter(|last| last.contents == contents) {
-                Some(last) => last.count = Some(last.count() + 1),
-                None => packages.push(Package {
-                    mark,
-                    contents,
-                    count: None,
-                    ..range.clone()
-                }),
-            }
+            add_carton(&mut packages, range, mark, contents);
         }
         Ok(packages)
     }
 }
 
-fn add_content(contents: &mut Vec<Content>, new: Content) {
+/// Adds the next carton of a range to its parts.
+pub(super) fn add_carton(parts: &mut Vec<Package>, range: &Package, mark: String, contents: Vec<Content>) {
+    match parts.last_mut().filter(|last| last.contents == contents) {
+        Some(last) => last.count = Some(last.count() + 1),
+        None => parts.push(Package {
+            mark,
+            contents,
+            count: None,
+            ..range.clone()
+        }),
+    }
+}
+
+pub(super) fn add_content(contents: &mut Vec<Content>, new: Content) {
     let is_same = |known: &&mut Content| known.subject == new.subject && known.received_in == new.received_in;
     match contents.iter_mut().find(is_same) {
         Some(known) => known.quantity = plus(&known.quantity, &new.quantity),

@@ -22,7 +22,7 @@ fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit
     ImpactLine {
         goods: goods.clone(),
         stage: match unknown.cause {
-            UnknownLotCause::Rejected => ImpactStage::InTransit,
+            UnknownLotCause::Rejected | UnknownLotCause::Overdrawn => ImpactStage::InTransit,
             UnknownLotCause::Elsewhere | UnknownLotCause::Unexplained => ImpactStage::Delivered,
         },
         shipment: Some(ImpactShipment {
@@ -98,6 +98,9 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
     );
     let mut all = unknown::of_products(workspace, &products)?;
     all.retain(|unknown| unknown.sent > unknown.returned);
+    // The recall of an overdrawn lot lists these customers as holders already.
+    let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
+    all.retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
     let mut by_holder = BTreeMap::<&PartyRef, Vec<ImpactLine>>::new();
     for product in BTreeSet::from_iter(all.iter().map(|unknown| &unknown.product)) {
         let unit = pending

@@ -1,6 +1,7 @@
 //! Goods that have left although the ledger has no packing of them. They count as shipped, with their lot unknown.
 
 pub(crate) mod excess;
+pub mod overdrawn;
 pub mod unknown;
 
 use crate::packing::query::catalogue::plus;

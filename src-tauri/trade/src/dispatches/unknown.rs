@@ -1,5 +1,6 @@
 //! Answers what was shipped with its lot unknown. Stock, recalls and Home all ask here.
 
+use super::overdrawn;
 use crate::consumers::types::{ConsumerOrder, ShopSale};
 use crate::consumers::{self, elsewhere};
 use base::convert::parse_subject;
@@ -36,6 +37,8 @@ pub enum UnknownLotCause {
     Elsewhere,
     /// An earlier version left the line out of the parcel, and did not store why.
     Unexplained,
+    /// The packing names goods that were missing or rejected.
+    Overdrawn,
 }
 
 /// What has left of one product, in one shipment or for one consumer's order. Amounts are in millionths.
@@ -164,6 +167,36 @@ pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
     Ok(by_product.into_values().filter(|goods| goods.sent > 0).collect())
 }
 
+/// What packings have taken beyond the usable stock.
+fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
+    let pending = PendingView::new(workspace);
+    let mut found = BTreeMap::new();
+    for overdraft in overdrawn::all(workspace)? {
+        let shipment = &overdraft.packed.shipment;
+        let state = pending.signed_state(shipment)?;
+        let Some(State::Shipment(state)) = state.as_deref() else {
+            continue;
+        };
+        let key = (shipment.clone(), overdraft.product.clone(), overdraft.unit);
+        let goods = found.entry(key).or_insert_with(|| UnknownGoods {
+            subject: shipment.clone(),
+            orders: Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order").cloned()),
+            holder: state.consignee.clone(),
+            product: overdraft.product.clone(),
+            cause: UnknownLotCause::Overdrawn,
+            at: overdraft.packed.at.time,
+            sent: 0,
+            returned: 0,
+            unit: Some(overdraft.unit),
+            picked: Vec::new(),
+            is_deducted: false,
+        });
+        goods.sent += overdraft.excess;
+        goods.picked.push(overdraft.stock.lot);
+    }
+    Ok(found.into_values().collect())
+}
+
 fn relate(derivation: &Derivation<'_>, role: Role, all: &[UnknownGoods]) {
     for goods in all {
         derivation.relate_ranked(
@@ -207,8 +240,10 @@ pub fn of_products<'a>(
     products: impl IntoIterator<Item = &'a Subject>,
 ) -> Result<Vec<UnknownGoods>> {
     let roles = roles(workspace)?;
+    let overdrafts = of_overdrafts(workspace)?;
     let mut all = Vec::new();
     for product in products {
+        all.extend(overdrafts.iter().filter(|goods| goods.product == *product).cloned());
         for role in &roles {
             for related in role.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
                 all.push(serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?);
@@ -220,7 +255,7 @@ pub fn of_products<'a>(
 
 /// The products that have such goods.
 pub fn products(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-    let mut all = BTreeSet::new();
+    let mut all = BTreeSet::from_iter(overdrawn::all(workspace)?.into_iter().map(|one| one.product));
     for role in roles(workspace)? {
         for (product, _) in role.targets(workspace, "product:")? {
             all.insert(parse_subject(&product)?);
@@ -229,9 +264,10 @@ pub fn products(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     Ok(all)
 }
 
-/// Asks for the lots of the shipments whose packing was rejected.
+/// Asks for the lots of the shipments whose packing was rejected, or has overdrawn a stock.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let count = DISPATCHED.page(workspace, ALL, 0, 1)?.total;
+    let overdrawing = BTreeSet::from_iter(overdrawn::all(workspace)?.into_iter().map(|one| one.packed.shipment));
+    let count = u64::from(DISPATCHED.page(workspace, ALL, 0, 1)?.total) + overdrawing.len() as u64;
     if count > 0 {
         home.now
             .push(home_entry("lot-unknown", None, None, &[("count", count.to_string())]));

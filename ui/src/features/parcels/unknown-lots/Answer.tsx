@@ -74,7 +74,7 @@ export function Answer(props: { rows: UnknownLotRow[]; products: UnknownLotProdu
           </Button>
           {rows.some((row) => row.cause === "elsewhere" && row.is_in_stock) && offer("deducted")}
           {rows.some((row) => row.is_deducted) && offer("not-deducted")}
-          {offer("stayed", () => setAsking(true))}
+          {rows.every((row) => row.cause !== "overdrawn") && offer("stayed", () => setAsking(true))}
         </ButtonRow>
       )}
       {settle.data && <Paragraph role="status">{t("unknown-lots.settled", { number: settle.data.settled })}</Paragraph>}

@@ -14,10 +14,10 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { Answer } from "./Answer";
 
 const PAGE_SIZE = 50;
-const GROUPS = ["rejected", "elsewhere", "earlier"];
+const GROUPS = ["rejected", "overdrawn", "elsewhere", "earlier"];
 
 function groupOf(row: UnknownLotRow) {
-  if (row.cause === "rejected") return "rejected";
+  if (row.cause === "rejected" || row.cause === "overdrawn") return row.cause;
   return row.is_in_stock ? "elsewhere" : "earlier";
 }
 
