@@ -4,7 +4,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
 use goods::supply_chain::expiry;
-use goods::supply_chain::stock::{ReceivedStock, first_received};
+use goods::supply_chain::stock::{ReceivedStock, deduct_withheld, first_received};
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -125,16 +125,13 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let mentioned = [serde_json::to_value(&view), serde_json::to_value(&timeline)].map(Result::unwrap_or_default);
     let mut row = names::row(workspace, &subject)?;
     let mut names = mentions::mentioned_rows(workspace, &mentioned)?;
-    let product = match &*entry.state {
-        State::Product(_) => Some(&subject),
-        State::Listing(listing) => listing.offered_product(),
-        _ => None,
-    };
+    let product = shown_product(&subject, &entry.state);
     let recalled = workspace.node.with_outbox(|tables| {
         names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
     billing::query::mark_cancelled(&pending, &mut row);
+    deduct_withheld(&pending, &subject, &mut row)?;
     let position = Positions::new(&pending)?.update(&mut row)?;
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
@@ -172,6 +169,15 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         view,
         timeline,
     })
+}
+
+/// The product that a page is about, or offers.
+fn shown_product<'a>(subject: &'a Subject, state: &'a State) -> Option<&'a Subject> {
+    match state {
+        State::Product(_) => Some(subject),
+        State::Listing(listing) => listing.offered_product(),
+        _ => None,
+    }
 }
 
 /// All records of a subject as they were signed. `confirmed` saves reading them again.

@@ -376,6 +376,14 @@ fn goods_sold_afloat_and_a_corrected_file_are_deducted_once() {
 }
 
 #[test]
+fn the_row_of_a_lots_page_has_what_was_accepted() {
+    let (bought, _) = Bought::by_file(&firm("Ningbo Lamps", "CN"));
+    bought.receive();
+    let page = bought.buyer.call(json!({ "call": "open", "subject": bought.lot }));
+    assert_eq!(page["row"]["quantity"], pieces(70));
+}
+
+#[test]
 fn a_shortage_that_was_counted_before_the_receipt_is_deducted_once() {
     let (bought, _) = Bought::by_file(&firm("Ningbo Lamps", "CN"));
     let line = json!({ "lot": bought.lot, "quantity": pieces(80) });

@@ -29,9 +29,10 @@ use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, signed_at};
 use workspace::query::names;
-use workspace::query::pending::PendingSubject;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{self, Derivation, Role};
+use workspace::reads::if_here;
 
 /// Our own lots and products, under the name of their type.
 pub(super) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
@@ -121,6 +122,19 @@ fn set_quantity(workspace: &Workspace, lot: &Subject, row: &mut Row, is_current:
         };
         let sum = before.saturating_add(packable_amount(&stock));
         row.quantity = Some(Quantity::from_millionths(sum, stock.unit));
+    }
+    Ok(())
+}
+
+/// Takes what is missing or rejected off the ledger's balance in the row of one of our lots.
+pub fn deduct_withheld(pending: &PendingView<'_>, subject: &Subject, row: &mut Row) -> Result<()> {
+    if subject.type_name() == "lot"
+        && subject.owner() == Some(pending.workspace.party())
+        && let Some(balance) = &mut row.quantity
+        && let Some(withheld) = if_here(receipts::outcome(pending, &Stock::new(subject, None)))?.flatten()
+    {
+        let usable = balance.millionths_in(balance.unit).saturating_sub(withheld.total());
+        *balance = Quantity::from_millionths(usable.max(0), balance.unit);
     }
     Ok(())
 }

@@ -128,9 +128,17 @@ function firstInput(from: FormContext) {
   const [lot, received] = [(view ?? disclosed)?.subject, from.detail?.received];
   if (!lot) return {};
   if (received) return { lot, quantity: toQuantityInput(received.left), received_in: received.shipment };
-  if (view && lot.startsWith(`lot:${from.me}:`)) return { lot, quantity: toQuantityInput(view.left) };
+  if (view && lot.startsWith(`lot:${from.me}:`)) {
+    return { lot, quantity: toQuantityInput(from.detail?.row.quantity ?? view.left) };
+  }
   const quantity = { text: "", unit: view?.left.unit ?? disclosed?.facts?.unit };
   return { lot, quantity, received_in: (disclosed && from.detail?.row.shipment) || undefined };
+}
+
+/** Where the open lot was made, unless that was at a supplier's. */
+function ourPlace(from: FormContext) {
+  const view = lotOf(from);
+  return view?.subject.startsWith(`lot:${from.me}:`) && !view.maker ? view.place : undefined;
 }
 
 const OUTPUT_FIELDS: Field[] = [
@@ -168,7 +176,7 @@ const processingForm: Form = {
   // The record's outputs have no expiry dates.
   fixed: (_from, values) => assembleBody([{ path: "outputs", type: "list", fields: OUTPUT_FIELDS }], values).body,
   reviewCall: processingReviewCall,
-  start: (from) => ({ inputs: [firstInput(from)], outputs: [{}], place: subjectPlace(from), at: nowInput() }),
+  start: (from) => ({ inputs: [firstInput(from)], outputs: [{}], place: ourPlace(from), at: nowInput() }),
 };
 
 const inspectionForm: Form = {
