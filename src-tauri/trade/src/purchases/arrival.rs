@@ -24,7 +24,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 use workspace::signing::versions;
 
-pub(super) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
+pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
     match PendingView::new(workspace).signed_state(shipment)?.as_deref() {
         Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
         _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
@@ -148,7 +148,7 @@ pub(super) fn add_shipment(
 }
 
 /// Only a shipment with packages can be delivered, and only after its arrival.
-fn delivery_steps(
+pub(crate) fn delivery_steps(
     workspace: &Workspace,
     shipment: &Subject,
     at: &EventTime,

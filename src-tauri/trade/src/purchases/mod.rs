@@ -1,6 +1,6 @@
 //! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
 
-mod arrival;
+pub(crate) mod arrival;
 pub mod articles;
 mod by_product;
 pub mod calls;

@@ -320,7 +320,7 @@ pub struct ReturnableLot {
     pub number: String,
     /// The lot, the shipment that carried it, and how much the customer has of that.
     pub goods: Content,
-    /// Whether the shipment's delivery is recorded, which a return needs.
+    /// Whether the shipment's delivery or the customer's goods receipt is recorded, which a return needs.
     pub is_delivered: bool,
 }
 

@@ -222,6 +222,24 @@ fn returned_goods_leave_the_customer_and_are_shipped_again() {
 }
 
 #[test]
+fn a_return_adds_the_delivery_that_the_customers_receipt_implies() {
+    let factory = &Factory::solo(1);
+    let firm = &factory.firm;
+    let order = sell(factory, "A", 6);
+    let shipment = ship(factory, &[&order], |_| ())["shipment"].take();
+    let returnable = || firm.call(json!({ "call": "returnable-lots", "order": order }))[0].take();
+    assert_eq!(returnable()["is_delivered"], false);
+    let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let lines = json!([{ "product": firm.subject("product", "P-0"), "received": pieces(6) }]);
+    let receipt = json!({ "order": order, "shipment": shipment, "lines": lines, "at": at });
+    firm.sign("marketplace.received.1", receipt, json!({}));
+    let goods = json!([{ "subject": factory.lots[0], "quantity": pieces(2), "received_in": shipment }]);
+    let review = firm.call(json!({ "call": "return-review", "order": order, "goods": goods }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    assert_eq!(returnable()["goods"]["quantity"], pieces(4));
+}
+
+#[test]
 fn returned_goods_are_left_off_the_invoice_or_credited() {
     let factory = &Factory::solo(2);
     let (firm, order) = (&factory.firm, sell(factory, "A", 20));

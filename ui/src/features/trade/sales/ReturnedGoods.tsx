@@ -4,13 +4,13 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { Detail, ReturnableLot } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { parseDate } from "../../../shared/form/dates";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
+import { replaceRoute, subjectUrl } from "../../../shared/route";
 import { SubjectLoader } from "../../../shared/SubjectLoader";
 
 const keyOf = ({ goods }: ReturnableLot) => `${goods.received_in} ${goods.subject}`;
@@ -34,9 +34,11 @@ function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set
         shipment,
       )}
       description={
-        lot.is_delivered
-          ? t("sales.return-held", { quantity: f.quantity(quantity) })
-          : t("errors.sales.return-undelivered", { value: shipment })
+        lot.is_delivered ? (
+          t("sales.return-held", { quantity: f.quantity(quantity) })
+        ) : (
+          <Link href={subjectUrl(received_in ?? "")}>{t("errors.sales.return-undelivered", { value: shipment })}</Link>
+        )
       }
       disabled={!lot.is_delivered}
       value={text}
