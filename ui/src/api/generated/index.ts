@@ -20294,7 +20294,7 @@ number: string,
  */
 goods: Content, 
 /**
- * Whether the shipment's delivery is recorded, which a return needs.
+ * Whether the shipment's delivery or the customer's goods receipt is recorded, which a return needs.
  */
 is_delivered: boolean, };
 
@@ -23812,7 +23812,7 @@ product: string, };
 
 export type UnknownLotAnswer = "named" | "stayed" | "deducted" | "not-deducted";
 
-export type UnknownLotCause = "rejected" | "elsewhere" | "unexplained";
+export type UnknownLotCause = "rejected" | "elsewhere" | "unexplained" | "overdrawn";
 
 export type UnknownLotProduct = { product: string, number: string, name: LocalText, 
 /**

@@ -80,6 +80,7 @@ function SendBackForm({ detail, isScrap }: { detail: Detail; isScrap: boolean })
     <div className="sr-form" data-testid="form-send-back">
       <PageHead title={f.pair(t(isScrap ? "send-back.scrap" : "send-back.title"), detail.row.number)} />
       <Hint>{t(isScrap ? "stock.scrap-why" : "send-back.why")}</Hint>
+      {!isScrap && <Hint>{t("send-back.recovered")}</Hint>}
       {[...awaited].map((value) => (
         <Warning key={value}>{t("errors.stock.return-awaiting", { value })}</Warning>
       ))}
@@ -93,19 +94,19 @@ function SendBackForm({ detail, isScrap }: { detail: Detail; isScrap: boolean })
           value={day}
           onChange={(event) => setDay(event.currentTarget.value)}
         />
+        <ErrorBanner error={error} />
+        <ButtonRow>
+          <Button
+            disabled={goods.length === 0 || parsed.length < stocks.length}
+            loading={isPending}
+            onClick={() => mutate({ call, order, goods, day: day.trim() || undefined })}
+            data-testid="review"
+          >
+            {t("forms.review")}
+          </Button>
+          <SecondaryButton onClick={() => replaceRoute(after)}>{t("common.back")}</SecondaryButton>
+        </ButtonRow>
       </div>
-      <ErrorBanner error={error} />
-      <ButtonRow>
-        <Button
-          disabled={goods.length === 0 || parsed.length < stocks.length}
-          loading={isPending}
-          onClick={() => mutate({ call, order, goods, day: day.trim() || undefined })}
-          data-testid="review"
-        >
-          {t("forms.review")}
-        </Button>
-        <SecondaryButton onClick={() => replaceRoute(after)}>{t("common.back")}</SecondaryButton>
-      </ButtonRow>
     </div>
   );
 }
