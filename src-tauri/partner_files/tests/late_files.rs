@@ -288,6 +288,32 @@ fn the_void_of_a_receipt_leaves_the_goods_of_its_late_file_in_transit() {
 }
 
 #[test]
+fn the_review_of_a_void_says_what_is_in_transit_again() {
+    for is_file_first in [false, true] {
+        let deal = Deal::new();
+        let file = deal.dispatch("S-1", &[("YA", 400)]);
+        if !is_file_first {
+            deal.receive(None, &[("YA", 390)]);
+        }
+        take(&deal.buyer, &file);
+        if is_file_first {
+            deal.receive(None, &[("YA", 390)]);
+        }
+        let receipts = deal
+            .buyer
+            .call(json!({ "call": "goods-receipts", "order": deal.purchase }));
+        let void =
+            json!({ "call": "review-goods-receipt-void", "order": deal.purchase, "shipment": receipts[0]["shipment"] });
+        let review = deal.buyer.call(void);
+        let mut effects = review["correction"].as_array().unwrap().clone();
+        effects.retain(|effect| effect["code"].as_str().unwrap().starts_with("consequence.stock-"));
+        assert_eq!(effects.len(), 1, "{effects:?}");
+        let figures = ["before", "after", "transit"].map(|name| effects[0]["names"][name]["en"].clone());
+        assert_eq!(json!(figures), json!(["390 pcs", "0 pcs", "400 pcs"]));
+    }
+}
+
+#[test]
 fn a_receipt_that_is_divided_after_its_file_is_recalled_by_lot() {
     let deal = Deal::new();
     deal.receive(None, &[("YA", 700)]);

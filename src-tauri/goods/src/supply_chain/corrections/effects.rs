@@ -2,7 +2,9 @@
 
 use super::goods_of;
 use crate::supply_chain::counts::{Stock, lot_state};
+use crate::supply_chain::inbound::awaited_in;
 use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::receipts;
 use crate::supply_chain::shelves::{self, Shelf};
 use crate::supply_chain::stock::product_of;
 use base::error::{ErrorCode, Result};
@@ -21,6 +23,7 @@ use workspace::query::names::display_name;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
+use workspace::reads::if_here;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
@@ -54,6 +57,58 @@ fn total(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<i64> {
     Ok(sum)
 }
 
+/// Those of some stocks that a supplier has advised and that have not arrived.
+fn in_transit(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<BTreeSet<Stock>> {
+    let pending = PendingView::new(workspace);
+    let mut awaited = BTreeSet::new();
+    for stock in stocks {
+        if stock.received_in.is_none() && awaited_in(&pending, &stock.lot)?.is_some() {
+            awaited.insert(stock.clone());
+        }
+    }
+    Ok(awaited)
+}
+
+/// The stocks that are in transit again because their receipt is voided.
+fn unreceived_stocks(workspace: &Workspace, correction: &Correction) -> Result<BTreeSet<Stock>> {
+    let mut stocks = BTreeSet::new();
+    for step in &correction.voided {
+        if let Payload::GoodsReceived(count) = &step.payload {
+            let former = Correction::before(|| receipts::read(&PendingView::new(workspace), &count.shipment));
+            for receipt in if_here(former)?.unwrap_or_default() {
+                for line in &receipt.lines {
+                    stocks.insert(line.stock());
+                }
+            }
+        }
+    }
+    in_transit(workspace, &stocks)
+}
+
+/// The sentence about stocks of one lot number, if the correction puts some of them in transit.
+fn transit_change(workspace: &Workspace, stocks: &BTreeSet<Stock>, unit: Unit) -> Result<Option<SigningEffect>> {
+    let awaited = in_transit(workspace, stocks)?;
+    if awaited.is_empty() {
+        return Ok(None);
+    }
+    let awaited_before = Correction::before(|| in_transit(workspace, stocks))?;
+    if awaited.is_subset(&awaited_before) {
+        return Ok(None);
+    }
+    let before = Correction::before(|| total(workspace, &(stocks - &awaited_before)))?;
+    let after = total(workspace, &(stocks - &awaited))?;
+    let transit = total(workspace, &awaited)?;
+    let text = |amount: i64| quantity_text(&Quantity::from_millionths(amount, unit));
+    Ok(Some(effect_message(
+        "consequence.stock-back-in-transit",
+        [
+            ("before", text(before)),
+            ("after", text(after)),
+            ("transit", text(transit)),
+        ],
+    )))
+}
+
 /// The sentence about stocks that bear the number of `lot`.
 fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) -> Result<SigningEffect> {
     let state = lot_state(workspace, lot)?;
@@ -83,7 +138,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
     }
     let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
     let pending = PendingView::new(workspace);
-    let mut apart = Vec::new();
+    let mut apart = BTreeSet::<Stock>::new();
     let mut by_product = BTreeMap::<Subject, BTreeMap<(String, Unit), BTreeSet<Stock>>>::new();
     for stock in stocks.iter().take(MAX_STOCKS) {
         let state = lot_state(workspace, &stock.lot)?;
@@ -92,7 +147,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
             None => product_of(&state).cloned(),
         };
         let Some(product) = product.filter(|_| !state.void && state.found_with.is_none()) else {
-            apart.push(stock_change(workspace, &stock.lot, &BTreeSet::from([stock.clone()]))?);
+            apart.insert(stock.clone());
             continue;
         };
         let key = (carton_number(&pending, &stock.lot)?, state.unit);
@@ -108,10 +163,18 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
             if let Some(shelf) = held.iter().find(|shelf| shelf.number == number && shelf.unit == unit) {
                 same.extend(shelf.on_hand.iter().cloned());
             }
-            effects.push(stock_change(workspace, &lot, &same)?);
+            if let Some(effect) = transit_change(workspace, &same, unit)? {
+                // The number lives on, so the lot that the receipt had made is not called cancelled.
+                apart.retain(|stock| !same.contains(stock));
+                effects.push(effect.with_value("lot", &number));
+            } else {
+                effects.push(stock_change(workspace, &lot, &same)?);
+            }
         }
     }
-    effects.extend(apart);
+    for stock in &apart {
+        effects.push(stock_change(workspace, &stock.lot, &BTreeSet::from([stock.clone()]))?);
+    }
     Ok(effects)
 }
 
@@ -212,7 +275,8 @@ fn recall_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec
 }
 
 pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let (mut effects, mut stocks) = (recall_warnings(workspace, correction)?, BTreeSet::new());
+    let mut effects = recall_warnings(workspace, correction)?;
+    let mut stocks = unreceived_stocks(workspace, correction)?;
     for step in &correction.added {
         if let Payload::GoodsCorrected(corrected) = &step.payload {
             effects.extend(detail_changes(workspace, corrected)?);
