@@ -272,6 +272,36 @@ fn the_order_counts_a_members_goods_once_their_arrival_is_reported() {
 }
 
 #[test]
+fn a_receipt_that_the_order_has_not_counted_lessens_the_shortage() {
+    let network = TestNetwork::new(1);
+    let hamburg = place("Hamburg", "DEHAM");
+    let (purchase, seller) = Purchase::from_member(&network, "DAP", &hamburg);
+    let buyer = &purchase.buyer;
+    let shortage = |request: Value| {
+        let review = buyer.call(request);
+        let mut effects = review["correction"].as_array().unwrap().iter();
+        let effect = effects.find(|effect| effect["code"] == "consequence.purchase-short");
+        effect.unwrap()["names"]["after"]["en"].clone()
+    };
+    purchase.receive(&[("YA", 60, 10)]);
+    assert_eq!(shortage(purchase.request(&[("YA", 60, 5)])), "45 pcs");
+
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": hamburg, "mode": "vessel" });
+    let planned = json!({ "number": "S-2", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
+        "orders": [purchase.order], "legs": [leg] });
+    seller.sign("logistics.shipment-planned.1", planned, json!({}));
+    let shipment = seller.subject("shipment", "S-2");
+    pack(&seller, &shipment, &[("YB", 20)]);
+    let draft = json!({ "call": "goods-receipt-draft", "order": purchase.order });
+    buyer.wait_until(&draft, "the second packing", |draft| {
+        draft["lines"][0]["number"] == "YB"
+    });
+    let mut second = purchase.request(&[("YB", 20, 0)]);
+    second["input"]["shipment"] = json!(shipment);
+    assert_eq!(shortage(second), "30 pcs");
+}
+
+#[test]
 fn a_shipped_lot_gets_another_number_day_and_expiry_date_but_not_less_than_has_left() {
     let purchase = Purchase::typed();
     let buyer = &purchase.buyer;

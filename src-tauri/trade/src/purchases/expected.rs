@@ -184,9 +184,9 @@ fn claims(workspace: &Workspace, purchase: &Purchase, shipment: &Subject) -> Res
     let packed = packed.map(|part| part.quantities).unwrap_or_default();
     let is_packed = purchase.is_from_member() || packed.iter().any(|share| share.value > 0);
     let claim = |(article, share): (&Article, &Quantity)| {
-        let amount = match purchase.counted(shipment, article) {
+        let amount = match purchase.found(shipment, article) {
             _ if is_packed => share.millionths_in(article.unit),
-            Some(counted) => counted.received,
+            Some(found) => found.received,
             None => article.open(),
         };
         (article.product.clone(), amount)

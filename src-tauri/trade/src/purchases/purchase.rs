@@ -1,5 +1,6 @@
 //! A purchase with what the ledger has counted of each of its shipments, by product.
 
+use super::entry::{Entry, Line, total};
 use crate::sales::order::load_order;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -12,6 +13,7 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 
 /// Millionths of the ordered unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -65,6 +67,8 @@ pub(super) struct Article {
     pub ordered: i64,
     /// Over all shipments.
     pub counted: Amounts,
+    /// With the receipts that the order has not counted yet.
+    pub found: Amounts,
 }
 
 impl Article {
@@ -73,7 +77,7 @@ impl Article {
     }
 
     pub fn open(&self) -> i64 {
-        (self.ordered - self.counted.accepted()).max(0)
+        (self.ordered - self.found.accepted()).max(0)
     }
 
     fn ledger_line(&self, amounts: Amounts) -> ReceivedLine {
@@ -100,6 +104,8 @@ pub(super) struct Purchase {
     pub shipments: Vec<Subject>,
     /// By shipment.
     pub counts: BTreeMap<Subject, Count>,
+    /// The receipts that the order has not counted yet, by shipment.
+    uncounted: BTreeMap<Subject, Vec<Line>>,
 }
 
 /// Whether we are the buyer of an order.
@@ -135,23 +141,41 @@ impl Purchase {
             return Err(ErrorCode::PurchaseNotOurs.at("order").with("value", &view.number));
         }
         let pending = PendingView::new(workspace);
+        let shipments = view.shipments.iter().map(|sent| parse_subject(&sent.subject));
+        let shipments = shipments.collect::<Result<Vec<Subject>>>()?;
+        let counts = read_counts(&pending, order)?;
+        let mut uncounted = BTreeMap::<Subject, Vec<Line>>::new();
+        for shipment in shipments.iter().filter(|shipment| !counts.contains_key(*shipment)) {
+            let newest = if_here(Entry::versions(&pending, order, shipment))?
+                .unwrap_or_default()
+                .pop();
+            if let Some(entry) = newest.filter(|entry| entry.at.is_some()) {
+                uncounted.insert(shipment.clone(), entry.lines);
+            }
+        }
         let mut articles = Vec::new();
         for line in &view.lines {
             let product = parse_subject(&line.product)?;
             let unit = line.ordered.unit;
-            articles.push(Article {
+            let counted = Amounts::of(&line.received, &line.rejected, unit);
+            let mut article = Article {
                 our_product: our_product(&pending, &product)?,
                 product,
                 unit,
                 ordered: line.ordered.millionths_in(unit),
-                counted: Amounts::of(&line.received, &line.rejected, unit),
-            });
+                counted,
+                found: counted,
+            };
+            for lines in uncounted.values() {
+                article.found = article.found.plus(total(lines, &article));
+            }
+            articles.push(article);
         }
-        let shipments = view.shipments.iter().map(|sent| parse_subject(&sent.subject));
         Ok(Self {
             subject: order.clone(),
-            shipments: shipments.collect::<Result<_>>()?,
-            counts: read_counts(&pending, order)?,
+            shipments,
+            counts,
+            uncounted,
             articles,
             view,
         })
@@ -171,6 +195,12 @@ impl Purchase {
     pub fn counted(&self, shipment: &Subject, article: &Article) -> Option<Amounts> {
         let count = self.counts.get(shipment)?;
         Some(count.products.get(&article.product).copied().unwrap_or_default())
+    }
+
+    /// What the receipt of one shipment says of a product, whether or not the order has counted it.
+    pub fn found(&self, shipment: &Subject, article: &Article) -> Option<Amounts> {
+        let entered = self.uncounted.get(shipment).map(|lines| total(lines, article));
+        self.counted(shipment, article).or(entered)
     }
 
     /// The count or recount that gives a shipment these amounts; none if it has them.

@@ -153,13 +153,10 @@ fn repeated<'a>(
 pub(super) fn explain_shortages(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
     for article in &delivery.purchase.articles {
         let found = total(&entry.lines, article);
-        let before = delivery
-            .purchase
-            .counted(&delivery.shipment, article)
-            .unwrap_or_default();
+        let before = delivery.purchase.found(&delivery.shipment, article).unwrap_or_default();
         let open = article
             .ordered
-            .saturating_sub(article.counted.minus(before).plus(found).accepted());
+            .saturating_sub(article.found.minus(before).plus(found).accepted());
         if found.received > 0 && open > 0 {
             let quantity = quantity_text(&article.quantity(open));
             let effect = effect_message("consequence.purchase-short", [("after", quantity)]);
@@ -180,7 +177,7 @@ pub(super) fn explain_doubts(plan: &mut Correction, delivery: &Delivery<'_>, ent
         explain(plan, "consequence.purchase-repeated", other);
     }
     let exceeds_order = |article: &&Article| {
-        let change = found(article).minus(purchase.counted(shipment, article).unwrap_or_default());
+        let change = found(article).minus(purchase.found(shipment, article).unwrap_or_default());
         change.accepted() > article.open()
     };
     explain_products(

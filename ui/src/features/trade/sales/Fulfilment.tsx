@@ -17,7 +17,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { useReturns } from "../billing/OrderBilling";
 import { SupplierReturns } from "../returns/SupplierReturns";
 import { AfterRefund, BookReturn } from "./AfterRefund";
-import { isMoving } from "./Lines";
+import { isMoving, useViewWithReceipts } from "./Lines";
 
 const RECEIPT_KIND = "marketplace.received";
 
@@ -31,19 +31,24 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
   // A purchase shows its receipts with their own buttons.
   const isPurchase = useSession().party === (detail.view.type === "order" && idOf(detail.view.buyer));
+  // We have the goods, though the carrier has not reported them.
+  const isReceivedEarly = isPurchase && shipment.counted && row?.status === "under-way";
   const openReceiptForm = () =>
     openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
   return (
     <li data-testid={`sent-${row?.number ?? shipment.subject}`}>
       <SubjectLink id={shipment.subject} names={detail.names} />
-      {row && <RowStates row={row} />}
+      {row && <RowStates row={row} status={isReceivedEarly && <StateChip state="received" />} />}
       {shipment.late && !(row && latenessOf(row) === "late") && <StateChip state="late" id="shipment-late" />}
       <Soft>
         {joinParts(
           shipment.arrived &&
             place &&
             t("orders.there-since", { place: f.town(place), time: f.zoned(shipment.arrived) }),
-          (!shipment.arrived || isMoving(detail, shipment)) && eta && t("orders.expected", { time: f.zoned(eta) }),
+          !isReceivedEarly &&
+            (!shipment.arrived || isMoving(detail, shipment)) &&
+            eta &&
+            t("orders.expected", { time: f.zoned(eta) }),
         )}
       </Soft>
       {mayCount && !(isPurchase && shipment.counted) && (
@@ -64,14 +69,15 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
 
 export function OrderShipments({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t } = useLocale();
-  if (!view.shipments.length) return null;
+  const { shipments } = useViewWithReceipts(view);
+  if (!shipments.length) return null;
   return (
     <Section title={t("shipments.title")} id="order-shipments">
-      {detail.row.status === "delivered" && view.shipments.some((one) => isMoving(detail, one)) && (
+      {detail.row.status === "delivered" && shipments.some((one) => isMoving(detail, one)) && (
         <Hint>{t("orders.delivered-by-terms")}</Hint>
       )}
       <ul className="sr-plain sr-trade-list">
-        {view.shipments.map((one) => (
+        {shipments.map((one) => (
           <ShipmentItem key={one.subject} detail={detail} shipment={one} />
         ))}
       </ul>

@@ -4,7 +4,7 @@ import type { Detail, OrderView, Prices, Quantity } from "../../../api/generated
 import { useCall } from "../../../api/hooks";
 import { Subline } from "../../../components/Blocks";
 import { subtractQuantity } from "../../../shared/form/numbers";
-import { useLocale } from "../../../shared/format";
+import { idOf, useLocale } from "../../../shared/format";
 import { totalPrice } from "../../../shared/PrivateFields";
 import { SubjectLink } from "../../../shared/RecordBody";
 import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
@@ -15,14 +15,43 @@ import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 
 type LineView = OrderView["lines"][number];
 
-/** The quantity of a line that is packed in shipments not yet counted. */
-export function quantityInTransit(view: OrderView, index: number): Quantity | null {
-  const quantities = view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[index] ?? []);
+function sumOf(quantities: Quantity[]): Quantity | null {
   const [first] = quantities;
   if (!first) return null;
   const scale = Math.max(...quantities.map((amount) => amount.scale));
   const value = quantities.reduce((sum, amount) => sum + amount.value * 10 ** (scale - amount.scale), 0);
   return { value, scale, unit: first.unit };
+}
+
+/** The quantity of a line that is packed in shipments not yet counted. */
+export function quantityInTransit(view: OrderView, index: number): Quantity | null {
+  return sumOf(view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[index] ?? []));
+}
+
+/** For display: a purchase with our receipts that its order cannot count before the arrival is reported. */
+export function useViewWithReceipts(view: OrderView): OrderView {
+  const { party } = useSession();
+  const uncounted = view.shipments.filter((sent) => !sent.counted);
+  const enabled = idOf(view.buyer) === party && uncounted.length > 0;
+  const asked = useCall({ call: "goods-receipts", order: view.subject }, { enabled });
+  const receipts = (asked.data ?? []).filter(({ shipment }) => uncounted.some((sent) => sent.subject === shipment));
+  const rows = receipts.flatMap((receipt) => receipt.lines);
+  const total = (line: LineView, part: "received" | "rejected") => {
+    const entered = rows.filter((row) => row.ordered_as === line.product).map((row) => row[part]);
+    return sumOf([line[part], ...entered]) ?? line[part];
+  };
+  return {
+    ...view,
+    lines: view.lines.map((line) => ({
+      ...line,
+      received: total(line, "received"),
+      rejected: total(line, "rejected"),
+    })),
+    shipments: view.shipments.map((sent) => ({
+      ...sent,
+      counted: sent.counted || receipts.some(({ shipment }) => shipment === sent.subject),
+    })),
+  };
 }
 
 /** Whether a shipment still travels, as it does after a delivery at the port of loading. */
@@ -103,7 +132,8 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
   const { t, f } = useLocale();
   const nameOf = useProductName(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
-  const columns = quantityColumns(detail, view, useReturns(view)?.quantities);
+  const shown = useViewWithReceipts(view);
+  const columns = quantityColumns(detail, shown, useReturns(view)?.quantities);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {
@@ -135,7 +165,7 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
           </tr>
         </thead>
         <tbody>
-          {view.lines.map((line, index) => (
+          {shown.lines.map((line, index) => (
             <tr key={line.product}>
               <th scope="row">{nameOf(line.product)}</th>
               {columns.map(({ name, quantity: quantityOf }) => {
