@@ -31,7 +31,8 @@ export function awaitedShipments(review: Review) {
   return [...new Set(awaited.map(({ values }) => values.number))];
 }
 
-const RECALL_WARNING = /^consequence\.(supplier-recalled|lot-recalled-already|recall-covers|recall-may-cover)$/;
+const RECALL_WARNING =
+  /^consequence\.(supplier-recalled|packed-recalled|lot-recalled-already|recall-covers|recall-may-cover)$/;
 
 export const isRecallWarning = ({ code }: { code: string }) => RECALL_WARNING.test(code);
 
@@ -50,7 +51,7 @@ export function containerWarnings(review: Review) {
 /** What a review says of expired or possibly recalled lots that it takes or leaves out. */
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
-  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected)/.test(code));
+  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected|recalled)/.test(code));
 }
 
 /** What a review says of goods that it takes although they have left with their lot unknown. */

@@ -28,6 +28,10 @@ pub enum Obstacle {
     Expired(NaiveDate),
     /// It may hold recalled goods, and is taken only if it is named.
     Suspected,
+    /// It is taken only if it is named for a shipment that has left or may carry recalled goods.
+    Recalled,
+    /// It was recalled well after the movement, and is taken only if it is named.
+    RecalledLater,
 }
 
 /// Where goods were on the day of a movement, in the order in which they are taken.
@@ -64,7 +68,7 @@ impl Priority {
     }
 }
 
-/// A stock that is free of recalls. For a past day, it may be listed in several parts.
+/// A stock that may be picked. For a past day, it may be listed in several parts.
 #[derive(Clone)]
 pub struct Candidate {
     pub stock: Stock,
@@ -94,24 +98,35 @@ fn state_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Arc<State
     }
 }
 
-/// Keeps the stocks that are known to be free of recalls, also of their inputs.
-fn remove_recalled(workspace: &Workspace, stocks: &mut BTreeMap<Stock, i64>, time: Time) -> Result<()> {
-    let clear = workspace.node.with_outbox(|tables| {
-        let mut clear = BTreeSet::new();
+/// The recalled lots among the stocks, also through their inputs. Removes the stocks of which that is not known.
+fn check_recalls(
+    workspace: &Workspace,
+    stocks: &mut BTreeMap<Stock, i64>,
+    time: Time,
+) -> Result<BTreeMap<Subject, Obstacle>> {
+    let known = workspace.node.with_outbox(|tables| {
+        let mut known = BTreeMap::<Subject, bool>::new();
         for Stock { lot, .. } in stocks.keys() {
-            if tables
-                .row(lot)?
-                .is_some_and(|row| !row.recalled && row.recall_unknown.is_none())
+            if let Some(row) = tables.row(lot)?
+                && (row.recalled || row.recall_unknown.is_none())
             {
-                clear.insert(lot.clone());
+                known.insert(lot.clone(), row.recalled);
             }
         }
-        Ok(clear)
+        Ok(known)
     })?;
+    stocks.retain(|stock, _| known.contains_key(&stock.lot));
     // A supplier's notice, and our own recall of its goods, are in no row.
-    let recalled = recalled_at(workspace, clear.iter(), time)?;
-    stocks.retain(|stock, _| clear.contains(&stock.lot) && !recalled.contains(&stock.lot));
-    Ok(())
+    let in_force = recalled_at(workspace, known.keys(), time)?;
+    let mut obstacles = BTreeMap::new();
+    for (lot, is_recalled) in known {
+        if in_force.contains(&lot) {
+            obstacles.insert(lot, Obstacle::Recalled);
+        } else if is_recalled {
+            obstacles.insert(lot, Obstacle::RecalledLater);
+        }
+    }
+    Ok(obstacles)
 }
 
 fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDate) -> Result<Option<Candidate>> {
@@ -154,6 +169,10 @@ fn candidate(pending: &PendingView<'_>, stock: Stock, booked: i64, day: NaiveDat
 }
 
 impl Candidate {
+    pub const fn is_recalled(&self) -> bool {
+        matches!(self.obstacle, Some(Obstacle::Recalled | Obstacle::RecalledLater))
+    }
+
     fn part(&self, left: i64, source: Source) -> Self {
         let mut part = self.clone();
         part.left = left;
@@ -256,7 +275,7 @@ pub fn candidates(
         }
     }
     let mut counts = LotCounts::since(day);
-    remove_recalled(workspace, &mut stocks, time)?;
+    let recalled = check_recalls(workspace, &mut stocks, time)?;
     let suspected = suspected_at(workspace, stocks.keys().map(|stock| &stock.lot), time)?;
     let pending = PendingView::new(workspace);
     let mut found = Vec::new();
@@ -264,6 +283,7 @@ pub fn candidates(
         let Some(mut one) = candidate(&pending, stock, booked, day)? else {
             continue;
         };
+        one.obstacle = recalled.get(&one.stock.lot).copied().or(one.obstacle);
         if one.obstacle.is_none() && suspected.contains(&one.stock.lot) {
             one.obstacle = Some(Obstacle::Suspected);
         }

@@ -5,7 +5,7 @@ use super::matching::{Matched, match_cartons};
 use super::query::details::{PackingDetails, read_packing};
 use super::query::{add_expiry_dates, build_list};
 use super::rows::Cartons;
-use super::stock::{Stock, demand};
+use super::stock::{Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
@@ -13,8 +13,10 @@ use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use goods::serials::query::product_of;
 use goods::supply_chain::articles::PackedAs;
+use goods::supply_chain::blocking::{CarriesRecalled, recalled_at};
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
+use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
@@ -37,7 +39,7 @@ pub(super) struct Planned {
     pub(super) shipment: Subject,
     pub(super) list: PackingList,
     pub(super) made: Vec<LotToMake>,
-    /// What the review says of the expired and suspected lots that were left out.
+    /// What the review says of the expired and suspected lots that were left out, and of recalled ones.
     pub(super) left_out: Vec<SigningEffect>,
 }
 
@@ -196,14 +198,60 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
         for number in stock.suspected(product) {
             warnings.push(effect_message(code, []).with_value("lot", number));
         }
+        if is_short {
+            warnings.extend(lot_warnings(
+                pending,
+                "consequence.stock-recalled-short",
+                stock.recalled(product),
+            )?);
+        }
     }
     Ok(warnings)
 }
 
+/// One warning for each carton number.
+fn lot_warnings<'a>(
+    pending: &PendingView<'_>,
+    code: &str,
+    lots: impl IntoIterator<Item = &'a Subject>,
+) -> Result<Vec<SigningEffect>> {
+    let mut numbers = BTreeSet::new();
+    for lot in lots {
+        numbers.insert(carton_number(pending, lot)?);
+    }
+    let warning = |number: String| effect_message(code, []).with_value("lot", number);
+    Ok(numbers.into_iter().map(warning).collect())
+}
+
+fn recall_warnings(workspace: &Workspace, packages: &[Package]) -> Result<Vec<SigningEffect>> {
+    let contents = packages.iter().flat_map(|package| &package.contents);
+    let lots = recalled_at(
+        workspace,
+        contents.map(|content| &content.subject),
+        workspace.clock.now(),
+    )?;
+    lot_warnings(&PendingView::new(workspace), "consequence.packed-recalled", &lots)
+}
+
+/// Lets rows name recalled lots if the shipment has left or is allowed to carry them.
+fn check_recalled(workspace: &Workspace, target: &Target, cartons: &[Cartons], stock: &mut Stock) -> Result<()> {
+    if let Some(existing) = &target.existing {
+        if existing.has_departed() {
+            stock.admit_recalled();
+            return Ok(());
+        }
+        if details::read::<CarriesRecalled>(workspace, &target.subject)?.is_some_and(|allowed| allowed.0) {
+            stock.admit_recalled();
+        }
+    }
+    refuse_recalled(target, cartons)
+}
+
+/// Refuses a recalled product, unless its row names a lot: then that decides.
 fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
     for range in cartons {
         let is_recalled = |product: &&Subject| target.catalogue.article(product).is_some_and(|one| one.is_recalled);
-        if let Some(product) = range.contents.iter().map(|(product, _)| product).find(is_recalled) {
+        if let Some(product) = unnamed(range).map(|(product, _)| product).find(is_recalled) {
             let field = format!("rows.{}.product", range.row);
             return Err(ErrorCode::PackingRecalled.at(&field).with("value", number_of(product)));
         }
@@ -221,10 +269,7 @@ fn pack(
 ) -> Result<Vec<Package>> {
     let freed = target.former.as_ref().map_or(&[][..], |former| &former.packages);
     let Matched { mut kept, added, .. } = match_cartons(freed, &target.catalogue, cartons);
-    let (cartons, has_departed) = (&added, target.existing.as_ref().is_some_and(Existing::has_departed));
-    if !has_departed {
-        refuse_recalled(target, cartons)?;
-    }
+    let cartons = &added;
     let (place, usual) = usual_event(workspace, target, start);
     let mut at = input.at.clone().unwrap_or(usual);
     // Until departure, changed cartons may take lots that are younger than the first packing.
@@ -242,6 +287,7 @@ fn pack(
     let pending = PendingView::new(workspace);
 
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
+    check_recalled(workspace, target, cartons, &mut stock)?;
     stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
     stock.reserve(&pending, cartons)?;
@@ -361,6 +407,7 @@ pub(super) fn plan(
     let mut packages = target.packages().to_vec();
     if !added.is_empty() {
         packages.extend(pack(workspace, target, (input, &start.from), &added, &mut planned)?);
+        planned.left_out.extend(recall_warnings(workspace, &packages)?);
         planned
             .changes
             .extend(packed_as_record(workspace, target, &planned.shipment, &packages)?);

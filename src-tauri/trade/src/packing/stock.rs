@@ -2,6 +2,7 @@
 //! for what is short.
 
 mod for_consumers;
+mod recalled;
 
 use super::checks::package;
 use super::query::catalogue::{Catalogue, lot_origin, plus};
@@ -16,6 +17,7 @@ use goods::supply_chain::lot_identity::{carton_number, has_number, same_lots};
 use goods::supply_chain::picking::{self, Candidate, Obstacle, Priority};
 use goods::supply_chain::shelves::labelled_lot;
 use ledger::{Subject, Time};
+use recalled::RecalledLot;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::State;
 use systems::logistics::records::{Content, Package};
@@ -73,6 +75,8 @@ pub struct Stock {
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
     /// Likewise those that may hold recalled goods, each with its carton number.
     suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
+    /// By product, the recalled ones.
+    recalled: BTreeMap<Subject, Vec<RecalledLot>>,
     /// By product, the counts since the packing that missed goods.
     short_counts: BTreeMap<Subject, Vec<LaterCount>>,
     /// The deliveries that stand in for earlier ones, and state a making after the packing.
@@ -111,7 +115,7 @@ pub fn is_made_for(lot: &Subject, shipment: &Subject) -> bool {
 }
 
 /// The contents for which no lot is named.
-fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quantity)> {
+pub(super) fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quantity)> {
     (range.contents.iter()).filter(|(product, _)| !range.lots.contains_key(product))
 }
 
@@ -148,13 +152,14 @@ impl Stock {
             let Some(unit) = catalogue.article(&product).map(|article| article.unit) else {
                 continue;
             };
+            let is_recalled = found.is_recalled();
             let lot = found.stock.lot;
             catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&pending, &lot, &found.state)?);
             stock
                 .short_counts
                 .entry(product.clone())
                 .or_default()
-                .extend(found.short_count);
+                .extend(found.short_count.clone().filter(|_| !is_recalled));
             let mut priority = found.priority;
             if priority.made > time {
                 priority.made = time;
@@ -170,6 +175,14 @@ impl Stock {
                 left: Quantity::from_millionths(found.left, found.unit).millionths_in(unit),
             };
             match found.obstacle {
+                Some(obstacle @ (Obstacle::Recalled | Obstacle::RecalledLater)) => {
+                    let recalled = RecalledLot {
+                        held,
+                        may_be_named: obstacle == Obstacle::RecalledLater,
+                        short_count: found.short_count,
+                    };
+                    stock.recalled.entry(product).or_default().push(recalled);
+                }
                 _ if held.left <= 0 => {}
                 Some(Obstacle::FailedInspection) => stock.failed.entry(product).or_default().push(held.lot),
                 Some(Obstacle::Expired(day)) => stock.expired.entry(product).or_default().push((held, day)),
@@ -259,6 +272,9 @@ impl Stock {
                     quantity.millionths_in(article.unit),
                     received_in.is_none() && loaded.contains(&lot),
                 );
+                if is_freed && received_in.is_none() {
+                    self.deduct_recalled(product, &lot, amount);
+                }
                 let lots = self.free.entry(product.clone()).or_default();
                 let at = lots
                     .iter()
@@ -321,7 +337,10 @@ impl Stock {
                         lots.push(held);
                     }
                 }
+                let recalled = self.recalled.get_mut(product).into_iter().flatten();
+                let blocked = recalled::add_named(recalled, &mut lots, |lot| is_named(lot, &named.number))?;
                 let Some(first) = lots.first() else {
+                    recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     for lot in self.failed.get(product).into_iter().flatten() {
                         if is_named(lot, &named.number)? {
                             return Err(refusal(ErrorCode::PackingLotFailed));
@@ -347,6 +366,7 @@ impl Stock {
                     reserved.extend((left > 0).then(|| StockLot { left, ..free.clone() }));
                 }
                 if needed > 0 {
+                    recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     let held = Quantity::from_millionths(reserved.iter().map(|lot| lot.left).sum(), each.unit);
                     return Err(refusal(ErrorCode::PackingLotShort).with("expected", held));
                 }

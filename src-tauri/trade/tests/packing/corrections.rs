@@ -300,3 +300,43 @@ fn a_split_takes_cartons_and_seals_along_and_leaves_stock_and_order() {
     assert_eq!([factory.left("L"), factory.unshipped("O")], [0, 0]);
     assert_equals_rebuilt(&factory.app);
 }
+
+#[test]
+fn a_departed_packing_is_corrected_to_the_recalled_lot_that_left() {
+    let factory = Factory::new(1);
+    factory.lot("BAD", "P1", 20, 1);
+    factory.lot("GOOD", "P1", 70, 2);
+    factory.recall("lot", "BAD");
+    let mut input = factory.order("SO-1", &[20]);
+    input["legs"] = sea_route();
+    input["number"] = json!("S");
+    input["rows"][0]["per_carton"] = json!("10");
+    let mut named = input.clone();
+    named["rows"][0]["lot"] = json!("BAD");
+    assert_eq!(factory.refusal(&named), json!(["packing.recalled", "rows.0.lot"]));
+    factory.ship(&input);
+    let mut departure = factory.event("departed", 2, ("mode", json!("vessel")));
+    departure["body"]["at"] = factory.view("shipment", "S")["movements"][0]["at"].take();
+    factory.sign(json!([departure]), json!([]));
+
+    let review = factory.repack(|input| input["rows"][0]["lot"] = json!("BAD"));
+    assert!(review.to_string().contains("consequence.packed-recalled"));
+    assert_eq!([factory.left("BAD"), factory.left("GOOD")], [0, 70]);
+    assert_eq!(factory.recalled_from_customers("BAD"), json!([20]));
+}
+
+#[test]
+fn a_packing_before_the_recall_takes_the_lot_only_by_name() {
+    let factory = Factory::new(1);
+    factory.lot("BAD", "P1", 50, 1);
+    factory.recall("lot", "BAD");
+    let review = factory.ship_as("S", factory.order("SO-1", &[10]));
+    assert!(review.to_string().contains("consequence.stock-recalled-short"));
+    assert_eq!(factory.left("BAD"), 50);
+
+    let mut input = factory.order("SO-2", &[20]);
+    input["rows"][0]["lot"] = json!("BAD");
+    let review = factory.ship_as("S2", input);
+    assert!(review.to_string().contains("consequence.packed-recalled"));
+    assert_eq!(factory.recalled_from_customers("BAD"), json!([20]));
+}

@@ -40,7 +40,7 @@ impl Batch<'_> {
                 }
                 None => true,
             };
-            if is_meant {
+            if is_meant && !one.is_recalled() {
                 found.push(one);
             }
         }
