@@ -66,7 +66,7 @@ interface ReviewProps {
 /** Effect values that are timestamps. */
 const TIMESTAMP_VALUES = ["by", "until"];
 
-function SigningEffects(props: { effects: SigningEffect[] }) {
+export function SigningEffects(props: { effects: SigningEffect[] }) {
   const { t, f } = useLocale();
   const formatTimestamps = ({ values }: SigningEffect) =>
     Object.fromEntries(

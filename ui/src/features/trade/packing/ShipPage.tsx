@@ -255,7 +255,7 @@ function ShipForm(props: ShipFormProps) {
       <Obstacle problem={problem} record={corrects?.record ?? ""} reason={corrects?.reason ?? ""} />
       {shown && (
         <Shortfall
-          made={shown.reviewed.made}
+          reviewed={shown.reviewed}
           onAgree={() => setShown({ ...shown, mayMake: true })}
           onBack={() => setShown(null)}
         />
