@@ -8,8 +8,9 @@ use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIE
 use crate::dispatches;
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
-use ledger::Subject;
+use ledger::{Hash, Subject};
 use serde::de::DeserializeOwned;
+use std::cell::OnceCell;
 use systems::shared::amendment::Lifecycle;
 use systems::shared::annotation::notes_subject;
 use systems::shared::goods::{PartyRef, Place};
@@ -20,7 +21,8 @@ use workspace::query::parties::is_shop;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{days, names};
-use workspace::records::private::read_private_field;
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::{read_private_field, readable_fields};
 
 impl ParcelStage {
     pub const fn name(self) -> &'static str {
@@ -123,6 +125,8 @@ pub(super) fn entry_of(found: &PendingSubject) -> Option<&DecodedRecord> {
 pub(super) struct Versions<'a> {
     workspace: &'a Workspace,
     entered: &'a DecodedRecord,
+    /// Read once, since reading one field checks them all.
+    entered_fields: OnceCell<Result<PrivateValues>>,
     notes: Vec<DecodedRecord>,
 }
 
@@ -140,8 +144,20 @@ impl<'a> Versions<'a> {
         Ok(Some(Self {
             workspace,
             entered,
+            entered_fields: OnceCell::new(),
             notes,
         }))
+    }
+
+    fn field<T: DeserializeOwned>(&self, record: &Hash, name: &str) -> Result<Option<T>> {
+        if *record != self.entered.stored.record.id() {
+            return read_private_field(self.workspace, record, name);
+        }
+        let fields = self
+            .entered_fields
+            .get_or_init(|| readable_fields(self.workspace, record));
+        let value = fields.as_ref().map_err(Clone::clone)?.get(name);
+        Ok(value.and_then(|value| T::deserialize(value).ok()))
     }
 
     /// Newest first; `None` for one that was erased.
@@ -151,7 +167,7 @@ impl<'a> Versions<'a> {
             .filter(move |decoded| has_field(decoded, name))
             .map(move |decoded| {
                 let id = decoded.stored.record.id();
-                match read_private_field(self.workspace, &id, name)? {
+                match self.field(&id, name)? {
                     None if !self.workspace.private.is_erased(&id, name)? => Err(ErrorCode::DetailsNotHere.into()),
                     value => Ok(value),
                 }
