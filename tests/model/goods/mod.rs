@@ -7,6 +7,7 @@ mod cases;
 mod clerk;
 mod draw;
 mod forms;
+mod late_receipts;
 mod shop;
 mod steps;
 
@@ -102,7 +103,7 @@ fn goods_equal_the_model_alone() {
 fn goods_equal_the_model_on_two_computers() {
     run(
         || Clerk::new(Office::of_two()),
-        233,
+        544,
         &["TwoDesks", "NameLot", "TakeBack", "Restart"],
     );
 }

@@ -18,8 +18,10 @@ use super::receipts;
 use base::error::{ErrorCode, Result, UserError};
 use changes::StockChanges;
 use chrono::NaiveDate;
-use ledger::Hash;
+use ledger::{Hash, Subject};
 use lot_counts::LotCounts;
+use new_stock::Arrival;
+use node::model::ReadModel;
 use recount::StoredCount;
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -205,6 +207,8 @@ struct Affected {
     is_new: bool,
     /// Otherwise the next count of its lot.
     counts: Vec<StoredCount>,
+    /// That of a new stock, if the counts are those of other lots.
+    arrival: Option<Arrival>,
     /// What is added to the books since the count before.
     added: i64,
     /// The balance of the stock after the count, unless that is entered again.
@@ -243,7 +247,11 @@ impl Affected {
             .rfind(|stored| stored.count.day() == first.count.day())
             .unwrap_or(first);
         let balance = self.balance + last.count.counted - first.count.counted;
-        match last.confirm(workspace, steps, &self.stock, balance) {
+        let outcome = match self.arrival {
+            Some(arrival) => new_stock::exclude(workspace, steps, &self.stock, arrival, first),
+            None => last.confirm(workspace, steps, &self.stock, balance),
+        };
+        match outcome {
             // A clerk who may not count must still enter the paperwork. Home then asks a colleague.
             Err(refusal) if !refusal.retry => {
                 steps.explain(first.describe(workspace)?.effect("consequence.stock-counted-later"));
@@ -264,6 +272,7 @@ fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, d
             affected.push(Affected {
                 stock: stock.clone(),
                 is_new: false,
+                arrival: None,
                 added: sum - absorbed,
                 balance: stored.count.counted + sum,
                 counts: vec![stored],
@@ -310,32 +319,53 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
             affected.extend(own_counts(&stock, counts, &changes, displaced));
             continue;
         };
-        let counts = Correction::before(|| StoredCount::all(workspace, &stock))?;
-        // Goods that were counted in transit were in that count's books.
-        let Some(day) = changes
-            .moves
-            .iter()
-            .map(|moved| moved.day)
-            .min()
-            .filter(|_| counts.is_empty())
-        else {
-            continue;
+        affected.extend(of_new_stock(workspace, model, stock, product, &changes)?);
+    }
+    without_explained(workspace, affected)
+}
+
+/// The counts that may have seen a stock before it was entered.
+fn of_new_stock(
+    workspace: &Workspace,
+    model: ReadModel<'_>,
+    stock: Stock,
+    product: &Subject,
+    changes: &StockChanges,
+) -> Result<Option<Affected>> {
+    // Goods that were counted in transit were in that count's books.
+    if !Correction::before(|| StoredCount::all(workspace, &stock))?.is_empty() {
+        return Ok(None);
+    }
+    let Some(arrival) = Arrival::of(changes.moves.iter().map(|moved| (moved.day, moved.millionths))) else {
+        return Ok(None);
+    };
+    let counts = new_stock::counts_of(workspace, model, &stock, product, arrival.day)?;
+    let Some(first) = counts.first() else { return Ok(None) };
+    let added = changes.before(&first.count);
+    let is_of_same_lot = new_stock::is_of_same_lot(workspace, &stock, first)?;
+    Ok((added > 0).then_some(Affected {
+        stock,
+        is_new: true,
+        counts,
+        arrival: (!is_of_same_lot).then_some(arrival),
+        added,
+        balance: added,
+    }))
+}
+
+/// A lot's surplus goes to its own deliveries first. Only the rest can be goods of another lot.
+fn without_explained(workspace: &Workspace, affected: Vec<Affected>) -> Result<Vec<Affected>> {
+    let (mut kept, of_other_lots): (Vec<_>, Vec<_>) = affected.into_iter().partition(|one| one.arrival.is_none());
+    for one in of_other_lots {
+        let explained = |stored: &StoredCount| -> i64 {
+            let takers = kept
+                .iter()
+                .filter(|other| other.counts.iter().any(|its| its.record == stored.record));
+            takers.map(|other| other.added).sum()
         };
-        let counts = new_stock::counts_of(workspace, model, &stock, product, day)?;
-        if let Some(added) = counts
-            .first()
-            .map(|first| changes.before(&first.count))
-            .filter(|added| *added > 0)
-            && new_stock::may_include(workspace, &stock, added, &counts)?
-        {
-            affected.push(Affected {
-                stock,
-                is_new: true,
-                counts,
-                added,
-                balance: added,
-            });
+        if new_stock::may_include(workspace, &one.stock, one.added, &one.counts, explained)? {
+            kept.push(one);
         }
     }
-    Ok(affected)
+    Ok(kept)
 }

@@ -8,10 +8,27 @@ use chrono::NaiveDate;
 use ledger::Subject;
 use node::model::ReadModel;
 use systems::shared::goods::Quantity;
+use systems::supply_chain::records::AdjustmentReason;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
+
+/// The first day of a stock, and its balance at the end of that.
+#[derive(Clone, Copy)]
+pub(super) struct Arrival {
+    pub day: NaiveDate,
+    pub balance: i64,
+}
+
+impl Arrival {
+    pub(super) fn of(moves: impl Iterator<Item = (NaiveDate, i64)> + Clone) -> Option<Self> {
+        let day = moves.clone().map(|(day, _)| day).min()?;
+        let first_moves = moves.filter(|(other, _)| *other == day);
+        let balance = first_moves.map(|(_, millionths)| millionths).sum();
+        Some(Self { day, balance })
+    }
+}
 
 /// The first counts since a day that may have seen a stock: of its lot number, or else with a surplus of its product.
 pub(super) fn counts_of(
@@ -46,20 +63,44 @@ pub(super) fn counts_of(
     Ok(counts)
 }
 
-/// Whether these counts can have included a stock that had `booked` then. A small surplus of other lots is a miscount.
-pub(super) fn may_include(workspace: &Workspace, stock: &Stock, booked: i64, counts: &[StoredCount]) -> Result<bool> {
+/// Whether a count is that of the stock's own lot number.
+pub(super) fn is_of_same_lot(workspace: &Workspace, stock: &Stock, stored: &StoredCount) -> Result<bool> {
     let pending = PendingView::new(workspace);
-    let number = shelf_number(&pending, &stock.lot)?;
+    Ok(shelf_number(&pending, &stored.entry.lot)? == shelf_number(&pending, &stock.lot)?)
+}
+
+/// Whether counts of other lots can have included a stock that had `booked` then. A small surplus is a miscount.
+/// `explained` gives what the same entry adds to the counted lot itself.
+pub(super) fn may_include(
+    workspace: &Workspace,
+    stock: &Stock,
+    booked: i64,
+    counts: &[StoredCount],
+    explained: impl Fn(&StoredCount) -> i64,
+) -> Result<bool> {
     let unit = lot_state(workspace, &stock.lot)?.unit;
     let mut surplus = 0_i64;
     for stored in counts {
-        if shelf_number(&pending, &stored.entry.lot)? == number {
-            return Ok(true);
-        }
-        let found = Quantity::from_millionths(stored.count.difference(), stored.entry.change.unit);
+        let unexplained = (stored.count.difference() - explained(stored)).max(0);
+        let found = Quantity::from_millionths(unexplained, stored.entry.change.unit);
         surplus = surplus.saturating_add(found.millionths_in(unit));
     }
     Ok(surplus >= booked / 2)
+}
+
+/// Marks a stock that a count of another lot did not include. Nobody has counted it, so only its arrival is confirmed.
+pub(super) fn exclude(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    stock: &Stock,
+    arrival: Arrival,
+    other: &StoredCount,
+) -> Result<()> {
+    let mut dated = other.clone();
+    if arrival.day < other.count.day() {
+        dated.count.at = stock.time_on(workspace, arrival.day, AdjustmentReason::Count)?;
+    }
+    dated.confirm(workspace, steps, stock, arrival.balance)
 }
 
 /// Moves what these counts found too much to a stock that had `booked` then. The rest of that was not there.
@@ -80,9 +121,7 @@ pub(super) fn include(
             continue;
         };
         // Its later counts state totals with these goods, and the lot has them under either delivery.
-        let pending = PendingView::new(workspace);
-        if current.next().is_some() && shelf_number(&pending, &stored.entry.lot)? == shelf_number(&pending, &stock.lot)?
-        {
+        if current.next().is_some() && is_of_same_lot(workspace, stock, &stored)? {
             continue;
         }
         let its_unit = stored.entry.change.unit;

@@ -1,6 +1,6 @@
 //! Finds the stored counts that later paperwork has overturned, lists them on Home, and settles them when told how.
 
-use super::new_stock;
+use super::new_stock::{self, Arrival};
 use super::recount::{StoredCount, is_count_move};
 use crate::supply_chain::booking::entry_order;
 use crate::supply_chain::corrections::quantity_text;
@@ -253,7 +253,13 @@ pub(in crate::supply_chain) fn review(workspace: &Workspace, stock: &Stock, coun
     let finding = Finding::of(workspace, stock_model(workspace)?, stock)?.ok_or_else(settled)?;
     let mut steps = Correction::begin(None)?;
     match &finding {
-        _ if !count_holds => {
+        Finding::Uncounted(counts, _) if !count_holds => {
+            let moves = stock.moves_since(workspace, stock_model(workspace)?, NaiveDate::MIN)?;
+            let arrival = Arrival::of(moves.iter().map(|moved| (moved.day, moved.millionths)));
+            let (arrival, first) = arrival.zip(counts.first()).ok_or_else(settled)?;
+            new_stock::exclude(workspace, &mut steps, stock, arrival, first)?;
+        }
+        Finding::Differs(_) if !count_holds => {
             let (stored, balance) = finding.balance().ok_or_else(settled)?;
             stored.confirm(workspace, &mut steps, stock, balance)?;
         }
