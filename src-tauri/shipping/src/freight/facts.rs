@@ -1,8 +1,9 @@
 //! Turns a shipment's progress into the lines that the board, the map, the export and the customer's report show.
 
 use super::free_time::{self, Terms};
-use crate::containers::progress;
+use crate::containers::summarise;
 use crate::containers::types::{CargoStatus, ContainerProgress, ShipmentProgress};
+use crate::tracking::journey::Journey;
 use crate::tracking::log::is_same_conveyance;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -19,6 +20,7 @@ use workspace::query::freight_types::{CargoLine, FreightFacts};
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::plan_fields::PlanFields;
 use workspace::reads::or_mark_row;
+use workspace::records::details::DetailsReader;
 
 /// A shipment's facts with the progress that they come from. A cancelled one has neither lines nor containers.
 #[derive(Clone, Debug, Default)]
@@ -130,10 +132,9 @@ impl Freight {
         let (State::Shipment(state), Some(main)) = (&*found.entry.state, main) else {
             return Ok(Self::default());
         };
-        let (progress, terms) = (
-            progress(pending, shipment)?.unwrap_or_default(),
-            Terms::read(fields, &main.to),
-        );
+        let journey = Journey::of(pending, &DetailsReader::sharing(pending)?, shipment, found)?;
+        let progress = journey.as_ref().map(summarise).unwrap_or_default();
+        let terms = Terms::read(fields, &main.to);
         let today = day_at(pending.workspace.clock.now(), &main.to);
         // The consolidator answers for a shared container.
         let has_free_time = |cargo: &&ContainerProgress| {

@@ -19,7 +19,7 @@ use systems::shared::goods::{EventTime, Mode, Place};
 use systems::view::Stage;
 use systems::{Payload, State};
 use workspace::local::import_history::is_undone;
-use workspace::query::pending::PendingView;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::signed_history;
 use workspace::reads::{Lookups, if_here};
 use workspace::records::details::DetailsReader;
@@ -75,9 +75,17 @@ impl Journey {
         reader: &DetailsReader<'_>,
         subject: &Subject,
     ) -> Result<Option<Self>> {
-        let Some(found) = pending.find_with_outbox(subject)? else {
-            return Ok(None);
-        };
+        let found = pending.find_with_outbox(subject)?;
+        found.map_or(Ok(None), |found| Self::of(pending, reader, subject, &found))
+    }
+
+    /// Like [`Self::load`], for a caller that has the records.
+    pub(crate) fn of(
+        pending: &PendingView<'_>,
+        reader: &DetailsReader<'_>,
+        subject: &Subject,
+        found: &PendingSubject,
+    ) -> Result<Option<Self>> {
         let plan = found.records.iter().find_map(|one| plan_of(&one.payload));
         let (State::Shipment(state), Some(plan)) = (&*found.entry.state, plan) else {
             return Ok(None);
