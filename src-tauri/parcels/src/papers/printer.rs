@@ -11,10 +11,13 @@ use print::fonts::FontSet;
 use print::layout::{MM, Page, paginate};
 use print::page::{Cell, Column, Section, Sheet, Style};
 use print::writer::{self, Paginated, PdfMetadata};
+use std::panic::resume_unwind;
+use std::thread::ScopedJoinHandle;
 use workspace::open_ledger::Workspace;
 
 /// Bounds the memory that writing takes, and the print job that a paper jam spoils.
 const SHEETS_IN_A_FILE: usize = 500;
+const FILES_AT_ONCE: usize = 2;
 /// A line in one of these styles keeps the room for a code free.
 const BARCODE_ROOM: Style = Style::Label(44, false);
 const QR_ROOM: Style = Style::Label(136, false);
@@ -130,18 +133,33 @@ impl<'a> Printer<'a> {
             evidence: None,
         };
         let time = self.time.to_string().replace(['-', ':', '.'], "");
-        for (number, items) in (1_u32..).zip(items.chunks(SHEETS_IN_A_FILE)) {
+        let mut number = 0_u32;
+        for items in items.chunks(FILES_AT_ONCE * SHEETS_IN_A_FILE) {
             let sheets: Vec<CodedSheet> = items.iter().map(&sheet).collect();
-            let parts = sheets
-                .iter()
-                .map(|one| self.paginate(one))
-                .collect::<Result<Vec<_>>>()?;
-            let content = writer::write_all(&parts, &meta)?;
-            self.reply
-                .files
-                .push(GeneratedFile::inline(format!("{name}-{time}-{number}.pdf"), &content));
+            for content in self.write_files(&sheets, &meta)? {
+                number += 1;
+                let file = GeneratedFile::inline(format!("{name}-{time}-{number}.pdf"), &content);
+                self.reply.files.push(file);
+            }
         }
         Ok(())
+    }
+
+    /// Each file has a thread of its own.
+    fn write_files(&self, sheets: &[CodedSheet], meta: &PdfMetadata<'_>) -> Result<Vec<Vec<u8>>> {
+        std::thread::scope(|scope| {
+            let mut threads = Vec::new();
+            for sheets in sheets.chunks(SHEETS_IN_A_FILE) {
+                threads.push(scope.spawn(move || {
+                    let parts = sheets.iter().map(|one| self.paginate(one));
+                    writer::write_all(&parts.collect::<Result<Vec<_>>>()?, meta)
+                }));
+            }
+            let outcomes = threads.into_iter().map(ScopedJoinHandle::join);
+            outcomes
+                .map(|outcome| outcome.unwrap_or_else(|panic| resume_unwind(panic)))
+                .collect()
+        })
     }
 
     fn paginate<'s>(&self, coded: &'s CodedSheet) -> Result<Paginated<'s>> {
