@@ -35,10 +35,10 @@ fn ship_order(seller: &Machine, order: &str, count: i64) -> Value {
 fn buy(buyer: &Machine, seller: &Machine, articles: &Value, count: i64) -> Value {
     let before = stock(buyer, "HK-100");
     let input = pan_order(buyer, "purchase", "M", &json!({ "party": seller.party }), 1_200);
-    sign(
-        buyer,
-        &buyer.call(json!({ "call": "order-review", "input": input, "articles": articles })),
-    );
+    let call = json!({ "call": "order-review", "input": input, "articles": articles });
+    // After a move, the seller's product becomes readable a moment later.
+    let review = buyer.wait_until(&call, "the seller's product", |review| review["problems"] == json!([]));
+    sign(buyer, &review);
     let order = buyer.subject("order", "M");
     let page = json!({ "call": "open", "subject": order });
     let sheet = json!({ "call": "order-sheet", "order": order });
