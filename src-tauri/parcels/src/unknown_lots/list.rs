@@ -5,6 +5,7 @@ use super::shelf::{Held, stocks_of, unit_of};
 use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
 use base::error::Result;
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::shelves::labelled_lot;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
@@ -17,7 +18,8 @@ fn describe_product(pending: &PendingView<'_>, product: &Subject, stocks: &[Held
     let unit = unit_of(pending, product)?;
     let mut sums = BTreeMap::<String, i64>::new();
     for held in stocks.iter().filter(|held| held.can_be_named()) {
-        let sum = sums.entry(carton_number(pending, &held.stock.lot)?).or_default();
+        let lot = labelled_lot(pending, &held.stock.lot)?;
+        let sum = sums.entry(carton_number(pending, &lot)?).or_default();
         *sum = sum.saturating_add(Quantity::from_millionths(held.left, held.unit).millionths_in(unit));
     }
     let row = names::row(pending.workspace, product)?;

@@ -5,6 +5,7 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::articles::our_product;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::lot_identity::has_number;
+use goods::supply_chain::shelves::labelled_lot;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::State;
@@ -124,7 +125,7 @@ impl Shelf {
         for named in lots.iter().filter(|named| named.product == *product) {
             let mut is_found = false;
             for held in &all {
-                if has_number(pending, &held.stock.lot, &named.lot)? {
+                if has_number(pending, &labelled_lot(pending, &held.stock.lot)?, &named.lot)? {
                     is_found = true;
                     if stocks.iter().all(|known| known.stock != held.stock) {
                         stocks.push(held.clone());
