@@ -235,6 +235,7 @@ payloads! {
     CustomsVoided(Void) = "customs.voided.1" => Final,
     CreditVoided(Void) = "credit.voided.1" => Final,
     MemberVoted(alliance::records::MemberVoted) = "alliance.member-voted.1" => Procedure("vote"),
+    MemberVouched(alliance::records::MemberVouched) = "alliance.member-vouched.1" => Procedure("vouching"),
     ValidatorsProposed(alliance::records::ValidatorsProposed) = "alliance.validators-proposed.1" => Procedure("vote"),
     ValidatorsVoted(alliance::records::ValidatorsVoted) = "alliance.validators-voted.1" => Procedure("vote"),
     DoubleVoted(alliance::records::DoubleVoted) = "alliance.double-voted.1" => Final,

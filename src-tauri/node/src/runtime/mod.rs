@@ -22,6 +22,7 @@ mod retry;
 mod snapshot;
 mod solo;
 mod upgrade;
+mod vouching;
 mod waiters;
 pub mod workers;
 

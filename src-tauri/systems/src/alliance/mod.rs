@@ -22,6 +22,8 @@
 //! late. Roles are self-declared, so a seller's accomplice could claim to be customs. Recognising an authority
 //! therefore needs the same quorum as a change of the set, and more than a third can make it an ordinary member again.
 //!
+//! From rule set 4 on, each operator may also [vouch](vouching) for a member, without a quorum.
+//!
 //! All these records commute: votes may arrive in any order, and submitting first blocks no other operator. A decided
 //! set takes effect two blocks later (protocol section 6). No new proposal is accepted until then, so the weights never
 //! change while a proposal is open.
@@ -41,5 +43,6 @@ pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod view;
+pub mod vouching;
 
 pub use state::{decided_validator_set, stamp_policy};

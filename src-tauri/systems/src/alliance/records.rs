@@ -54,6 +54,31 @@ impl RecordBody for MemberVoted {
     }
 }
 
+/// `alliance.member-vouched.1`: an operator states in which roles it vouches for a party. Its latest statement counts,
+/// so one with neither role withdraws its word.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct MemberVouched {
+    /// The party; it may still await admission.
+    #[ts(type = "string")]
+    pub party: Party,
+    /// As a real, independent trading firm.
+    pub trader: bool,
+    /// As competent to inspect and certify goods.
+    pub inspector: bool,
+}
+
+impl RecordBody for MemberVouched {
+    fn validate(&self) -> Result<()> {
+        Ok(())
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
+        access.writes_commuting(&Subject::member(&self.party));
+        Ok(())
+    }
+}
+
 /// How to reach a new validator, so that the others connect as soon as it is active.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]

@@ -1,7 +1,10 @@
 //! Validates governance records against the state, and checks that a record's author is an alliance member.
 
-use super::records::{DifficultyVoted, DoubleVoted, MemberVoted, ValidatorChange, ValidatorsProposed, ValidatorsVoted};
+use super::records::{
+    DifficultyVoted, DoubleVoted, MemberVoted, MemberVouched, ValidatorChange, ValidatorsProposed, ValidatorsVoted,
+};
 use super::state::{self, MAX_OFFENCES, MemberState, MemberStatus, ValidatorState, ValidatorsState, is_operator};
+use super::vouching::VouchedRole;
 use crate::shared::context::{BlockContext, Context, RecordMeta, Result, Rule, Violation, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
@@ -58,6 +61,7 @@ pub(crate) fn require_membership(
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     match payload {
         Payload::MemberVoted(record) => check_member_vote(meta, record, ctx),
+        Payload::MemberVouched(record) => check_vouching(meta, record, ctx),
         Payload::ValidatorsProposed(record) => check_proposal(meta, record, payload, ctx),
         Payload::ValidatorsVoted(record) => check_proposal_vote(meta, record, ctx),
         Payload::DoubleVoted(record) => check_double_vote(meta, record, ctx),
@@ -86,6 +90,16 @@ fn check_member_vote(meta: &RecordMeta<'_>, record: &MemberVoted, ctx: &Context<
         "alliance.vote-unchanged",
         "standing",
     )
+}
+
+fn check_vouching(meta: &RecordMeta<'_>, record: &MemberVouched, ctx: &Context<'_>) -> Result<()> {
+    require_operator(meta, ctx)?;
+    require(record.party != *meta.party, "alliance.vouch-self", "party")?;
+    let member = member_state(&Subject::member(&record.party), ctx);
+    let vouches = |role| member.is_some_and(|member| member.vouchers.of(role).contains(meta.party));
+    let is_change =
+        record.trader != vouches(VouchedRole::Trader) || record.inspector != vouches(VouchedRole::Inspector);
+    require(is_change, "alliance.vouch-unchanged", "")
 }
 
 fn check_proposal(
@@ -216,6 +230,16 @@ pub const RULES: &[Rule] = &[
     rule!(
         "alliance.vote-unchanged",
         "An operator's latest vote counts; repeating it changes nothing.",
+        "protocol section 13"
+    ),
+    rule!(
+        "alliance.vouch-self",
+        "An operator gains nothing from its own word.",
+        "protocol section 13"
+    ),
+    rule!(
+        "alliance.vouch-unchanged",
+        "An operator's latest statement on a member counts; repeating it changes nothing.",
         "protocol section 13"
     ),
     rule!(

@@ -3,6 +3,7 @@
 use super::records::{
     DoubleVoted, MAX_DIFFICULTY, MIN_DIFFICULTY, MemberVote, MemberVoted, ValidatorChange, ValidatorsProposed,
 };
+use super::vouching::Vouchers;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::subject_state::SubjectState;
 use crate::{Payload, State};
@@ -58,6 +59,9 @@ pub struct MemberState {
     pub standing: MemberStatus,
     /// Operators' votes for a different status, sorted by party; at most 100, the maximum size of a validator set.
     pub votes: Vec<Vote>,
+    /// The operators that have vouched for it.
+    #[serde(default, skip_serializing_if = "Vouchers::is_empty")]
+    pub vouchers: Vouchers,
 }
 
 /// One operator's vote on a member.
@@ -225,6 +229,11 @@ impl MemberState {
     pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         match payload {
             Payload::MemberVoted(record) => self.with_vote(meta, record, at),
+            Payload::MemberVouched(record) => {
+                let mut next = self.clone();
+                next.vouchers.record(meta.party, record, &at.alliance.validators);
+                next
+            }
             _ => self.clone(),
         }
     }
@@ -478,7 +487,7 @@ macro_rules! impl_subject_state {
 
 impl_subject_state!(
     MemberState,
-    Payload::MemberVoted(_),
+    Payload::MemberVoted(_) | Payload::MemberVouched(_),
     fn is_authority(&self) -> bool {
         self.standing == MemberStatus::Authority
     }

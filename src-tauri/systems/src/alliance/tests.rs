@@ -6,6 +6,7 @@ mod offences;
 mod open;
 mod size_and_views;
 mod validators;
+mod vouching;
 
 use crate::testing::{Scenario, Step, World, profile, run_scenario_in, secret_key};
 use serde_json::{Value, json};
@@ -106,6 +107,7 @@ pub(crate) fn scenarios() -> Vec<AllianceScenario> {
     all.extend(validators::scenarios());
     all.extend(offences::scenarios());
     all.extend(open::scenarios());
+    all.extend(vouching::scenarios());
     all
 }
 

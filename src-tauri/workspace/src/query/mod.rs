@@ -29,3 +29,4 @@ pub mod twins;
 pub mod view_types;
 pub mod views;
 pub mod voided;
+pub mod vouching;
