@@ -14,7 +14,16 @@ use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
 
 /// The types whose subjects have a [`DocumentRow`](super::documents::DocumentRow).
-pub const DOCUMENT_TYPES: [&str; 7] = ["order", "invoice", "shipment", "lot", "finance", "loan", "guarantee"];
+pub const DOCUMENT_TYPES: [&str; 8] = [
+    "order",
+    "invoice",
+    "shipment",
+    "lot",
+    "finance",
+    "loan",
+    "guarantee",
+    "filing",
+];
 
 /// Shipped goods are where their shipment is.
 const SHIPMENT_PLACE: &str =

@@ -129,7 +129,7 @@ pub struct TradeFacts {
     /// The day on which a shipment is or was planned to depart.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub planned: Option<String>,
-    /// The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee.
+    /// The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee; a declared value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
     /// What is left to pay of an invoice, an advance or a loan's principal; what a guarantor has at risk.
@@ -153,6 +153,12 @@ pub struct TradeFacts {
     /// The bill of lading of an invoice's shipment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bill_of_lading: Option<String>,
+    /// The firm for which a declaration is made, unless that is the declarant.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub client: Option<String>,
+    /// The MRN of a declaration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mrn: Option<String>,
     /// A shipment's sealed numbers and the progress of its containers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub freight: Option<Box<super::freight_types::FreightFacts>>,
