@@ -1,7 +1,7 @@
 //! Attaches files to a record before it is signed. A file is encrypted to us while the form is open, re-encrypted to
 //! all readers at review, and referenced from a private field of the record.
 
-use super::types::{AttachedFile, ReviewDocument};
+use super::types::{AttachedFile, DocumentLine, ReviewDocument};
 use crate::keys::DECRYPTION_KEY;
 use crate::local::contacts;
 use crate::local::drafts::{self, StoredDraft};
@@ -30,7 +30,7 @@ const ATTACHMENTS_NAMESPACE: &str = "attached";
 /// Local store namespace of documents encrypted for a review that is not signed yet, keyed by hash.
 const REVIEW_NAMESPACE: &str = "sealed-for-review";
 /// Maximum documents per record.
-const MAX_ATTACHMENTS: usize = 8;
+pub const MAX_ATTACHMENTS: usize = 8;
 /// Maximum file size: 47 MiB is 63 MiB as base64, and an encrypted document may have at most 64.
 const MAX_FILE_BYTES: usize = 47 << 20;
 
@@ -106,6 +106,25 @@ fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id
 
 fn load_attachment(local_store: &LocalStore, id: &str) -> Result<Option<StoredAttachment>> {
     Ok(local_store.get_as(ATTACHMENTS_NAMESPACE, id)?)
+}
+
+/// The id under which a document of one record is attached to another.
+pub fn forwarding_id(document: &DocumentLine) -> String {
+    format!("{}/{}", document.record, document.place)
+}
+
+/// The file of a form, or the document that a [`forwarding_id`] names.
+fn find_attachment(workspace: &Workspace, id: &str) -> Result<StoredAttachment> {
+    let Some((record, place)) = id.split_once('/') else {
+        return Ok(load_attachment(&workspace.local_store, id)?.ok_or(ErrorCode::DocumentsGone)?);
+    };
+    let document = super::checked_document(workspace, record, place)?;
+    Ok(StoredAttachment {
+        hash: document.hash,
+        media_type: document.media_type,
+        name: document.name,
+        size: document.size,
+    })
 }
 
 /// The attachment ids in a draft's form.
@@ -210,7 +229,8 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
             | Payload::DisputeStatement(_)
             | Payload::DisputeAnswered(_)
     );
-    if is_of_dispute || payload.annotation().is_some() {
+    let is_declaration = matches!(payload, Payload::FilingMade(_) | Payload::FilingAmended(_));
+    if is_of_dispute || is_declaration || payload.annotation().is_some() {
         let parties = Lookups::run(|lookups| {
             payload.readers(us, &|subject: &Subject| lookups.value(workspace.pending_state(subject)))
         })?;
@@ -271,7 +291,7 @@ pub(crate) fn prepare_for_review(
     let attachments = attachment_index(workspace)?;
     let mut documents = Vec::with_capacity(attached.len());
     for id in &attached {
-        let stored = load_attachment(&workspace.local_store, id)?.ok_or(ErrorCode::DocumentsGone)?;
+        let stored = find_attachment(workspace, id)?;
         delete_review_copies(&workspace.local_store, attachments, Some(id))?;
         let content = decrypt(workspace, &stored.hash, &stored.name)?;
         let document = encrypt(&content, &keys)?;

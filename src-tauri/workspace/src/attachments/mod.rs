@@ -136,8 +136,8 @@ fn document_line(
     })
 }
 
-/// Decrypts a document and saves it as a file.
-pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile> {
+/// A document of a record, checked against the record's commitment.
+fn checked_document(workspace: &Workspace, record: &str, place: &str) -> Result<node::DocumentMetadata> {
     let unknown = || ErrorCode::DocumentsUnknown.with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
     let attachments = attachment_index(workspace)?.checked_for_record(&id)?;
@@ -148,7 +148,12 @@ pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<
     workspace
         .node
         .check_openings(&id, std::slice::from_ref(&attachment.opening))?;
-    let document = &attachment.document;
+    Ok(attachment.document)
+}
+
+/// Decrypts a document and saves it as a file.
+pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile> {
+    let document = checked_document(workspace, record, place)?;
     let content = decrypt(workspace, &document.hash, &document.name)?;
     if content.len() as u64 != document.size {
         return Err(ErrorCode::DocumentsDamaged.with("value", &document.name));

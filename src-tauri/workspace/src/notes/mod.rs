@@ -1,7 +1,7 @@
 //! Notes and files on any subject, each internal or shared (protocol section 29).
 
 pub mod calls;
-mod types;
+pub mod types;
 
 use crate::attachments::{self, attach};
 use crate::open_ledger::Workspace;
@@ -13,14 +13,14 @@ use crate::records::details::{self, Change};
 use crate::records::private::read_private_field;
 use crate::signing::review;
 use crate::signing::types::SignResult;
-use base::convert::{encode_base64, parse_subject};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Record, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::Payload;
-use systems::shared::annotation::notes_subject;
+use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::context::type_of;
+use systems::{KindId, Payload};
 use types::{NoteLine, NotesPage};
 
 /// The private field that makes an annotation a note.
@@ -57,12 +57,36 @@ pub fn note_change(workspace: &Workspace, about: &Subject, text: &str, is_shared
     )
 }
 
-fn read_text(workspace: &Workspace, note: &Hash) -> Result<Option<String>> {
+/// Follows a new certificate with a note for its holder, which carries the files. Unlike the certificate's own record,
+/// a note is read by the holder's customs clerks too, and can be taken back.
+pub(crate) fn add_certificate_note(
+    workspace: &Workspace,
+    payloads: &mut Vec<Payload>,
+    private: &mut Vec<PrivateValues>,
+) -> Result<()> {
+    let [Payload::Certified(certified)] = payloads.as_slice() else {
+        return Ok(());
+    };
+    // The rules report a bad number.
+    let Ok(about) = Subject::owned("certificate", &workspace.party(), &certified.number) else {
+        return Ok(());
+    };
+    let (_, fields) = note_change(workspace, &about, "", false)?;
+    let shared_with = Some(vec![certified.holder]);
+    payloads.push(Payload::SupplyChainAnnotated(Annotation { about, shared_with }));
+    private.resize_with(1, PrivateValues::new);
+    private.push(fields);
+    Ok(())
+}
+
+/// The text of a note, if it has reached this device.
+pub fn read_text(workspace: &Workspace, note: &Hash) -> Result<Option<String>> {
     let lines: Option<Vec<String>> = read_private_field(workspace, note, TEXT_FIELD)?;
     Ok(lines.map(|lines| lines.join("\n")))
 }
 
-fn removal(workspace: &Workspace, about: &Subject, note: &Hash, is_shared: bool) -> Result<Change> {
+/// The record that takes back one of our notes.
+pub fn removal(workspace: &Workspace, about: &Subject, note: &Hash, is_shared: bool) -> Result<Change> {
     annotate(
         workspace,
         about,
@@ -71,7 +95,8 @@ fn removal(workspace: &Workspace, about: &Subject, note: &Hash, is_shared: bool)
     )
 }
 
-fn sign_with_files(workspace: &Workspace, changes: Vec<Change>, attached: Vec<String>) -> Result<SignResult> {
+/// Signs records in one step, with files attached to the last.
+pub fn sign_with_files(workspace: &Workspace, changes: Vec<Change>, attached: Vec<String>) -> Result<SignResult> {
     let (payloads, private): (Vec<_>, Vec<_>) = changes.into_iter().unzip();
     let prepared = review::review(workspace, &payloads, attached, &private)?;
     review::sign(workspace, &prepared.review, None)
@@ -100,7 +125,7 @@ pub(crate) fn add(
 }
 
 /// One author's notes that it has not taken back, oldest first.
-fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_shared: bool) -> Result<Vec<Record>> {
+pub fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_shared: bool) -> Result<Vec<Record>> {
     let (workspace, subject) = (pending.workspace, notes_subject(author, about, is_shared));
     let mut notes = Vec::<Record>::new();
     for decoded in pending.history(&subject)? {
@@ -118,14 +143,44 @@ fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_share
     Ok(notes)
 }
 
+/// The firms that have certified or inspected our goods. They are no parties to them, but send reports.
+fn inspectors(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
+    if about.owner() != Some(workspace.party()) || !matches!(type_of(about), "product" | "lot") {
+        return Ok(Vec::new());
+    }
+    let records = workspace
+        .node
+        .history_of_kinds(about, &[KindId::Certified, KindId::Inspected])?;
+    Ok(records.iter().map(|stored| *stored.record.party()).collect())
+}
+
+/// Those of `parties` that one of our shared notes was not sealed for.
+pub fn unreached(workspace: &Workspace, note: &Record, parties: &[Party]) -> Result<Vec<Party>> {
+    let payload = Payload::parse(note.kind(), note.body_json())?;
+    let readers = payload.annotation().and_then(|body| body.shared_with.as_ref());
+    let Some(readers) = readers.filter(|_| *note.party() == workspace.party()) else {
+        return Ok(Vec::new());
+    };
+    Ok(parties
+        .iter()
+        .copied()
+        .filter(|party| !readers.contains(party))
+        .collect())
+}
+
 /// Our notes on a subject, and those that its other parties have shared with us.
-pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
+pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
     let (about, us, pending) = (parse_subject(subject)?, workspace.party(), PendingView::new(workspace));
     let others = details::other_parties(workspace, &about)?;
-    let shared = std::iter::once(&us).chain(&others).map(|author| (author, true));
+    let mut authors = BTreeSet::from([us]);
+    authors.extend(others.iter().copied());
+    authors.extend(inspectors(workspace, &about)?);
+    let shared = authors.iter().map(|author| (author, true));
     let mut notes = Vec::new();
     for (author, is_shared) in std::iter::once((&us, false)).chain(shared) {
         for record in notes_of(&pending, author, &about, is_shared)? {
+            let left_out = unreached(workspace, &record, &others)?;
+            let left_out = left_out.iter().map(|party| names::party_name(workspace, party));
             notes.push(NoteLine {
                 id: record.id().to_string(),
                 author: names::party_name(workspace, author)?,
@@ -134,6 +189,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
                 at: record.claimed().to_string(),
                 text: read_text(workspace, &record.id())?,
                 shared: is_shared,
+                unreached: left_out.collect::<Result<_>>()?,
                 documents: attachments::for_record(workspace, &record.id())?,
             });
         }
@@ -170,10 +226,8 @@ pub(crate) fn share(workspace: &Workspace, subject: &str, note: &str) -> Result<
     let about = parse_subject(subject)?;
     let (id, is_shared) = own_note(workspace, &about, note)?;
     let text = read_text(workspace, &id)?.ok_or(ErrorCode::DetailsNotHere)?;
-    let mut attached = Vec::new();
-    for (file, content) in attachments::contents(workspace, &id)? {
-        attached.push(attach::attach(workspace, &file.name, &file.media_type, &encode_base64(&content))?.id);
-    }
+    let documents = attachments::for_record(workspace, &id)?;
+    let attached = documents.iter().map(attach::forwarding_id).collect();
     let changes = vec![
         removal(workspace, &about, &id, is_shared)?,
         note_change(workspace, &about, &text, true)?,

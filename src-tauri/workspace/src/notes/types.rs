@@ -33,6 +33,10 @@ pub struct NoteLine {
     pub text: Option<String>,
     /// Whether it is for the subject's other parties too.
     pub shared: bool,
+    /// Of our shared note: the present parties that it was not sealed for.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<LocalText>>", optional)]
+    pub unreached: Vec<LocalText>,
     /// Its files.
     pub documents: Vec<DocumentLine>,
 }

@@ -58,6 +58,9 @@ pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party
             lookups.value(workspace.try_state(subject))
         })
     })?;
+    // A certificate names its holder only through the goods.
+    let certified = state.certificate().and_then(|facts| facts.scope.first());
+    parties.extend(certified.and_then(Subject::owner));
     parties.remove(&workspace.party());
     Ok(parties.into_iter().collect())
 }

@@ -34,7 +34,8 @@ calls!(
         workspace: &Workspace,
         /// The payloads, in order; 1–1,000.
         payloads: Vec<Payload>,
-        /// Ids of attached files, at most 8; only for a single bilateral record, or if the last is an annotation.
+        /// Ids of attached files, at most 8; only for a single bilateral record, declaration or certificate, or if the
+        /// last is an annotation. `RECORD/PLACE` forwards a document of another record.
         #[ts(optional)]
         attached: Option<Vec<String>>,
         /// The private fields of each payload: name → value. The payload determines their readers.
@@ -44,7 +45,12 @@ calls!(
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
-        let (attached, private) = (attached.unwrap_or_default(), private.unwrap_or_default());
+        let attached = attached.unwrap_or_default();
+        let mut payloads = payloads;
+        let mut private = private.unwrap_or_default();
+        if !attached.is_empty() {
+            crate::notes::add_certificate_note(workspace, &mut payloads, &mut private)?;
+        }
         replacing(workspace, corrects.as_ref(), || {
             review::review(workspace, &payloads, attached, &private)
         })
