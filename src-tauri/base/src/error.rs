@@ -397,6 +397,8 @@ error_codes! {
     LendingBeforePayout = "lending.before-payout",
     LendingInstalments = "lending.instalments",
     LendingMaturity = "lending.maturity",
+    LendingNothingToPay = "lending.nothing-to-pay",
+    LendingNothingToShare = "lending.nothing-to-share",
     LendingRate = "lending.rate",
     LendingTermsUnread = "lending.terms-unread",
     LendingTooManyLimits = "lending.too-many-limits",

@@ -209,6 +209,7 @@ payloads! {
     GuaranteeAccepted(credit::records::GuaranteeAccepted) = "credit.guarantee-accepted.1" => Procedure("credit"),
     GuaranteeCalled(credit::records::GuaranteeCalled) = "credit.guarantee-called.1" => Procedure("credit"),
     GuaranteeReleased(credit::records::GuaranteeReleased) = "credit.guarantee-released.1" => Procedure("credit"),
+    GuaranteePayment(credit::records::GuaranteePayment) = "credit.guarantee-payment.1" => Void,
     FinanceAsked(credit::records::FinanceRequested) = "credit.finance-asked.1" => Procedure("credit"),
     FinanceOffered(credit::records::FinanceOffered) = "credit.finance-offered.1" => Procedure("credit"),
     FinanceAccepted(credit::records::FinanceAccepted) = "credit.finance-accepted.1" => Procedure("credit"),

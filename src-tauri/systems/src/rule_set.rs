@@ -237,7 +237,7 @@ mod tests {
                 "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1"
             ]
         );
-        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 139]);
+        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140]);
     }
 
     /// A set includes those before it, so nothing is removed, and nothing is added without a new set.

@@ -71,6 +71,7 @@ impl ContractState {
                 debtor,
                 share,
                 met,
+                guaranteed: term.guaranteed.unwrap_or_default(),
                 from,
             })
         };

@@ -220,7 +220,7 @@ impl Evaluator<'_> {
                 }
                 None => self.missed_deadline(*by, outcome),
             },
-            Condition::Due { .. } if term.met > Bps(0) => {
+            Condition::Due { .. } if term.is_discharged() => {
                 outcome.steps.push(Step::Met {});
                 0
             }

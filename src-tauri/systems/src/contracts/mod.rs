@@ -54,6 +54,7 @@ mod amendments;
 pub mod claims;
 pub mod earlier;
 pub mod evaluate;
+mod guarantors;
 pub mod holds;
 pub mod invoices;
 pub mod observations;

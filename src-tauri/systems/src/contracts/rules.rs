@@ -12,6 +12,7 @@ use super::records::{
     ObligationMet, SettlementAccepted, SettlementOffered, Side,
 };
 use super::state::{Claim, ContractState, Stage, Term};
+use crate::credit::records::{GuaranteePayment, GuaranteeStep};
 use crate::logistics::records::ShipmentPlanned;
 use crate::marketplace::records::{Change, ChangeAnswered, Invoiced};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
@@ -41,6 +42,8 @@ const INSPECTION_OVERHEAD_BYTES: usize = 440;
 const THIRD_PARTY_BYTES: usize = 120;
 /// Extra bytes of a claim that is referred.
 const REFERRAL_BYTES: usize = 40;
+/// Extra bytes of a clause on which a guarantor has paid.
+const GUARANTEED_BYTES: usize = 19;
 /// Bytes of an amendment on offer.
 const AMENDMENT_BYTES: usize = 185;
 /// Extra bytes of a clause that an amendment added, and of one that it ended.
@@ -65,6 +68,9 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::SettlementOffered(record) => check_settlement_offer(meta, record, ctx),
         Payload::SettlementAccepted(record) => check_settlement_acceptance(meta, record, ctx),
         Payload::ObligationMet(record) => check_obligation_met(meta, record, ctx),
+        Payload::GuaranteePayment(record) if record.step == GuaranteeStep::Received => {
+            check_guarantor_payment(record, ctx)
+        }
         Payload::ContractsVoided(void) => check_void(meta, void, ctx),
         Payload::ClaimReferred(record) => disputes::check_referral(meta, record, ctx),
         Payload::EntryContested(record) => disputes::check_contest(meta, record, ctx),
@@ -116,6 +122,7 @@ fn check_state_size(contract: &ContractState, lines: usize, shipments: usize) ->
         usize::from(is_referred || contract.third_party.is_some()) * REFERRAL_BYTES
             + term.added.map_or(0, |_| added)
             + term.limit.map_or(0, |_| ended)
+            + term.guaranteed.map_or(0, |_| GUARANTEED_BYTES)
     };
     let later = contract.terms.iter().map(of_term).sum::<usize>()
         + contract.third_party.map_or(0, |_| THIRD_PARTY_BYTES)
@@ -361,12 +368,27 @@ fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Con
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let term = term_at(contract, record.clause)?;
     require_creditor(meta, contract, term)?;
-    let obligation = matches!(term.clause.when, Condition::Due { .. }) && term.met == Bps(0);
+    let obligation = matches!(term.clause.when, Condition::Due { .. }) && !term.is_discharged();
     require(
         obligation || contract.outstanding_share(term) > Bps(0),
         "contracts.nothing-due",
         "clause",
     )
+}
+
+/// A guarantor's payment meets what is outstanding, or explains what is met, so that nothing counts twice.
+fn check_guarantor_payment(record: &GuaranteePayment, ctx: &Context<'_>) -> Result<()> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    let term = term_at(contract, record.clause)?;
+    let most = if record.already_met {
+        term.met_by_debtor()
+    } else {
+        contract.outstanding_share(term)
+    };
+    require(record.share <= most, "contracts.nothing-due", "share")?;
+    let mut next = contract.clone();
+    next.count_guarantee_payment(record, u32::saturating_add);
+    check_fits(&next)
 }
 
 /// The debtor owes again what was marked as met, so it must agree.
@@ -377,7 +399,8 @@ fn check_void(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Result<(
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
     let term = term_at(contract, record.clause)?;
     require_current(&void.overwritten, &term.figures())?;
-    require_not_overtaken(overwritten::before(&void.overwritten, "met").is_some_and(|met| met < term.met.0))?;
+    let lower = term.guaranteed.unwrap_or_default().0..term.met.0;
+    require_not_overtaken(overwritten::before(&void.overwritten, "met").is_some_and(|met| lower.contains(&met)))?;
     require_consent(meta, void, &PartyRef::Party(*contract.party(term.clause.debtor())), ctx)
 }
 

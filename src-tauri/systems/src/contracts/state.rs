@@ -117,6 +117,9 @@ pub struct Term {
     pub claim: Option<Claim>,
     /// The clause.
     pub clause: Clause,
+    /// The part of `met` that guarantors have paid; absent until one has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guaranteed: Option<Bps>,
     /// If an amendment ended it: what had accrued by then.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<Bps>,
@@ -133,6 +136,7 @@ impl Term {
             added: None,
             claim: None,
             clause: clause.clone(),
+            guaranteed: None,
             limit: None,
             met: Bps(0),
             shown: None,
@@ -398,6 +402,7 @@ impl SubjectState for ContractState {
             }
             Payload::SettlementAccepted(record) => next.apply_settlement(&record.offer),
             Payload::ObligationMet(record) => next.apply_obligation_met(record.clause, at.time),
+            Payload::GuaranteePayment(payment) => next.count_guarantee_payment(payment, u32::saturating_add),
             Payload::ClaimReferred(record) => {
                 if let Some(claim) = next.claim_mut(|claim| claim.record == record.claim) {
                     claim.referred = Some(record.third_party.deadline(at.time));

@@ -110,6 +110,9 @@ pub struct ClauseView {
     pub earlier: Vec<EarlierClaim>,
     /// The amount met so far.
     pub met: Bps,
+    /// The part of that which guarantors have paid.
+    #[ts(as = "Option<Bps>", optional)]
+    pub guaranteed: Bps,
     /// Present if an amendment has ended it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -329,6 +332,7 @@ fn clause_view(
             })
             .collect(),
         met: term.met,
+        guaranteed: term.guaranteed.unwrap_or_default(),
         ended: term.limit.map(|_| true),
         referral: referral_view(term, history, at),
     }

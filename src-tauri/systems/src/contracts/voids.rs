@@ -65,6 +65,7 @@ impl ContractState {
                     term.reopen(void);
                 }
             }
+            Payload::GuaranteePayment(payment) => self.count_guarantee_payment(payment, u32::saturating_sub),
             _ => self.forget_billing(meta, void),
         }
     }

@@ -21,8 +21,8 @@
 //! when and why. An inquirer cannot ask again while its request is open.
 //!
 //! **Guarantee.** Covers contract claims that the debtor neither disputes nor meets, up to a total share of the
-//! contract's value. A call counts as paid when the creditor marks the claim as met in the contract, regardless of who
-//! paid. A guarantee can be accepted before the contract, for a party that signs only with a guarantor in place.
+//! contract's value. A payment that the beneficiary confirms meets the claim, and the debtor then owes it to the
+//! guarantor. A guarantee can be accepted before the contract, for a party that signs only with a guarantor in place.
 //!
 //! **Finance.** Only an invoice that the buyer has acknowledged can be pledged. A pledge is a non-commuting write to
 //! the invoice, so only one of two pledges is committed, even if both were signed offline. The invoice is then payable

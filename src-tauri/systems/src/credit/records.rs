@@ -1,7 +1,9 @@
 //! Record bodies of the credit system: inquiries, guarantees, invoice financing and loans.
 
+mod guarantee_payment;
 mod loan;
 
+pub use guarantee_payment::{GuaranteePayment, GuaranteeStep};
 pub use loan::{LoanInstalment, LoanProposed, LoanStep, LoanUpdated, MAX_LOAN_INSTALMENTS};
 
 use crate::shared::context::{AccessSet, Lookup, Result, require};
@@ -194,6 +196,7 @@ impl RecordBody for GuaranteeAccepted {
 }
 
 /// `credit.guarantee-called.1`: a claim of the contract is due, undisputed and not met: the guarantor owes it.
+/// Private: `contract_value`, disclosed to guarantor and debtor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct GuaranteeCalled {
@@ -222,6 +225,10 @@ impl RecordBody for GuaranteeCalled {
 
     fn propagates(&self) -> bool {
         true
+    }
+
+    fn readers(&self, _author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        guarantee_payment::guarantee_readers(&self.guarantee, true, lookup)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Validates inquiry, guarantee, financing and loan records against the current state.
 
+mod guarantee_payments;
 mod voids;
 
 use super::records::{
@@ -26,6 +27,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::GuaranteeAccepted(record) => check_guarantee_acceptance(meta, record, ctx),
         Payload::GuaranteeCalled(record) => check_guarantee_call(meta, record, ctx),
         Payload::GuaranteeReleased(record) => check_guarantee_release(meta, &record.guarantee, ctx),
+        Payload::GuaranteePayment(record) => guarantee_payments::check(meta, record, ctx),
         Payload::FinanceAsked(record) => check_finance_request(meta, record, ctx),
         Payload::FinanceOffered(record) => check_finance_offer(meta, record, ctx),
         Payload::FinanceAccepted(record) => check_finance_acceptance(meta, record, ctx),
@@ -324,6 +326,21 @@ pub const RULES: &[Rule] = &[
         "credit.call-share",
         "A called amount must be due, not called before, and within the cap, so that no claim is paid twice.",
         "Civil Code of China (in force 1 January 2021), Article 691; R23: cap"
+    ),
+    rule!(
+        "credit.not-called",
+        "A guarantor pays only on a clause for which it was called.",
+        "Civil Code of China (in force 1 January 2021), Article 681"
+    ),
+    rule!(
+        "credit.payment-author",
+        "Under a guarantee the payer reports a payment, and only the payee confirms it.",
+        "protocol section 39"
+    ),
+    rule!(
+        "credit.payment-share",
+        "A guarantor pays at most what was called, and recovers at most what it has paid.",
+        "Civil Code of China (in force 1 January 2021), Article 700; German Civil Code, section 774"
     ),
     rule!(
         "credit.invoice-not-owed",

@@ -1,5 +1,6 @@
 //! Tests of credit inquiries, guarantees and invoice financing.
 
+mod guarantee_payments;
 mod guarantees_and_loans;
 mod loans;
 mod voids;
@@ -220,6 +221,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
 pub(crate) fn cross_system_scenarios() -> Vec<Scenario> {
     guarantees_and_loans::scenarios()
         .into_iter()
+        .chain(guarantee_payments::scenarios())
         .chain(loans::scenarios())
         .chain([voids::loan_in_default()])
         .collect()
@@ -321,7 +323,9 @@ fn guarantee_call_is_limited_to_amount_due_and_cap() {
     let contract: Subject = Subject::owned("contract", &party("B"), "K").unwrap();
     let called = |clause, share| GuaranteeCall {
         clause,
+        paid: None,
         record: Hash::of(b""),
+        recovered: None,
         share: Bps(share),
         upto: Bps(share),
     };
@@ -364,6 +368,7 @@ fn guarantee_call_is_limited_to_amount_due_and_cap() {
             debtor: party(debtor),
             share: Bps(share),
             met: Bps(met),
+            guaranteed: Bps(0),
             from: World::start_time(),
         });
         let outcome = check_callable(&guarantee, &call, due);

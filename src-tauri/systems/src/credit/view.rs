@@ -294,7 +294,7 @@ pub fn guarantee_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Look
     // An amount called stays due while a further claim can be disputed.
     let open = |call: &GuaranteeCall| {
         let due = contract.as_ref()?.due(call.clause, now)?;
-        Some(Bps(call.upto.0.saturating_sub(due.met.0).min(due.share.0)))
+        Some(call.open(due))
     };
     let over = now > guarantee.until;
     let calls = guarantee.calls.iter().map(|call| CallView {

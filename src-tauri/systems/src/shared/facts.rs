@@ -242,6 +242,8 @@ pub struct Due {
     pub share: Bps,
     /// The share already met under the same clause.
     pub met: Bps,
+    /// The part of that which guarantors have paid.
+    pub guaranteed: Bps,
     /// Witnessed time from which it can no longer be disputed.
     pub from: Time,
 }

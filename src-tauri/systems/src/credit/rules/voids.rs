@@ -1,6 +1,6 @@
 //! Validates the voids of payouts and repayments. The other side must agree to each.
 
-use super::{finance_state, invoice_facts};
+use super::{finance_state, guarantee_payments, invoice_facts};
 use crate::credit::records::{FinanceDrawn, FinanceRepaid, LoanUpdated};
 use crate::credit::state::{FinanceStage, LoanStage};
 use crate::shared::context::{Context, RecordMeta, Result, Violation, require};
@@ -17,6 +17,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
         Payload::FinanceDrawn(FinanceDrawn { finance, .. }) | Payload::FinanceRepaid(FinanceRepaid { finance, .. }) => {
             check_financing(meta, void, finance, ctx)
         }
+        Payload::GuaranteePayment(payment) => guarantee_payments::check_void(meta, void, payment, ctx),
         _ => Err(Violation::new("shared.void-kind", "original")),
     }
 }

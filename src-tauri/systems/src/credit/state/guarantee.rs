@@ -1,8 +1,9 @@
 //! The ledger state and transitions of a guarantee.
 
 use crate::Payload;
-use crate::credit::records::GuaranteeCalled;
+use crate::credit::records::{GuaranteeCalled, GuaranteePayment, GuaranteeStep};
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
+use crate::shared::facts::Due;
 use crate::shared::money::Bps;
 use crate::shared::state_parts::insert_link;
 use crate::shared::subject_state::SubjectState;
@@ -52,15 +53,68 @@ pub struct GuaranteeState {
 pub struct GuaranteeCall {
     /// Index of the clause, from 0.
     pub clause: u8,
+    /// What the beneficiary has received from the guarantor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid: Option<Bps>,
     /// The newest record that called.
     pub record: Hash,
+    /// What the guarantor has received from the debtor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recovered: Option<Bps>,
     /// Of the contract's value, in all.
     pub share: Bps,
     /// The level up to which the clause's amount is covered: called, or met before the call.
     pub upto: Bps,
 }
 
+impl GuaranteeCall {
+    /// What was called and not received from the guarantor, whether or not the debtor has met it.
+    #[must_use]
+    pub fn unpaid(&self) -> Bps {
+        Bps(self.share.0.saturating_sub(self.paid.unwrap_or_default().0))
+    }
+
+    /// The part of that which is still due. Another guarantor's payment lowers it only by lowering the claim.
+    #[must_use]
+    pub fn open(&self, due: Due) -> Bps {
+        let by_debtor = due.met.0.saturating_sub(due.guaranteed.0);
+        let met = by_debtor.saturating_add(self.paid.unwrap_or_default().0);
+        Bps(self.upto.0.saturating_sub(met)).min(due.share).min(self.unpaid())
+    }
+
+    /// What the debtor owes the guarantor.
+    #[must_use]
+    pub fn recourse(&self) -> Bps {
+        let paid = self.paid.unwrap_or_default();
+        Bps(paid.0.saturating_sub(self.recovered.unwrap_or_default().0))
+    }
+}
+
 impl GuaranteeState {
+    /// The firm that signs a step of payment.
+    #[must_use]
+    pub fn author_of(&self, subject: &Subject, step: GuaranteeStep) -> Option<Party> {
+        match step {
+            GuaranteeStep::Paid | GuaranteeStep::Recovered => subject.owner(),
+            GuaranteeStep::Received => Some(self.creditor),
+            GuaranteeStep::Repaid => Some(self.debtor),
+        }
+    }
+
+    /// `change` adds the payment's share, or subtracts it for a void.
+    fn count_payment(&mut self, payment: &GuaranteePayment, change: fn(u32, u32) -> u32) {
+        let Some(call) = self.calls.iter_mut().find(|call| call.clause == payment.clause) else {
+            return;
+        };
+        let total = match payment.step {
+            GuaranteeStep::Received => &mut call.paid,
+            GuaranteeStep::Recovered => &mut call.recovered,
+            GuaranteeStep::Paid | GuaranteeStep::Repaid => return,
+        };
+        let next = change(total.unwrap_or_default().0, payment.share.0);
+        *total = (next > 0).then_some(Bps(next));
+    }
+
     /// The part of the cap not yet called.
     pub(in crate::credit) fn remaining_cap(&self) -> Bps {
         let called: u32 = self.calls.iter().map(|call| call.share.0).sum();
@@ -77,11 +131,13 @@ impl GuaranteeState {
         let (clause, share) = (called.clause, called.share);
         let upto = Bps(self.covered_up_to(clause, called.met).0.saturating_add(share.0));
         let before = self.calls.iter().position(|call| call.clause == clause);
-        let before = before.map_or(Bps(0), |place| self.calls.remove(place).share);
+        let before = before.map(|place| self.calls.remove(place));
         self.calls.push(GuaranteeCall {
             clause,
+            paid: before.as_ref().and_then(|call| call.paid),
             record,
-            share: Bps(before.0.saturating_add(share.0)),
+            recovered: before.as_ref().and_then(|call| call.recovered),
+            share: Bps(before.map_or(0, |call| call.share.0).saturating_add(share.0)),
             upto,
         });
     }
@@ -116,6 +172,12 @@ impl SubjectState for GuaranteeState {
                 next.stage = GuaranteeStage::Declined;
             }
             Payload::GuaranteeReleased(_) => next.stage = GuaranteeStage::Released,
+            Payload::GuaranteePayment(payment) => next.count_payment(payment, u32::saturating_add),
+            Payload::CreditVoided(void) => {
+                if let Payload::GuaranteePayment(payment) = &*void.original {
+                    next.count_payment(payment, u32::saturating_sub);
+                }
+            }
             _ => {}
         }
         next

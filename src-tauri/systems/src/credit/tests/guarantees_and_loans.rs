@@ -108,13 +108,13 @@ fn guarantee_lifecycle() -> Scenario {
 }
 
 /// B claims a delay until that day.
-fn claim_step(as_of: Value, share: u32) -> Step {
+pub(super) fn claim_step(as_of: Value, share: u32) -> Step {
     let body = json!({"contract": CONTRACT, "clause": 0, "as_of": as_of, "share": share});
     Step("claim", "B", "contracts.claimed", body, "")
 }
 
 /// E guarantees M, whose goods arrive five days late.
-fn late_delivery_steps() -> Vec<Step> {
+pub(super) fn late_delivery_steps() -> Vec<Step> {
     let accepted = json!({"guarantee": GUARANTEE, "contract": CONTRACT});
     let mut steps = trade::agreed_steps();
     steps.extend(guarantee_offer_steps());
