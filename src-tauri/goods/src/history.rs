@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use ledger::{Hash, Subject};
-use node::StoredRecord;
+use node::{Node, StoredRecord};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::KindId;
@@ -12,12 +12,23 @@ use workspace::query::timeline::{self, DecodedRecord};
 
 /// A history of up to this many records is not worth remembering.
 const SHORT_HISTORY: u64 = 16;
+/// The same for [`LOT_DETAILS`], which one row of a list asks for several times.
+const SHORT_LOT_HISTORY: u64 = 2;
+/// The kinds that give a lot its number, expiry, maker and counts. One search finds them all.
+const LOT_DETAILS: &[KindId] = &[
+    KindId::GoodsCorrected,
+    KindId::Inspected,
+    KindId::Published,
+    KindId::StockAdjusted,
+    KindId::SupplyChainVoided,
+];
 
 /// What was found among the first `count` records of a subject.
+#[derive(Default)]
 struct Search {
     count: u64,
     /// Shows whether the history is still the same after a restore.
-    last: Hash,
+    last: Option<Hash>,
     found: Vec<StoredRecord>,
 }
 
@@ -29,28 +40,51 @@ struct Searches(Mutex<BTreeMap<(Subject, Vec<KindId>), Search>>);
 pub(crate) fn of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId]) -> Result<Vec<StoredRecord>> {
     let node = &workspace.node;
     let count = node.entry(goods)?.map_or(0, |entry| entry.count);
-    if count <= SHORT_HISTORY {
+    let is_lot_detail = goods.type_name() == "lot" && kinds.iter().all(|kind| LOT_DETAILS.contains(kind));
+    let short = if is_lot_detail {
+        SHORT_LOT_HISTORY
+    } else {
+        SHORT_HISTORY
+    };
+    if count <= short {
         return Ok(node.history_of_kinds(goods, kinds)?);
     }
-    let (searches, key) = (workspace.extension::<Searches>(), (goods.clone(), kinds.to_vec()));
+    let searched = if is_lot_detail { LOT_DETAILS } else { kinds };
+    let searches = workspace.extension::<Searches>();
+    let key = (goods.clone(), searched.to_vec());
     let known = searches.0.lock().remove(&key);
+    let search = continue_search(node, goods, searched, count, known)?;
+    let is_wanted = |stored: &&StoredRecord| kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str());
+    let wanted = search.found.iter().filter(is_wanted).cloned().collect();
+    searches.0.lock().insert(key, search);
+    Ok(wanted)
+}
+
+/// Searches the records that an earlier search has not seen.
+fn continue_search(
+    node: &Node,
+    goods: &Subject,
+    kinds: &[KindId],
+    count: u64,
+    known: Option<Search>,
+) -> Result<Search> {
     let last_of = |count: u64| {
         node.history(goods, count - 1, 1)
             .map(|mut one| one.pop().map(|stored| stored.record.id()))
     };
-    let (start, mut found) = match known {
-        Some(known) if last_of(known.count)? == Some(known.last) => (known.count, known.found),
-        _ => (0, Vec::new()),
+    let mut search = match known {
+        Some(known) if known.last.is_some() && last_of(known.count)? == known.last => known,
+        _ => Search::default(),
     };
-    let mut new = node.history_of_kinds_from(goods, kinds, start)?;
-    // A search may have seen records beyond the count of its time.
-    new.retain(|stored| found.iter().all(|known| known.record.id() != stored.record.id()));
-    found.extend(new);
-    if let Some(last) = last_of(count)? {
-        let found = found.clone();
-        searches.0.lock().insert(key, Search { count, last, found });
+    if search.count != count {
+        let mut new = node.history_of_kinds_from(goods, kinds, search.count)?;
+        // A search may have seen records beyond the count of its time.
+        new.retain(|stored| search.found.iter().all(|known| known.record.id() != stored.record.id()));
+        search.found.extend(new);
+        search.count = count;
+        search.last = last_of(count)?;
     }
-    Ok(found)
+    Ok(search)
 }
 
 /// The confirmed and pending records of these supply-chain kinds that are not void, oldest first.
