@@ -19,6 +19,7 @@ use systems::shared::goods::{PartyRef, Unit};
 use systems::shared::reservation::bound_by;
 use systems::{KindId, Payload, State};
 use workspace::query::names;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::parts;
@@ -111,6 +112,27 @@ pub(super) fn packings(snapshot: &Snapshot<'_>, shipment: &Subject) -> Result<Pa
     Ok(found)
 }
 
+/// A shipment with its packings, of which only the packages with affected goods are kept.
+fn read_load(
+    snapshot: &Snapshot<'_>,
+    shipment: &Subject,
+    lot_of: &HashMap<&Subject, &Subject>,
+) -> Result<Option<(ShipmentState, Packings)>> {
+    let Some(state) = snapshot.shipment(shipment)? else {
+        return Ok(None);
+    };
+    let mut found = packings(snapshot, shipment)?;
+    for packed in &mut found.records {
+        packed.packages.retain(|package| {
+            package
+                .contents
+                .iter()
+                .any(|content| lot_of.contains_key(&content.subject))
+        });
+    }
+    Ok(Some((state, found)))
+}
+
 /// The firm behind a name, whether partners were merged or it has become a member.
 fn firm_of(snapshot: &Snapshot<'_>, who: &PartyRef) -> Result<PartyRef> {
     names::resolve(snapshot.workspace, &names::survivor(snapshot.workspace, who)?)
@@ -176,12 +198,13 @@ impl Balance {
         let mut shipments = reach.shipments.clone();
         shipments.extend(snapshot.pending_subjects("shipment"));
         let mut transfers = Transfers::new();
-        for subject in shipments {
-            let Some(state) = snapshot.shipment(&subject)? else {
+        let shipments = Vec::from_iter(shipments);
+        let loads = read_each(&shipments, |subject| read_load(snapshot, subject, &lot_of))?;
+        for (subject, load) in shipments.into_iter().zip(loads) {
+            let Some((state, found)) = load else {
                 self.gaps.insert((GapCode::Incomplete, subject));
                 continue;
             };
-            let found = packings(snapshot, &subject)?;
             let is_party = snapshot.is_us(&state.consignor) || snapshot.is_us(&state.consignee);
             if !(is_party || found.is_any_ours || snapshot.is_ours(&subject)) {
                 continue;

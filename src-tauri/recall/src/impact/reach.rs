@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
 use systems::shared::context::type_of;
 use systems::supply_chain::state::LotState;
+use workspace::query::parallel::read_each;
 
 /// An affected lot.
 pub(super) struct ReachedLot {
@@ -66,6 +67,7 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
     };
     let mut seen = faulty.lots.clone();
     let mut queue: VecDeque<(Subject, u32)> = seen.iter().map(|lot| (lot.clone(), 0)).collect();
+    let mut with_items = Vec::new();
     while let Some((subject, tier)) = queue.pop_front() {
         let Some(lot) = reach.add(snapshot, &subject, tier)? else {
             continue;
@@ -74,8 +76,7 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
         let (items, others): (Vec<Subject>, Vec<Subject>) = derived.partition(|next| type_of(next) == "item");
         lot.items = items;
         if !lot.items.is_empty() {
-            let shipments = snapshot.workspace.node.shipments_of_items(&subject)?;
-            reach.shipments.extend(shipments);
+            with_items.push(subject.clone());
         }
         for next in others {
             if type_of(&next) == "shipment" {
@@ -97,6 +98,10 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             }
         }
     }
+    let shipments = read_each(&with_items, |lot| {
+        Ok(snapshot.workspace.node.shipments_of_items(lot)?)
+    })?;
+    reach.shipments.extend(shipments.into_iter().flatten());
     for (subject, items) in faulty.items.iter().filter(|(lot, _)| !seen.contains(*lot)) {
         if let Some(lot) = reach.add(snapshot, subject, 0)? {
             (lot.is_whole, lot.items) = (false, items.iter().cloned().collect());

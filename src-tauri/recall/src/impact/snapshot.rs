@@ -4,9 +4,9 @@ use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::making::local_day;
 use ledger::{Party, Record, Subject};
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::context::type_of;
 use systems::shared::corrections::void_pairs;
@@ -28,7 +28,7 @@ pub(super) struct Snapshot<'a> {
     pending: BTreeMap<Subject, Entry>,
     /// What the outbox adds to the index of the views.
     derived: BTreeMap<Subject, Vec<Subject>>,
-    has_read_outbox: Cell<bool>,
+    has_read_outbox: AtomicBool,
 }
 
 /// The first link of a type.
@@ -57,7 +57,7 @@ impl<'a> Snapshot<'a> {
             waiting,
             pending,
             derived: BTreeMap::new(),
-            has_read_outbox: Cell::new(false),
+            has_read_outbox: AtomicBool::new(false),
         };
         let mut derived: BTreeMap<Subject, Vec<Subject>> = BTreeMap::new();
         for (subject, entry) in &snapshot.pending {
@@ -72,13 +72,13 @@ impl<'a> Snapshot<'a> {
             }
         }
         snapshot.derived = derived;
-        snapshot.has_read_outbox.set(false);
+        snapshot.has_read_outbox.store(false, Ordering::Relaxed);
         Ok(snapshot)
     }
 
     /// Whether anything that was read depends on the outbox.
     pub(super) fn is_unconfirmed(&self) -> bool {
-        self.has_read_outbox.get()
+        self.has_read_outbox.load(Ordering::Relaxed)
     }
 
     pub(super) fn is_us(&self, who: &PartyRef) -> bool {
@@ -93,7 +93,7 @@ impl<'a> Snapshot<'a> {
     pub(super) fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         match self.pending.get(subject) {
             Some(entry) => {
-                self.has_read_outbox.set(true);
+                self.has_read_outbox.store(true, Ordering::Relaxed);
                 Ok(Some(Arc::clone(&entry.state)))
             }
             None => self.workspace.try_state(subject),
@@ -138,7 +138,7 @@ impl<'a> Snapshot<'a> {
     pub(super) fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
         let mut found = self.workspace.node.derived_from(goods)?;
         if let Some(more) = self.derived.get(goods) {
-            self.has_read_outbox.set(true);
+            self.has_read_outbox.store(true, Ordering::Relaxed);
             found.extend(more.iter().cloned());
             found.sort();
             found.dedup();

@@ -17,6 +17,7 @@ pub mod numbering;
 pub mod origins;
 pub(crate) mod outbox;
 pub mod overwritten;
+pub mod parallel;
 pub mod parties;
 pub mod party_types;
 pub mod pending;
