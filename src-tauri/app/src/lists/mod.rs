@@ -22,12 +22,14 @@ use goods::supply_chain::stock;
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::freight::facts::Freight;
+use shipping::logistics::facts as shipment_facts;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::{ListFormat, ListQuery, Rows, Table, TradeFacts};
 use workspace::query::namesakes::mark_rows;
+use workspace::query::parallel::read_each;
 use workspace::query::parties::include_linked_partners;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, twins};
@@ -146,22 +148,29 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
 /// One page of a list; `trade` adds each row's date, amounts and references.
 pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
     let pending = PendingView::new(workspace);
-    let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
-    page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
-    let freight = page.rows.iter_mut().map(|row| Freight::of_row(&pending, row));
-    let freight = freight.collect::<Result<Vec<_>>>()?;
-    page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
-    page.rows
-        .iter_mut()
-        .for_each(|row| consumer_orders::show_stage(&pending, row));
-    let facts = |(row, freight): (&Row, Option<Freight>)| TradeFacts {
-        freight: freight.map(|freight| Box::new(freight.facts)),
-        ..facts::read(&pending, row)
-    };
+    let page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
+    let derived = trade.then(|| shipment_facts::derived_references(workspace, &page.rows));
+    let derived = derived.transpose()?;
+    let completed = read_each(&page.rows, |row| {
+        let mut row = row.clone();
+        mark_answered(&pending, &mut row)?;
+        let freight = Freight::of_row(&pending, &mut row)?;
+        mark_cancelled(&pending, &mut row);
+        consumer_orders::show_stage(&pending, &mut row);
+        let facts = derived.as_ref().map(|derived| TradeFacts {
+            freight: freight.map(|freight| Box::new(freight.facts)),
+            ..match derived.get(&row.subject) {
+                Some(reference) => shipment_facts::with_reference(workspace, &row, reference.clone()),
+                None => facts::read(&pending, &row),
+            }
+        });
+        Ok((row, facts))
+    })?;
+    let (rows, facts): (Vec<Row>, Vec<Option<TradeFacts>>) = completed.into_iter().unzip();
     Ok(Rows {
-        trade: trade.then(|| page.rows.iter().zip(freight).map(facts).collect()),
-        marks: mark_rows(workspace, &page.rows)?,
-        rows: page.rows,
+        trade: trade.then(|| facts.into_iter().flatten().collect()),
+        marks: mark_rows(workspace, &rows)?,
+        rows,
         total: page.total,
         chips: page.chips,
         not_found: Some(page.not_found).filter(|numbers| !numbers.is_empty()),

@@ -23,9 +23,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if trade::consumers::is_shop_subject(pending, derivation.subject)? {
         return Ok(());
     }
-    if let Some(facts) = derivation.or_mark(facts::read(pending, row))? {
-        derivation.set_facts(facts, facts::delay_grows_after(row));
-    }
+    derivation.or_mark(facts::derive(derivation))?;
     if row.status != "cancelled" {
         derivation.or_mark(customers::derive_shipment(derivation))?;
     }

@@ -3,11 +3,17 @@
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
+use std::collections::BTreeMap;
 use systems::view::Row;
 use trade::sales::facts::order_reference;
+use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
+use workspace::read_model::{self, Derivation, Role};
+
+/// A shipment without a reference of its own, by its subject. The data is that of its orders.
+const ORDER_REFERENCES: Role = Role::new("shipment-order-references", &["shipment"]);
 
 /// The later of an open shipment's agreed date and its ETA.
 pub(super) fn delay_grows_after(row: &Row) -> Option<NaiveDate> {
@@ -29,25 +35,64 @@ fn joined(texts: &[String]) -> Option<String> {
     Some(texts.join(", ")).filter(|text| !text.is_empty())
 }
 
+fn orders_of(row: &Row) -> Vec<Subject> {
+    let orders = row
+        .transport
+        .iter()
+        .flat_map(|transport| transport.orders.iter().flatten());
+    orders.filter_map(|order| order.parse().ok()).collect()
+}
+
 pub(super) fn read(pending: &PendingView<'_>, row: &Row) -> Result<TradeFacts> {
-    let Some(transport) = &row.transport else {
-        return Ok(TradeFacts::default());
-    };
-    let orders = transport.orders.iter().flatten();
-    let orders: Vec<Subject> = orders.filter_map(|order| order.parse().ok()).collect();
     let mut references = Vec::from_iter(row.reference.clone());
     if references.is_empty() {
-        for order in &orders {
-            references.extend(order_reference(pending, order)?);
+        for order in orders_of(row) {
+            references.extend(order_reference(pending, &order)?);
         }
     }
-    Ok(TradeFacts {
+    Ok(with_reference(pending.workspace, row, joined(&references)))
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let row = derivation.row;
+    let facts = read(derivation.pending, row)?;
+    if row.reference.is_none() && facts.order.is_some() {
+        derivation.relate_ranked(ORDER_REFERENCES, &row.subject, 0, facts.reference.clone());
+    }
+    derivation.set_facts(facts, delay_grows_after(row));
+    Ok(())
+}
+
+/// The references that the read model has for these rows, by subject. They spare reading the orders.
+pub fn derived_references(workspace: &Workspace, rows: &[Row]) -> Result<BTreeMap<String, Option<String>>> {
+    let rows = Vec::from_iter(rows.iter().filter(|row| !orders_of(row).is_empty()));
+    read_model::without_collecting(|| {
+        let mut found = BTreeMap::new();
+        if rows.is_empty() || read_model::is_far_behind(workspace, ORDER_REFERENCES.types)? {
+            return Ok(found);
+        }
+        let model = read_model::current(workspace, ORDER_REFERENCES.types)?;
+        for row in rows {
+            if let Some(related) = model.related(ORDER_REFERENCES.name, &row.subject, 0, 1)?.rows.pop() {
+                found.insert(row.subject.clone(), related.data);
+            }
+        }
+        Ok(found)
+    })
+}
+
+/// The facts of a row whose reference is known.
+pub fn with_reference(workspace: &Workspace, row: &Row, reference: Option<String>) -> TradeFacts {
+    let Some(transport) = &row.transport else {
+        return TradeFacts::default();
+    };
+    TradeFacts {
         date: Some(transport.date.clone()),
         departed: transport.departed.clone(),
         planned: transport.planned.clone(),
-        days_late: days_late(row, days::today(pending.workspace)),
-        order: joined(&Vec::from_iter(orders.iter().map(names::number_of))),
-        reference: joined(&references),
+        days_late: days_late(row, days::today(workspace)),
+        order: joined(&Vec::from_iter(orders_of(row).iter().map(names::number_of))),
+        reference,
         ..TradeFacts::default()
-    })
+    }
 }

@@ -3,7 +3,7 @@
 mod actions;
 pub mod busy_containers;
 mod derive;
-mod facts;
+pub mod facts;
 pub mod former_readers;
 mod home;
 mod outlook;
