@@ -52,6 +52,7 @@ route!(
     workspace::query::calls,
     workspace::reference_calls,
     workspace::signing::calls,
+    goods::badges::calls,
     goods::conformity::calls,
     goods::events::calls,
     goods::labels::calls,

@@ -8,6 +8,7 @@
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 
+pub mod badges;
 pub mod conformity;
 pub mod events;
 mod history;

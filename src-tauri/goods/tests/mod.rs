@@ -1,5 +1,6 @@
 //! Tests `goods` through the application. `app` compiles this folder with its own tests.
 
+mod badges;
 mod conformity;
 mod crowded;
 mod dates;

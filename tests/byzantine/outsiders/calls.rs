@@ -221,6 +221,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     ]);
     calls.extend([
         json!({ "call": "conformity", "query": { "subjects": [subject] } }),
+        json!({ "call": "badges", "subject": subject }),
         json!({ "call": "supplier-claims", "subject": subject }),
         json!({ "call": "supplier-claims-export", "subject": subject, "format": "geojson", "language": "en" }),
         json!({ "call": "tickets", "subject": subject }),

@@ -110,6 +110,9 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
         ..RowQuery::default()
     };
     check_filter(list)?;
+    if let Some(topic) = query.offers.certified {
+        query.among = Some(goods::badges::listings::certified(workspace, topic)?);
+    }
     include_linked_partners(workspace, &mut query)?;
     twins::hide(workspace, &mut query)?;
     let days = list.period.as_ref().map(days::of_period).transpose()?;

@@ -1,6 +1,7 @@
 //! Types of conformity: rule packs, certificates, and whether goods have those that a market requires.
 
 use super::claim_types::SupplierClaimKind;
+use crate::badges::types::Badge;
 use formats::day::Day;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -91,6 +92,10 @@ pub struct GoodsCertificate {
     pub key: Option<String>,
     /// Whether it holds on the day of the report.
     pub validity: Validity,
+    /// Who signed it, and whether it can be relied on. Earlier versions lack it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub badge: Option<Badge>,
 }
 
 /// How goods meet one rule.
@@ -130,6 +135,10 @@ pub struct GoodsRequirement {
     pub day: Option<Day>,
     /// Why it does not apply.
     pub reason: Option<String>,
+    /// A valid certificate for it comes from an inspector that an operator vouches for.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub vouched: bool,
 }
 
 /// Whether goods have the certificates that the rules require.

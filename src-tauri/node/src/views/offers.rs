@@ -56,6 +56,13 @@ pub fn sellers_in(views: &Connection, country: &str) -> Result<String> {
     Ok(serde_json::Value::from_iter(parties.iter().filter_map(|party| seller_column(party))).to_string())
 }
 
+/// The listings with a claim on this topic that is backed at `now`, each with its evidence.
+pub fn backed(views: &Connection, topic: ClaimAbout, now: &str) -> Result<Vec<(String, String)>> {
+    let sql = "SELECT subject, evidence FROM backed JOIN rows ON id = offer
+                 WHERE backed.about = ?1 AND ?2 BETWEEN backed.since AND backed.until";
+    views.query_all(sql, [topic_name(topic), now], |row| Ok((row.get(0)?, row.get(1)?)))
+}
+
 /// Writes the filter columns of the listing with this row id.
 pub fn write_filters(
     views: &Connection,

@@ -11,6 +11,7 @@ use rusqlite::Connection;
 use std::collections::BTreeMap;
 use systems::Entry;
 use systems::logistics::summary::counts_packages;
+use systems::marketplace::records::ClaimAbout;
 use systems::view::Row;
 
 /// One consistent state of the tables.
@@ -63,6 +64,14 @@ impl Tables<'_> {
     /// Storage.
     pub fn highest_numbers(&self, row_type: &str, owner: &Party, stem: &str) -> Result<Vec<String>> {
         super::series::highest_numbers(self.0, row_type, owner, stem)
+    }
+
+    /// The listings with a claim on this topic that is backed at `now`, each with its evidence.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn backed_offers(&self, topic: ClaimAbout, now: &str) -> Result<Vec<(String, String)>> {
+        super::offers::backed(self.0, topic, now)
     }
 
     /// The row of a subject.

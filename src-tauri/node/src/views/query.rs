@@ -43,7 +43,7 @@ pub struct RowQuery {
     pub changed: Option<[Time; 2]>,
     /// Filters by relation, date and cancellation.
     pub documents: DocumentFilter,
-    /// Filters that apply to listings.
+    /// Filters that apply to listings. The caller turns `certified` into `among`.
     pub offers: OfferFilter,
     /// The filter chip: `all`, a status, `active` (neither archived nor cancelled), `late` (open, and due before `now`
     /// or expected after the due date), `expired`, `exception` (has an open one), `discrepancy` (short or damaged),

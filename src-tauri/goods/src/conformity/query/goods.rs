@@ -1,24 +1,21 @@
 //! Reads what conformity needs of a product, lot or item: its tariff code and its certificates from every source.
 
-use super::day_of;
+use crate::badges::recorded;
+use crate::badges::types::{Badge, BadgeKind, BadgeStatus};
 use crate::conformity::types::{CertificateTerms, GoodsCertificate};
-use crate::publications::{self, Publication};
+use crate::publications::Publication;
 use crate::serials;
 use crate::supply_chain::lot_identity::{carton_number, own_lot};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
-use ledger::{Hash, Subject, Time};
+use ledger::Subject;
 use systems::marketplace::state::Validity;
-use systems::projection::{AttestedCertificate, AttestedGoods};
+use systems::projection::AttestedGoods;
 use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Outcome};
-use systems::supply_chain::records::{CertificateReference, CorrectionReason};
-use systems::view::Row;
-use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, timeline};
 
 impl Publication for CertificateTerms {
     const TOPIC: &'static str = "certificate";
@@ -105,132 +102,41 @@ impl Goods {
 
     /// Its certificates and those of its product, as they stand on a day.
     pub(crate) fn certificates(&self, workspace: &Workspace, day: Day) -> Result<Vec<GoodsCertificate>> {
-        let mut found = Vec::new();
-        for about in self.with_product() {
-            let (mut recorded, is_disclosed) = (Vec::new(), self.disclosed.is_some());
-            if let Some(facts) = &self.disclosed {
-                for certificate in &facts.certificates {
-                    recorded.push(certified(workspace, certificate)?);
-                }
-                let passed = facts.inspections.iter().filter(|one| one.outcome == Outcome::Passed);
-                for reference in passed.filter_map(|one| one.certificate.as_ref()) {
-                    recorded.push(inspected(reference));
-                }
-            } else {
-                recorded = from_records(workspace, about)?;
-            }
-            for (key, terms) in publications::read::<CertificateTerms>(workspace, about)? {
-                recorded.push(entry(terms, Some(key)));
-            }
-            for mut certificate in recorded {
-                let terms = &certificate.terms;
-                certificate.validity = match certificate.validity {
-                    Validity::Revoked => Validity::Revoked,
-                    _ if terms.valid_until.is_some_and(|until| until < day) => Validity::Expired,
-                    _ if terms.valid_from.is_some_and(|from| day < from) => Validity::Early,
-                    _ => Validity::Valid,
-                };
-                certificate.about = about.to_string();
-                found.push(certificate);
-            }
-            // A lot's disclosure includes its product's.
-            if is_disclosed {
-                break;
-            }
-        }
-        // A paper copy does not outlive the revocation of its original.
-        let revoked = found.iter().filter(|one| one.validity == Validity::Revoked);
-        let revoked: Vec<String> = revoked.map(|one| one.terms.number.clone()).collect();
-        for copy in found.iter_mut().filter(|one| !one.signed_by_issuer) {
-            if revoked.contains(&copy.terms.number) {
-                copy.validity = Validity::Revoked;
-            }
-        }
-        Ok(found)
+        let badges = recorded::read(workspace, self, None, day)?;
+        Ok(badges
+            .into_iter()
+            .filter_map(|badge| certificate_of(badge, day))
+            .collect())
     }
 }
 
-fn entry(terms: CertificateTerms, key: Option<String>) -> GoodsCertificate {
-    GoodsCertificate {
+/// The certificate that a badge is, copies, or cites for a passed inspection.
+fn certificate_of(badge: Badge, day: Day) -> Option<GoodsCertificate> {
+    if badge.outcome.is_some_and(|outcome| outcome != Outcome::Passed) {
+        return None;
+    }
+    let signer = any_language(&badge.issuer.name);
+    let terms = CertificateTerms {
+        standard: badge.standard.clone()?,
+        number: badge.number.clone()?,
+        issuer: badge.attributed_to.as_deref().unwrap_or(signer).to_owned(),
+        valid_from: badge.valid_from,
+        valid_until: badge.valid_until,
+    };
+    let validity = match badge.status {
+        BadgeStatus::Revoked => Validity::Revoked,
+        _ if terms.valid_until.is_some_and(|until| until < day) => Validity::Expired,
+        _ if terms.valid_from.is_some_and(|from| day < from) => Validity::Early,
+        _ => Validity::Valid,
+    };
+    Some(GoodsCertificate {
         terms,
-        about: String::new(),
-        signed_by_issuer: false,
-        key,
-        validity: Validity::Valid,
-    }
-}
-
-fn terms(standard: &str, number: &str, issuer: &str, [from, until]: [Time; 2]) -> CertificateTerms {
-    CertificateTerms {
-        standard: standard.to_owned(),
-        number: number.to_owned(),
-        issuer: issuer.to_owned(),
-        valid_from: Some(day_of(from)),
-        valid_until: Some(day_of(until)),
-    }
-}
-
-fn inspected(one: &CertificateReference) -> GoodsCertificate {
-    let period = [one.valid_from, one.valid_until];
-    entry(terms(&one.standard, &one.number, &one.issuer, period), None)
-}
-
-fn certified(workspace: &Workspace, one: &AttestedCertificate) -> Result<GoodsCertificate> {
-    let issuer = one.subject.owner().map(|issuer| names::party_name(workspace, &issuer));
-    let (issuer, number) = (issuer.transpose()?, Row::from_subject(&one.subject).number);
-    let issuer = issuer.as_ref().map_or("", any_language);
-    let terms = terms(&one.standard, &number, issuer, [one.valid_from, one.valid_until]);
-    Ok(GoodsCertificate {
-        signed_by_issuer: true,
-        validity: if one.revoked {
-            Validity::Revoked
-        } else {
-            Validity::Valid
-        },
-        ..entry(terms, None)
+        about: badge.goods.first()?.subject.clone(),
+        signed_by_issuer: badge.kind == BadgeKind::Certificate,
+        key: badge.key.clone(),
+        validity,
+        badge: Some(badge),
     })
-}
-
-/// The certifiers' certificates, and those of passed inspections.
-fn from_records(workspace: &Workspace, about: &Subject) -> Result<Vec<GoodsCertificate>> {
-    let kinds = [
-        KindId::Certified,
-        KindId::CertificateRevoked,
-        KindId::Inspected,
-        KindId::GoodsCorrected,
-        KindId::SupplyChainVoided,
-    ];
-    let mut issued: Vec<AttestedCertificate> = Vec::new();
-    let mut passed: Vec<(Hash, CertificateReference)> = Vec::new();
-    for stored in workspace.node.history_of_kinds(about, &kinds)? {
-        let (id, author) = (stored.record.id(), *stored.record.party());
-        match timeline::decode(stored)?.payload {
-            Payload::Certified(record) => {
-                let subject = Subject::owned("certificate", &author, &record.number).ok();
-                issued.extend(subject.map(|subject| AttestedCertificate {
-                    revoked: false,
-                    standard: record.standard,
-                    subject,
-                    valid_from: record.valid_from,
-                    valid_until: record.valid_until,
-                }));
-            }
-            Payload::CertificateRevoked(record) => {
-                let revoked = issued.iter_mut().filter(|one| one.subject == record.certificate);
-                revoked.for_each(|one| one.revoked = true);
-            }
-            Payload::Inspected(record) if record.about == *about && record.outcome == Outcome::Passed => {
-                passed.extend(record.certificate.map(|certificate| (id, certificate)));
-            }
-            Payload::SupplyChainVoided(void) => passed.retain(|(inspection, _)| *inspection != void.record),
-            Payload::GoodsCorrected(record) if record.reason == CorrectionReason::DidNotOccur => {
-                passed.retain(|(inspection, _)| *inspection != record.record);
-            }
-            _ => {}
-        }
-    }
-    let issued = issued.iter().map(|one| certified(workspace, one));
-    issued.chain(passed.iter().map(|(_, one)| Ok(inspected(one)))).collect()
 }
 
 /// The shipments that carry a lot or item, or items of the lot.

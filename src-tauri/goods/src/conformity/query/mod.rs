@@ -224,5 +224,6 @@ fn requirement(
         state,
         day: stated_day,
         reason: exemption.map(|one| one.reason.clone()),
+        vouched: matching.iter().flat_map(|one| &one.badge).any(|badge| badge.trusted),
     }
 }

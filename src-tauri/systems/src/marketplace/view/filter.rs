@@ -20,6 +20,10 @@ pub struct OfferFilter {
     /// A claim on this topic is supported by a third party at query time.
     #[ts(optional)]
     pub backed: Option<ClaimAbout>,
+    /// A claim on this topic cites a certificate or inspection by an inspector that an operator vouches for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub certified: Option<ClaimAbout>,
     /// Minimum average rating, 1–5.
     #[ts(optional)]
     pub stars: Option<u8>,

@@ -1,0 +1,18 @@
+//! The calls of `badges`.
+
+use super::types::BadgeReport;
+use base::convert::parse_subject;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// What certificates and inspections say, who signed them, and whether an operator vouches for the signer.
+    fn badges(
+        workspace: &Workspace,
+        /// A product, lot, item, certificate or listing.
+        subject: String,
+    ) -> Result<BadgeReport> {
+        super::report(workspace, &parse_subject(&subject)?)
+    }
+);

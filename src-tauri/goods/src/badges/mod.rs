@@ -1,0 +1,116 @@
+//! Says what a certificate or inspection states, and whether its issuer can be relied on.
+
+pub mod calls;
+pub mod listings;
+pub(crate) mod recorded;
+mod standing;
+pub mod types;
+
+pub use standing::issuer;
+
+use crate::conformity::query::day_of;
+use crate::conformity::query::goods::Goods;
+use base::error::Result;
+use ledger::{Party, Subject};
+use systems::State;
+use systems::marketplace::state::Validity;
+use types::{Badge, BadgeGoods, BadgeKind, BadgeReport, BadgeStatus, Issuer, IssuerStanding};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+
+impl Badge {
+    fn new(kind: BadgeKind, issuer: Issuer, goods: Vec<BadgeGoods>) -> Self {
+        Self {
+            kind,
+            certificate: None,
+            record: None,
+            key: None,
+            standard: None,
+            number: None,
+            goods,
+            issuer,
+            attributed_to: None,
+            valid_from: None,
+            valid_until: None,
+            inspected: None,
+            outcome: None,
+            note: None,
+            status: BadgeStatus::Valid,
+            trusted: false,
+        }
+    }
+
+    fn is_in_force(&self) -> bool {
+        matches!(self.status, BadgeStatus::Valid | BadgeStatus::Passed)
+    }
+
+    fn set_status(&mut self, status: BadgeStatus) {
+        self.status = status;
+        self.trusted = self.is_in_force() && self.issuer.standing == IssuerStanding::Vouched;
+    }
+}
+
+fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeReport> {
+    if subject.type_name() == "listing" {
+        return listings::report(workspace, subject);
+    }
+    Ok(BadgeReport {
+        badges: of(workspace, subject)?,
+        claims: Vec::new(),
+    })
+}
+
+/// Today's badges of a product, lot or item, with those of its lot and product; or the badge of a certificate.
+pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
+    let badges = match subject.type_name() {
+        "certificate" => Vec::from_iter(of_certificate(workspace, subject)?),
+        "product" | "lot" | "item" => {
+            let mut goods = Goods::read(workspace, subject)?;
+            if goods.disclosed.is_none() && workspace.node.is_withheld(&goods.subject)? {
+                goods.is_current = false;
+            }
+            let item = (*subject != goods.subject).then_some(subject);
+            recorded::read(workspace, &goods, item, day_of(workspace.clock.now()))?
+        }
+        _ => Vec::new(),
+    };
+    standing::request_unknown(workspace, &badges)?;
+    Ok(badges)
+}
+
+fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Badge>> {
+    let state = PendingView::new(workspace).signed_state(subject)?;
+    let Some(State::Certificate(certificate)) = state.as_deref() else {
+        return Ok(None);
+    };
+    let Some(signer) = subject.owner() else {
+        return Ok(None);
+    };
+    let owners: Vec<Party> = certificate.links.iter().filter_map(Subject::owner).collect();
+    let mut goods = Vec::new();
+    for covered in &certificate.links {
+        let row = names::row(workspace, covered)?;
+        goods.push(BadgeGoods {
+            subject: covered.to_string(),
+            number: row.number,
+            name: row.name,
+        });
+    }
+    let mut badge = Badge {
+        certificate: Some(subject.to_string()),
+        standard: Some(certificate.standard.clone()),
+        number: Some(names::number_of(subject)),
+        valid_from: Some(day_of(certificate.valid_from)),
+        valid_until: Some(day_of(certificate.valid_until)),
+        ..Badge::new(BadgeKind::Certificate, issuer(workspace, &signer, &owners)?, goods)
+    };
+    badge.set_status(match certificate.validity(workspace.clock.now()) {
+        Validity::Valid if workspace.node.is_withheld(subject)? => BadgeStatus::Unknown,
+        Validity::Valid => BadgeStatus::Valid,
+        Validity::Early => BadgeStatus::Early,
+        Validity::Expired => BadgeStatus::Expired,
+        Validity::Revoked => BadgeStatus::Revoked,
+    });
+    Ok(Some(badge))
+}
