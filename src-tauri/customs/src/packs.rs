@@ -244,7 +244,7 @@ pub struct EuRules {
     pub digits: Vec<Digits>,
     /// Product identifiers.
     pub product_numbers: Vec<ProductNumbers>,
-    /// Certificates.
+    /// Certificates that a firm's own pack requires beyond the rules of conformity.
     pub certificates: Vec<CertificateNeeded>,
 }
 

@@ -8,7 +8,7 @@ use super::trade_documents::{BorderSide, Cargo};
 use super::types::{CaseCertificate, CaseFile, CaseFinding, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions};
 use super::{actions, ceb, goods, outdated, rule_files};
 use crate::cases;
-use crate::checks::{self, FindingLevel};
+use crate::checks::{self, FindingLevel, RequiredCertificates};
 use crate::duty::{self, Consignment, LandedCost};
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
 use crate::valuation::Valuation;
@@ -30,6 +30,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, timeline, views};
+use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
@@ -215,7 +216,14 @@ pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocument
         points: risk_points(finding.level),
         finding,
     };
-    let findings = checks::check_filing_with_packs(documents, &*rule_files::packs(workspace)?);
+    // Until the firm's own rules have reached this device, the built-in ones apply.
+    let conformity = if_here(::goods::conformity::query::rules::load(workspace))?;
+    let required = conformity.as_ref().map(|(rules, choices)| RequiredCertificates {
+        pack: Some(&rules.pack),
+        exemptions: &choices.exemptions,
+    });
+    let findings =
+        checks::check_filing_with_packs(documents, &*rule_files::packs(workspace)?, required.unwrap_or_default());
     Ok(findings.into_iter().map(weighed).collect())
 }
 

@@ -483,8 +483,13 @@ fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<
     Ok(found)
 }
 
+/// One report often has the same number for several standards, and a renewal for several periods.
+fn is_same_certificate(one: &Certificate, other: &Certificate) -> bool {
+    one.number == other.number && one.standard == other.standard && one.until == other.until
+}
+
 fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product: &String) {
-    match found.iter_mut().find(|known| known.number == certificate.number) {
+    match found.iter_mut().find(|known| is_same_certificate(known, certificate)) {
         Some(known) if known.covers.contains(product) => {}
         Some(known) => known.covers.push(product.clone()),
         None => found.push(Certificate {
@@ -524,7 +529,8 @@ fn add_lapsed_certificates(
 fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<Item = &Certificate> {
     lots.iter().flatten().filter(move |certificate| {
         let as_good = |other: &Certificate| {
-            other.number == certificate.number || (other.standard == certificate.standard && other.is_valid_on(today))
+            is_same_certificate(other, certificate)
+                || (other.standard == certificate.standard && other.is_valid_on(today))
         };
         lots.iter().all(|lot| lot.iter().any(as_good))
     })

@@ -4,36 +4,102 @@ use super::text::{contains_phrase, tokenize};
 use super::{Checker, DeclarationContext};
 use crate::packs::CertificateNeeded;
 use crate::trade_documents::{Certificate, DeclaredLine};
+use base::convert::in_language;
 use formats::day::Day;
+use goods::conformity::query::rules::{Exemption, bundled_pack};
+use goods::conformity::types::{ConformityPack, ConformityRule};
+use systems::shared::goods::LocalText;
+use trade::papers::render::wording::in_each_language;
+
+/// The market of the EU's regimes.
+const EU_MARKET: &str = "EU";
+/// Rules that firms' packs have copied from earlier releases, and that the rules of conformity state more exactly.
+const SUPERSEDED_RULES: [&str; 3] = ["eu-electrical", "eu-helmets", "eu-toys"];
+
+/// The rules of conformity that a check applies.
+#[derive(Clone, Copy, Default)]
+pub struct RequiredCertificates<'a> {
+    /// The firm's rules; none: the built-in ones.
+    pub pack: Option<&'a ConformityPack>,
+    /// The rules from which the firm has exempted products.
+    pub exemptions: &'a [Exemption],
+}
+
+impl<'a> RequiredCertificates<'a> {
+    /// The rules in force for an import into the EU. A firm's pack may have a market for one of its countries.
+    fn for_import(self, tariff: &str, destination: Option<&String>, day: Day) -> Vec<&'a ConformityRule> {
+        // An unparsable file fails the tests.
+        let Ok(bundled) = bundled_pack() else { return Vec::new() };
+        let pack = self.pack.unwrap_or(bundled);
+        let members = bundled.markets.get(EU_MARKET);
+        let country = destination.filter(|country| members.is_some_and(|all| all.contains(*country)));
+        let mut rules = Vec::new();
+        for (market, countries) in &pack.markets {
+            if market == EU_MARKET || country.is_some_and(|country| countries.contains(country)) {
+                rules.extend(pack.required_certificates(market, Some(tariff), day));
+            }
+        }
+        rules.retain(|rule| rule.from <= Some(day));
+        rules
+    }
+
+    fn exempts(self, line: &DeclaredLine, rule: &ConformityRule) -> bool {
+        let mut exemptions = self.exemptions.iter();
+        exemptions.any(|one| one.rule == rule.id && line.item.as_ref() == Some(&one.product))
+    }
+}
+
+fn is_met(need: &CertificateNeeded, standard: &str) -> bool {
+    let words = tokenize(standard);
+    need.standards
+        .iter()
+        .any(|name| contains_phrase(&words, &tokenize(name)))
+}
+
+/// A firm's rule may be named in one language only.
+fn in_all_languages(name: &LocalText) -> LocalText {
+    in_each_language(|language| in_language(name, language).to_owned())
+}
 
 /// Reports certificates that a line's tariff code requires and that are missing.
 pub(super) fn check_required(
     checker: &mut Checker<'_>,
     DeclarationContext { declaration, day, .. }: DeclarationContext<'_>,
 ) {
-    let packs = checker.packs;
+    let Checker {
+        documents,
+        packs,
+        required,
+        ..
+    } = *checker;
     for (at, line) in declaration.lines.iter().enumerate() {
         let Some(code) = &line.tariff else { continue };
-        let wants = |need: &&CertificateNeeded| {
-            need.rule.is_in_force(day) && need.tariff.iter().any(|prefix| code.starts_with(prefix.as_str()))
-        };
-        for need in packs.eu.certificates.iter().filter(wants) {
-            let satisfies = |certificate: &Certificate| {
-                let standard = tokenize(certificate.standard.as_deref().unwrap_or_default());
-                certificate.is_valid_on(day)
-                    && covers_line(certificate, line)
-                    && need
-                        .standards
-                        .iter()
-                        .any(|name| contains_phrase(&standard, &tokenize(name)))
-            };
-            if !checker.documents.certificates.iter().any(satisfies) {
-                checker
-                    .report_missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
-                    .rule_id(&need.rule.id)
-                    .with_line(line.number, at)
-                    .with_text("needed", need.name.clone());
+        let valid = documents
+            .certificates
+            .iter()
+            .filter(|one| one.is_valid_on(day) && covers_line(one, line));
+        let standards: Vec<&str> = valid.filter_map(|one| one.standard.as_deref()).collect();
+        let rules = required.for_import(code, declaration.destination.as_ref(), day);
+        let mut missing = Vec::new();
+        for rule in &rules {
+            if !required.exempts(line, rule) && !standards.iter().any(|standard| rule.accepts(standard)) {
+                missing.push((&rule.id, &rule.name));
             }
+        }
+        for need in &packs.eu.certificates {
+            let applies =
+                need.rule.is_in_force(day) && need.tariff.iter().any(|prefix| code.starts_with(prefix.as_str()));
+            let is_superseded = !rules.is_empty() && SUPERSEDED_RULES.contains(&need.rule.id.as_str());
+            if applies && !is_superseded && !standards.iter().any(|standard| is_met(need, standard)) {
+                missing.push((&need.rule.id, &need.name));
+            }
+        }
+        for (rule, name) in missing {
+            checker
+                .report_missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
+                .rule_id(rule)
+                .with_line(line.number, at)
+                .with_text("needed", in_all_languages(name));
         }
     }
 }

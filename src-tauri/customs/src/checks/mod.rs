@@ -22,6 +22,7 @@ mod tests;
 mod text;
 mod valuation;
 
+pub use certificates::RequiredCertificates;
 pub use coverage::verified_aspects;
 
 use crate::packs::Packs;
@@ -107,19 +108,26 @@ pub fn check(documents: &TradeDocuments) -> Vec<Finding> {
 /// Checks the documents with the given rule packs. Contradictions come first.
 #[must_use]
 pub fn check_with_packs(documents: &TradeDocuments, packs: &Packs) -> Vec<Finding> {
-    finish_findings(documents, run_checks(documents, packs, Source::Files))
+    finish_findings(
+        documents,
+        run_checks(documents, packs, RequiredCertificates::default(), Source::Files),
+    )
 }
 
 /// Checks a filing on the ledger. Missing comparison data and missing parts of the customs value are findings too.
 #[must_use]
 pub fn check_filing(documents: &TradeDocuments) -> Vec<Finding> {
-    check_filing_with_packs(documents, Packs::bundled())
+    check_filing_with_packs(documents, Packs::bundled(), RequiredCertificates::default())
 }
 
 /// Like [`check_filing`], with the given rule packs.
 #[must_use]
-pub fn check_filing_with_packs(documents: &TradeDocuments, packs: &Packs) -> Vec<Finding> {
-    finish_findings(documents, run_checks(documents, packs, Source::Ledger))
+pub fn check_filing_with_packs(
+    documents: &TradeDocuments,
+    packs: &Packs,
+    required: RequiredCertificates<'_>,
+) -> Vec<Finding> {
+    finish_findings(documents, run_checks(documents, packs, required, Source::Ledger))
 }
 
 /// For each description, whether it consists only of stop words.
@@ -142,11 +150,17 @@ fn finish_findings(documents: &TradeDocuments, drafts: Vec<FindingDraft>) -> Vec
     findings
 }
 
-fn run_checks(documents: &TradeDocuments, packs: &Packs, source: Source) -> Vec<FindingDraft> {
+fn run_checks(
+    documents: &TradeDocuments,
+    packs: &Packs,
+    required: RequiredCertificates<'_>,
+    source: Source,
+) -> Vec<FindingDraft> {
     let pairs = pairs::match_lines(documents);
     let mut checker = Checker {
         documents,
         packs,
+        required,
         pairs: &pairs,
         findings: Vec::new(),
     };
@@ -168,6 +182,7 @@ fn run_checks(documents: &TradeDocuments, packs: &Packs, source: Source) -> Vec<
 struct Checker<'a> {
     documents: &'a TradeDocuments,
     packs: &'a Packs,
+    required: RequiredCertificates<'a>,
     pairs: &'a [LineMatch],
     findings: Vec<FindingDraft>,
 }

@@ -58,11 +58,14 @@ fn run_case(
     failures: &mut Vec<String>,
 ) -> Vec<&'static str> {
     let documents = load_fixture(documents, cells);
-    let codes: Vec<&str> = run_checks(&documents, Packs::bundled(), source)
+    let codes: Vec<&str> = run_checks(&documents, Packs::bundled(), RequiredCertificates::default(), source)
         .iter()
         .map(|draft| draft.code)
         .collect();
-    let findings = finish_findings(&documents, run_checks(&documents, Packs::bundled(), source));
+    let findings = finish_findings(
+        &documents,
+        run_checks(&documents, Packs::bundled(), RequiredCertificates::default(), source),
+    );
     let (found, wanted): (BTreeSet<&str>, BTreeSet<&str>) =
         (codes.iter().copied().collect(), sentences.iter().copied().collect());
     if found != wanted {

@@ -98,6 +98,40 @@ fn value_without_order_and_revoked_certificate_are_findings() {
 }
 
 #[test]
+fn customs_require_the_certificates_that_conformity_does() {
+    let trade = TradeFixture::new();
+    let goods = create_goods(&trade);
+    let change = |change: Value| call_ok(&trade.app, json!({ "call": "conformity-change", "input": change }));
+    let enter = |standard: &str| {
+        let terms = json!({ "standard": standard, "number": "R-7", "issuer": "Lab" });
+        change(json!({ "change": "certificate", "goods": [goods.0], "terms": terms, "attached": [] }));
+    };
+    enter("EN 60335-2-15");
+    let mut draft = ship_and_draft(&trade, "KETTLE", &goods, Some("DAP"), "eu-h1");
+    draft["body"]["declaration"]["lines"][0]["tariff"] = json!("8516797000");
+    let filing = submit_filing(&trade, &draft);
+    let missing = || {
+        let case = customs_case(&trade, &filing);
+        let findings = case["findings"].as_array().unwrap().iter();
+        let of_certificates = findings.filter(|one| one["check"] == "certificate");
+        Vec::from_iter(of_certificates.map(|one| one["rule"].clone()))
+    };
+    assert_eq!(missing(), ["eu-emc", "eu-rohs"]);
+    // One report has one number for all its standards.
+    enter("EN 55014-1");
+    assert_eq!(missing(), ["eu-rohs"]);
+    change(json!({ "change": "exempt", "product": goods.0, "rule": "eu-rohs", "reason": "Fixed installation" }));
+    assert_eq!(missing(), Vec::<Value>::new());
+    let authority = party_with_role(&trade.app, "authority");
+    call_ok(&trade.app, json!({ "call": "step-into", "party": authority }));
+    assert_eq!(
+        missing(),
+        ["eu-rohs"],
+        "the declarant's exemption does not bind the officer"
+    );
+}
+
+#[test]
 fn hold_overturned_on_appeal_does_not_count_against_declarant() {
     let trade = TradeFixture::new();
     let authority = json!(party_with_role(&trade.app, "authority"));

@@ -54,6 +54,11 @@ pub(crate) fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
     rows.iter().map(|row| parse_subject(&row.subject)).collect()
 }
 
+/// The certificates of a product, or of a lot and its product, as they stand today.
+pub fn certificates_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<GoodsCertificate>> {
+    Goods::read(workspace, subject)?.certificates(workspace, day_of(workspace.clock.now()))
+}
+
 /// Assesses the goods of a query.
 pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<ConformityReport> {
     if query.subjects.len() > MAX_GOODS {
@@ -113,9 +118,10 @@ pub(super) fn assess_under(
         let goods = Goods::read(workspace, subject)?;
         let certificates = goods.certificates(workspace, day)?;
         let in_market = |market: &String| {
-            let all = rules.pack.rules.iter();
-            let due = all.filter(|rule| rule.market == *market && rule.claim.is_none() && rule.is_due(day));
-            let covering = due.filter(|rule| rule.covers(goods.hs.as_deref()));
+            let covering = rules
+                .pack
+                .required_certificates(market, goods.hs.as_deref(), day)
+                .into_iter();
             let requirements = covering.map(|rule| requirement(rule, &goods, &certificates, choices, day));
             let requirements: Vec<GoodsRequirement> = requirements.collect();
             MarketConformity {

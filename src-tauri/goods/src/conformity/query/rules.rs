@@ -1,12 +1,13 @@
 //! Reads the rule pack and the firm's choices about it.
 
 use crate::conformity::types::{ConformityPack, ConformityRule, ConformityRules};
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use formats::day::Day;
 use formats::spelling::{is_han, tokenize};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::places::country_name;
@@ -48,12 +49,18 @@ impl Details for Choices {
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
 }
 
+/// The built-in rules.
+pub fn bundled_pack() -> Result<&'static ConformityPack> {
+    static PACK: LazyLock<Result<ConformityPack>> = LazyLock::new(|| parse_pack(BUNDLED.as_bytes()));
+    PACK.as_ref().map_err(UserError::clone)
+}
+
 /// The rules in use, and the firm's choices.
 pub fn load(workspace: &Workspace) -> Result<(ConformityRules, Choices)> {
     let us = Subject::party(&workspace.party());
     let custom = details::read::<CustomPack>(workspace, &us)?.unwrap_or_default().pack;
     let choices: Choices = details::read(workspace, &us)?.unwrap_or_default();
-    let bundled = parse_pack(BUNDLED.as_bytes())?;
+    let bundled = bundled_pack()?.clone();
     let (edition, is_custom, pack) = (bundled.edition, custom.is_some(), custom.unwrap_or(bundled));
     let mut markets = choices.markets.clone();
     markets.retain(|market| pack.markets.contains_key(market));
@@ -119,6 +126,16 @@ fn words(text: &str) -> Vec<String> {
     found
 }
 
+impl ConformityPack {
+    /// The certificates that a market requires of goods on a day, or will within the time of warning.
+    pub fn required_certificates(&self, market: &str, hs: Option<&str>, day: Day) -> Vec<&ConformityRule> {
+        let of_market = self.rules.iter().filter(|rule| rule.market == market);
+        of_market
+            .filter(|rule| rule.claim.is_none() && rule.is_due(day) && rule.covers(hs))
+            .collect()
+    }
+}
+
 impl ConformityRule {
     pub fn covers(&self, hs: Option<&str>) -> bool {
         let matches = |prefix: &String| hs.is_some_and(|hs| hs.starts_with(prefix.as_str()));
@@ -130,7 +147,8 @@ impl ConformityRule {
         self.from.is_none_or(|from| super::is_near(from, day)) && self.until.is_none_or(|until| day < until)
     }
 
-    pub(crate) fn accepts(&self, standard: &str) -> bool {
+    /// Whether a certificate of this standard meets it.
+    pub fn accepts(&self, standard: &str) -> bool {
         let text = words(standard);
         let mut phrases = self.standards.iter().map(|name| words(name));
         phrases.any(|phrase| !phrase.is_empty() && text.windows(phrase.len()).any(|part| part == phrase))
