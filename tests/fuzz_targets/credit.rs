@@ -5,7 +5,7 @@ use ledger::{Party, SecretKey, Time};
 use node::{CreditQuestion, CreditStatement};
 use serde_json::json;
 use systems::credit::report::CreditReport;
-use systems::credit::score::{AsOf, Profile, TradeGraph};
+use systems::credit::score::{AsOf, Model, Profile, TradeGraph};
 
 /// Parses a question for a credit report and the statement that answers it.
 pub fn fuzz_credit(bytes: &[u8]) {
@@ -28,7 +28,7 @@ pub fn seeds() -> Vec<Vec<u8>> {
         height: 1,
         time: Time::MIN,
     };
-    let report = CreditReport::new(&Profile::new(party), &graph, as_of);
+    let report = CreditReport::new(&Profile::new(party), &graph, as_of, Model::Two);
     let messages = [
         json!(CreditQuestion::Firm(party)),
         json!({ "inquiry": format!("inquiry:{party}:Q-1") }),

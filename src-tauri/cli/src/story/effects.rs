@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Side;
-use systems::credit::score::Profile;
+use systems::credit::score::{Model, Profile};
 use systems::{CommittedRecord, Payload, State};
 
 /// A subject that a record changed.
@@ -89,7 +89,7 @@ impl<'a> Snapshots<'a> {
             }
             *read += 1;
         }
-        let [seller, buyer] = [Side::Seller, Side::Buyer].map(|side| profile.facts(side, time));
+        let [seller, buyer] = [Side::Seller, Side::Buyer].map(|side| profile.facts(side, time, Model::Two));
         Ok(json!({ "seller": seller, "buyer": buyer }))
     }
 }

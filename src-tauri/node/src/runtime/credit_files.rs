@@ -13,8 +13,9 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
+use systems::alliance::vouching::VouchedRole;
 use systems::credit::records::credit_file;
-use systems::credit::score::{MissingRecord, Profile, code_hash};
+use systems::credit::score::{MissingRecord, Model, Profile, code_hash};
 use systems::{CommittedRecord, Payload, RuleSet};
 
 /// Records read per page.
@@ -211,6 +212,8 @@ fn holding_subject(committed: &CommittedRecord<'_>) -> Option<Subject> {
 pub(super) struct FilesAtHeight<'a> {
     node: &'a Node,
     height: u64,
+    /// The scoring model of that block.
+    pub(super) model: Model,
     /// The firm whose file is complete even on a light node.
     us: Party,
     /// How many more records may be folded.
@@ -230,6 +233,7 @@ impl<'a> FilesAtHeight<'a> {
         Ok(Self {
             node,
             height,
+            model: Model::under(node.rule_set_at(height)?),
             us: *us,
             budget: Cell::new(budget),
             light: node.is_light()?,
@@ -270,7 +274,7 @@ impl<'a> FilesAtHeight<'a> {
         missing.entry(subject).or_insert(next);
     }
 
-    /// The parties with which a party has settled trades.
+    /// The parties with which a party has settled trades, and the operators that vouch for it as a trader.
     pub(super) fn partners(&self, party: &Party) -> Vec<Party> {
         if let Some(known) = self.partners.borrow().get(party) {
             return known.clone();
@@ -278,12 +282,22 @@ impl<'a> FilesAtHeight<'a> {
         if self.error.borrow().is_some() {
             return Vec::new();
         }
-        let partners = self.cached_partners(party).unwrap_or_else(|error| {
+        let partners = self.read_partners(party).unwrap_or_else(|error| {
             self.error.borrow_mut().get_or_insert(error);
             Vec::new()
         });
         self.partners.borrow_mut().insert(*party, partners.clone());
         partners
+    }
+
+    fn read_partners(&self, party: &Party) -> Result<Vec<Party>> {
+        let mut partners = self.cached_partners(party)?;
+        if self.model >= Model::Two {
+            partners.extend(self.node.vouchers(party, VouchedRole::Trader, self.height)?);
+            partners.sort_unstable();
+            partners.dedup();
+        }
+        Ok(partners)
     }
 
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is

@@ -13,7 +13,7 @@ use std::time::Duration;
 use systems::alliance::state::is_operator;
 use systems::credit::records::credit_file;
 use systems::credit::report::{CreditReport, MAX_CITED_RECORDS};
-use systems::credit::score::{AdverseEntry, AsOf, TradeGraph};
+use systems::credit::score::{AdverseEntry, AsOf, Model, TradeGraph};
 use systems::credit::state::InquiryStage;
 use systems::grants::{grant_subject, is_granted};
 use systems::{Payload, State};
@@ -81,7 +81,9 @@ impl Node {
     pub fn adverse_entries(&self, us: &Party, now: Time) -> Result<Vec<AdverseEntry>> {
         let height = self.head().map_or(0, |head| head.height);
         let file = FilesAtHeight::new(self, height, us, u64::MAX)?.file(us)?;
-        Ok(file.profile.adverse_entries(now))
+        Ok(file
+            .profile
+            .adverse_entries(now, Model::under(self.rule_set_at(height)?)))
     }
 
     fn calculate_report(
@@ -96,7 +98,7 @@ impl Node {
             is_operator: &|party| is_operator(party, &validators),
             partners: &|party| files.partners(party),
         };
-        let report = CreditReport::new(&file.profile, &graph, as_of);
+        let report = CreditReport::new(&file.profile, &graph, as_of, files.model);
         Ok((report, files.into_missing_subjects()?))
     }
 

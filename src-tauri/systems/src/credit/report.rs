@@ -1,6 +1,6 @@
 //! A firm's credit report: its score and statistics in both roles, as of one block.
 
-use super::score::{AsOf, CreditFacts, Profile, Score, TradeGraph, overall_side, score};
+use super::score::{AsOf, CreditFacts, Model, Profile, Score, TradeGraph, overall_side, score};
 use crate::contracts::records::Side;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -39,10 +39,10 @@ pub struct CreditRole {
 impl CreditReport {
     /// Scores a firm in both roles. The report names no other firm and no subject.
     #[must_use]
-    pub fn new(profile: &Profile, graph: &TradeGraph<'_>, as_of: AsOf) -> Self {
+    pub fn new(profile: &Profile, graph: &TradeGraph<'_>, as_of: AsOf, model: Model) -> Self {
         let role = |side| CreditRole {
-            score: score(profile, side, graph, as_of),
-            facts: profile.facts(side, as_of.time),
+            score: score(profile, side, graph, as_of, model),
+            facts: profile.facts(side, as_of.time, model),
         };
         let (merchant, buyer) = (role(Side::Seller), role(Side::Buyer));
         Self {
@@ -53,6 +53,14 @@ impl CreditReport {
             merchant,
             buyer,
         }
+    }
+
+    /// The report as it is displayed: see [`Score::reworded`].
+    #[must_use]
+    pub fn reworded(mut self) -> Self {
+        self.merchant.score = self.merchant.score.reworded();
+        self.buyer.score = self.buyer.score.reworded();
+        self
     }
 
     /// The report with at most `limit` records cited per reason.

@@ -4,13 +4,14 @@
 //! each with its promises and their outcomes. A party's own statement never counts in its favour: goods were on time if
 //! the buyer confirms it or counts them soon after, a payment if the payee confirms it; they were late if the debtor or
 //! a third party reports it. Anything else is a dispute. Refunds and penalties settled between the two count neither
-//! way, so that denying them never pays. The default of a loan is the one fault that needs only the other side's word
-//! (`loan.rs`).
+//! way once paid, so that denying them never pays; an overdue award is a broken promise (`deal/award.rs`). The default
+//! of a loan is the one fault that needs only the other side's word (`loan.rs`).
 //!
 //! **Partners.** Firms could trade with their own shells without limit. So a partner counts only if an *outsider*
 //! corroborates it: a path of settled trade leads from it, avoiding the scored firm, to a validator's operator
 //! ([`TradeGraph`]), and the paths of different partners are disjoint (`outsiders.rs`). Each partner then counts for at
-//! most four promises.
+//! most four promises. An operator's vouching is an edge from the member to the operator. So a vouched member carries
+//! one path, like any outsider, and none for the operator itself. A firm without a counting partner is [`Unrated`].
 //!
 //! **Formula.** `1000 × (4 + kept) ÷ (20 + kept + 3 × broken)`: a new firm starts as if it had honoured 4 of 20
 //! promises (Beta prior), which gives a score of 200.
@@ -19,7 +20,7 @@
 //! | attack | result |
 //! |---|---|
 //! | a ring of firms that trades with nobody else | 200, like a new firm |
-//! | a ring that traded with *g* outsiders | the score of *g* partners, whatever its size: 333 for one, 428 for two |
+//! | a ring with *g* outsiders or vouched members | the score of *g* partners, whatever its size: 333 for one, 428 for two |
 //! | a ring that lends among itself | no effect: a repaid loan counts neither way |
 //! | returning under a new name | 200: no score is lower, so there is nothing to gain |
 //! | a partner that disputes, denies and rejects everything | no effect: the partner with the most disputes is not counted |
@@ -39,6 +40,7 @@ mod loan;
 mod outsiders;
 mod profile;
 pub mod quorum;
+mod summary;
 #[cfg(test)]
 mod tests;
 mod weighing;
@@ -46,7 +48,9 @@ mod wording;
 
 pub use contests::{AdverseEntry, ContestStage};
 pub use profile::{CreditFacts, MissingRecord, Profile, code_hash};
+pub use summary::{ScoreSummary, Unrated};
 
+use crate::RuleSet;
 use crate::contracts::records::Side;
 use crate::shared::goods::LocalText;
 use deal::{Mark, MarkEffect};
@@ -54,8 +58,31 @@ use ledger::{Hash, Party, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// The name of the model described above. A different calculation needs a different name.
-pub const MODEL_NAME: &str = "score-1";
+/// A version of the calculation. The rule set of a report's block selects it, so that a report never changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Model {
+    /// Up to rule set 3, and frozen with it, wording included. It takes every award for paid.
+    One,
+    /// The model described above.
+    Two,
+}
+
+impl Model {
+    /// The model of blocks under a rule set.
+    #[must_use]
+    pub fn under(rules: RuleSet) -> Self {
+        if rules >= RuleSet::Four { Self::Two } else { Self::One }
+    }
+
+    /// Its name in reports and proofs.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::One => "score-1",
+            Self::Two => "score-2",
+        }
+    }
+}
 
 /// The full weight of one promise.
 const FULL_WEIGHT: i64 = 1_000_000;
@@ -86,7 +113,8 @@ pub struct AsOf {
 pub struct TradeGraph<'a> {
     /// Whether a party runs a validator, and so is publicly known.
     pub is_operator: &'a dyn Fn(&Party) -> bool,
-    /// A party's partners in settled trade, from its own file: [`Profile::partners`].
+    /// A party's partners in settled trade, from its own file ([`Profile::partners`]), and the operators that vouch for
+    /// it as a trader.
     pub partners: &'a dyn Fn(&Party) -> Vec<Party>,
 }
 
@@ -109,6 +137,10 @@ pub struct Score {
     pub faults: u32,
     /// Its components; their points add up to the score.
     pub parts: Vec<ScoreComponent>,
+    /// What stands beside the number. The first model has none until it is reworded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub summary: Option<ScoreSummary>,
 }
 
 /// A reason for some of the points.
@@ -134,8 +166,9 @@ enum Reason {
 
 /// Scores a firm as a seller or as a buyer.
 #[must_use]
-pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf) -> Score {
-    let sums = weighing::totals_by_reason(profile, side, graph, as_of.time);
+pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf, model: Model) -> Score {
+    let sums = weighing::totals_by_reason(profile, side, graph, as_of.time, model);
+    let summary = (model >= Model::Two).then(|| ScoreSummary::from_totals(&sums));
     let (mut honoured, mut broken, mut faults, mut before) = (0, 0, 0, score_from_weights(0, 0));
     let mut parts = vec![ScoreComponent {
         points: before,
@@ -153,12 +186,12 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf)
         sum.records.dedup();
         parts.push(ScoreComponent {
             points: after - before,
-            reason: wording::reason_text(reason, sum.times),
+            reason: wording::reason_text(reason, sum.times, model),
             records: sum.records,
         });
         before = after;
     }
-    let records = profile.undecided_contests(side, as_of.time);
+    let records = profile.undecided_contests(side, as_of.time, model);
     if !records.is_empty() {
         let (points, reason) = (0, wording::contested_reason(records.len()));
         parts.push(ScoreComponent {
@@ -169,11 +202,12 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf)
     }
     Score {
         score: before,
-        model: MODEL_NAME.to_owned(),
+        model: model.name().to_owned(),
         as_of: as_of.height,
         side,
         faults,
         parts,
+        summary,
     }
 }
 

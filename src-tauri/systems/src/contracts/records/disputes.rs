@@ -108,7 +108,7 @@ pub enum Fault {
     Late,
     /// A payment came late.
     PaidLate,
-    /// An invoice is overdue.
+    /// An invoice or an award is overdue.
     Overdue,
     /// The two sides disagree.
     Disputed,

@@ -7,7 +7,7 @@ use super::lifecycle::{
 use crate::contracts::records::Side;
 use crate::contracts::view::{DisputeStage, dispute_view};
 use crate::credit::records::credit_file;
-use crate::credit::score::{AsOf, ContestStage, Profile, Score, TradeGraph, score};
+use crate::credit::score::{AsOf, ContestStage, Model, Profile, Score, TradeGraph, score};
 use crate::testing::trade::{self, ORDER, SHIPMENT};
 use crate::testing::{Scenario, Step, World, amount, day, party, run_scenario_in};
 use crate::{CommittedRecord, RuleSet, State};
@@ -188,7 +188,13 @@ fn score_of(world: &World, name: &str, side: Side) -> Score {
         partners: &|_| Vec::new(),
     };
     let time = World::start_time();
-    score(&profile_of(world, name), side, &graph, AsOf { height: 1, time })
+    score(
+        &profile_of(world, name),
+        side,
+        &graph,
+        AsOf { height: 1, time },
+        Model::Two,
+    )
 }
 
 fn reasons(world: &World) -> Vec<Vec<(i32, Option<String>)>> {
@@ -243,7 +249,9 @@ fn contested(with_arbitrator: bool) -> World {
     steps.push(step("", "B", "marketplace.received", received, ""));
     let world = new_world(steps);
     assert_eq!(score_of(&world, "M", Side::Seller).score, 208);
-    let entry = profile_of(&world, "M").adverse_entries(World::start_time()).remove(0);
+    let entry = profile_of(&world, "M")
+        .adverse_entries(World::start_time(), Model::Two)
+        .remove(0);
     let mut body = json!({"number": "W1", "about": entry.about, "against": entry.against, "fault": entry.fault, "records": entry.records});
     if with_arbitrator {
         (body["contract"], body["third_party"]) = (json!(CONTRACT), third_party("arbitrator"));
@@ -270,7 +278,7 @@ fn contest_shows_in_the_score_and_only_others_can_strike_the_entry() {
         let answered = step("", who, "contracts.dispute-answered", body, rule);
         let world = run(contested(with_arbitrator), vec![answered]);
         let score = score_of(&world, "M", Side::Seller);
-        let entries = profile_of(&world, "M").adverse_entries(World::start_time());
+        let entries = profile_of(&world, "M").adverse_entries(World::start_time(), Model::Two);
         let is_shown = (score.parts.iter()).any(|part| part.reason.texts().any(|text| text.contains("contests")));
         assert_eq!(
             (score.score, entries.first().map(|entry| entry.stage), is_shown),

@@ -1,7 +1,7 @@
 //! The entries of a credit file that its firm contests. A contest changes no score; an entry stops counting only when
 //! the other side concedes it or the arbitrator strikes it.
 
-use super::deal::{DealMark, Mark, MarkEffect};
+use super::deal::{DealMark, Mark};
 use crate::Payload;
 use crate::contracts::records::{DisputeAnswer, Fault, MAX_CONTESTED_RECORDS};
 use crate::shared::context::CommittedRecord;
@@ -69,7 +69,7 @@ const fn fault_of(mark: Mark) -> Option<Fault> {
     match mark {
         Mark::Late => Some(Fault::Late),
         Mark::PaidLate => Some(Fault::PaidLate),
-        Mark::Overdue => Some(Fault::Overdue),
+        Mark::Overdue | Mark::AwardOverdue => Some(Fault::Overdue),
         Mark::Disputed => Some(Fault::Disputed),
         _ => None,
     }
@@ -135,11 +135,10 @@ impl Contests {
             let contest = self.of(about, mark);
             contest.is_some_and(|(_, contest)| contest.stage == ContestStage::Struck)
         };
-        let is_broken = |mark: &DealMark| mark.mark.effect() == MarkEffect::Broken;
         let (struck, mut standing): (Vec<DealMark>, Vec<DealMark>) = marks.into_iter().partition(is_struck);
         // The remaining faults share the weight that the struck ones had a part of.
-        for _ in struck.iter().filter(|mark| is_broken(mark)) {
-            let others = standing.iter_mut().filter(|mark| is_broken(mark));
+        for _ in struck.iter().filter(|mark| mark.mark.shares_weight()) {
+            let others = standing.iter_mut().filter(|mark| mark.mark.shares_weight());
             others.for_each(|mark| mark.shared_by = (mark.shared_by - 1).max(1));
         }
         standing

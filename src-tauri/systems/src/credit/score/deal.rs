@@ -1,7 +1,7 @@
 //! One order in a credit file: its agreed terms, and the events that either side or third parties reported.
 
 use super::Side;
-use crate::contracts::records::ContractClaimed;
+use crate::credit::records::GuaranteeStep;
 use crate::customs::records::Decision;
 use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
 use crate::marketplace::records::{AfterDeparture, Change, Delivery, ReturnReason};
@@ -15,6 +15,7 @@ use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
+mod award;
 mod customs_hold;
 mod dispute;
 mod goods;
@@ -116,13 +117,19 @@ enum DealEventKind {
     /// The order was cancelled for non-delivery.
     InVain,
     /// The creditor made a claim under a contract clause.
-    Claimed { clause: u8 },
+    Claimed { clause: u8, share: u32 },
     /// The other side disputes it.
     Disputed { claim: Hash },
-    /// Both sides settled the claim, for an amount or for nothing.
-    Agreed { claim: Hash, something: bool },
+    /// The claim was settled or awarded, for a share of the contract's value or for nothing.
+    Agreed { claim: Hash, share: u32 },
     /// The amount due on a clause was paid or waived.
     Met { clause: u8 },
+    /// The creditor called a guarantee, so the clause is due at least up to this share.
+    Called { clause: u8, up_to: u32 },
+    /// The creditor confirmed a guarantor's payment; `already_met` if it had marked that amount as met before.
+    GuarantorPaid { clause: u8, share: u32, already_met: bool },
+    /// The guarantor confirmed that the debtor repaid it.
+    GuarantorRepaid { clause: u8, share: u32 },
     /// A customs decision; `undone` is when an appeal overturned it.
     Decided {
         filing: Subject,
@@ -316,21 +323,6 @@ impl Deal {
                 came: record.came,
             },
             Payload::OrderDeclined(_) => DealEventKind::InVain,
-            Payload::ContractClaimed(ContractClaimed { clause, .. }) => DealEventKind::Claimed { clause: *clause },
-            Payload::ClaimDisputed(record) => DealEventKind::Disputed { claim: record.claim },
-            Payload::SettlementAccepted(_) => match answered? {
-                Payload::SettlementOffered(offered) => DealEventKind::Agreed {
-                    claim: offered.claim,
-                    something: offered.share.0 > 0,
-                },
-                _ => return None,
-            },
-            Payload::DisputeAnswered(record) => {
-                let (claim, share) = record.award()?;
-                let something = share.0 > 0;
-                DealEventKind::Agreed { claim, something }
-            }
-            Payload::ObligationMet(record) => DealEventKind::Met { clause: record.clause },
             Payload::CustomsDecided(record) => DealEventKind::Decided {
                 filing: record.filing.clone(),
                 at: record.at.time,
@@ -339,7 +331,7 @@ impl Deal {
                 undone: None,
             },
             Payload::FinanceRepaid(_) => DealEventKind::Repaid,
-            _ => return None,
+            other => return penalty_event(other, answered),
         })
     }
 
@@ -386,4 +378,43 @@ impl Deal {
             *at = right.time;
         }
     }
+}
+
+/// Converts a record about a contract's penalty to an event.
+fn penalty_event(payload: &Payload, answered: Option<&Payload>) -> Option<DealEventKind> {
+    Some(match payload {
+        Payload::ContractClaimed(record) => DealEventKind::Claimed {
+            clause: record.clause,
+            share: record.share.0,
+        },
+        Payload::ClaimDisputed(record) => DealEventKind::Disputed { claim: record.claim },
+        Payload::SettlementAccepted(_) => match answered? {
+            Payload::SettlementOffered(offered) => DealEventKind::Agreed {
+                claim: offered.claim,
+                share: offered.share.0,
+            },
+            _ => return None,
+        },
+        Payload::DisputeAnswered(record) => {
+            let (claim, share) = record.award()?;
+            DealEventKind::Agreed { claim, share: share.0 }
+        }
+        Payload::ObligationMet(record) => DealEventKind::Met { clause: record.clause },
+        Payload::GuaranteeCalled(record) => DealEventKind::Called {
+            clause: record.clause,
+            up_to: record.met.0.saturating_add(record.share.0),
+        },
+        Payload::GuaranteePayment(record) if record.step == GuaranteeStep::Received => DealEventKind::GuarantorPaid {
+            clause: record.clause,
+            share: record.share.0,
+            already_met: record.already_met,
+        },
+        Payload::GuaranteePayment(record) if record.step == GuaranteeStep::Recovered => {
+            DealEventKind::GuarantorRepaid {
+                clause: record.clause,
+                share: record.share.0,
+            }
+        }
+        _ => return None,
+    })
 }

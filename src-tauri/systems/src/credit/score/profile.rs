@@ -4,7 +4,7 @@
 use super::contests::{AdverseEntry, Contests};
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
 use super::loan::LoanHistory;
-use super::{FAULT_RETENTION, Side};
+use super::{FAULT_RETENTION, Model, Side};
 use crate::shared::context::{CommittedRecord, type_of};
 use crate::shared::money::Bps;
 use crate::{Payload, RuleSet};
@@ -62,6 +62,7 @@ pub fn code_hash() -> String {
         include_str!("loan.rs"),
         include_str!("contests.rs"),
         include_str!("deal.rs"),
+        include_str!("deal/award.rs"),
         include_str!("deal/invoice.rs"),
         include_str!("deal/customs_hold.rs"),
         include_str!("deal/goods.rs"),
@@ -172,9 +173,9 @@ impl Profile {
     }
 
     /// The marks of its deals on one side that count, each with its order.
-    fn marks_by_subject(&self, side: Side, now: Time) -> Vec<(&Subject, DealMark)> {
+    fn marks_by_subject(&self, side: Side, now: Time, model: Model) -> Vec<(&Subject, DealMark)> {
         let deals = (self.deals.iter()).filter(|(_, deal)| deal.side_of(&self.party) == Some(side));
-        let all = deals.map(|(subject, deal)| (subject, deal.marks(side, now)));
+        let all = deals.map(|(subject, deal)| (subject, deal.marks(side, now, model)));
         let standing = all.flat_map(|(subject, marks)| {
             let marks = self.contests.standing(subject, marks).into_iter();
             marks.map(move |mark| (subject, mark))
@@ -183,15 +184,15 @@ impl Profile {
     }
 
     /// The marks that count on one side.
-    pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
-        let marks = self.marks_by_subject(side, now).into_iter();
+    pub(super) fn marks(&self, side: Side, now: Time, model: Model) -> Vec<DealMark> {
+        let marks = self.marks_by_subject(side, now, model).into_iter();
         let loans = self.loans.values().filter(|_| side == Side::Buyer);
         let defaults = loans.filter_map(LoanHistory::mark).filter(|mark| is_kept(mark, now));
         marks.map(|(_, mark)| mark).chain(defaults).collect()
     }
 
     /// The records that contest entries of one side and are undecided; sorted.
-    pub(super) fn undecided_contests(&self, side: Side, now: Time) -> Vec<Hash> {
+    pub(super) fn undecided_contests(&self, side: Side, now: Time, model: Model) -> Vec<Hash> {
         let counts = |loan: &&LoanHistory| side == Side::Buyer && loan.mark().is_some_and(|mark| is_kept(&mark, now));
         let mut records: BTreeSet<Hash> = self
             .loans
@@ -200,7 +201,7 @@ impl Profile {
             .filter_map(LoanHistory::contest)
             .collect();
         if !self.contests.is_empty() {
-            let marks = self.marks_by_subject(side, now).into_iter();
+            let marks = self.marks_by_subject(side, now, model).into_iter();
             records.extend(marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark)));
         }
         records.into_iter().collect()
@@ -208,8 +209,8 @@ impl Profile {
 
     /// The entries that count against the party and can be contested, newest first.
     #[must_use]
-    pub fn adverse_entries(&self, now: Time) -> Vec<AdverseEntry> {
-        let marks = [Side::Seller, Side::Buyer].map(|side| self.marks_by_subject(side, now));
+    pub fn adverse_entries(&self, now: Time, model: Model) -> Vec<AdverseEntry> {
+        let marks = [Side::Seller, Side::Buyer].map(|side| self.marks_by_subject(side, now, model));
         let marks = marks.into_iter().flatten();
         let mut entries: Vec<_> = marks
             .filter_map(|(about, mark)| self.contests.entry(about, mark))
@@ -220,8 +221,8 @@ impl Profile {
 
     /// Computes the statistics for one side.
     #[must_use]
-    pub fn facts(&self, side: Side, now: Time) -> CreditFacts {
-        let found = self.marks(side, now);
+    pub fn facts(&self, side: Side, now: Time, model: Model) -> CreditFacts {
+        let found = self.marks(side, now, model);
         let count = |marks: &[Mark]| {
             let found = found.iter().filter(|found| marks.contains(&found.mark));
             u32::try_from(found.count()).unwrap_or(u32::MAX)

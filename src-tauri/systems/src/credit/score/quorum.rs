@@ -1,7 +1,7 @@
 //! Decides which flags and endorsements of a seller count towards a quorum (protocol section 41).
 //!
 //! Firms and small purchases cost next to nothing, so heads are not counted. A voice counts if its author is
-//! corroborated as a partner is for a score (`outsiders.rs`): by a path of settled trade to an operator that avoids the
+//! corroborated as a partner is for a score (`outsiders.rs`): by a path of trade or vouching to an operator that avoids the
 //! seller and shares no firm with the path of another voice. A ring then has no more voices than it has links to
 //! outsiders. Since any number of paths may end at one operator, a quorum must not rest on a single one.
 
@@ -27,7 +27,7 @@ const MAX_LISTED: usize = 50;
 pub enum VoiceStatus {
     /// It counts.
     Counts,
-    /// No settled trade vouches for its author independently of the seller and of the other voices.
+    /// Neither settled trade nor vouching links its author to an operator independently of the seller and of the other voices.
     Dependent,
     /// It is older than two years.
     Expired,

@@ -1,7 +1,7 @@
 //! Weights a firm's marks by their age and counterparty, and sums them per reason.
 
 use super::deal::{DealMark, Mark, MarkEffect};
-use super::{MAX_PARTNER_WEIGHT, Profile, Reason, Side, TradeGraph, decayed_weight, outsiders};
+use super::{MAX_PARTNER_WEIGHT, Model, Profile, Reason, Side, TradeGraph, decayed_weight, outsiders};
 use crate::credit::mul_div;
 use ledger::{Hash, Party, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +13,8 @@ pub(super) struct ReasonTotal {
     pub(super) weight: i64,
     /// The number of marks.
     pub(super) times: u32,
+    /// Whether the counterparty of any of them is corroborated.
+    pub(super) is_corroborated: bool,
     /// The supporting records.
     pub(super) records: Vec<Hash>,
 }
@@ -29,8 +31,9 @@ pub(super) fn totals_by_reason(
     side: Side,
     graph: &TradeGraph<'_>,
     now: Time,
+    model: Model,
 ) -> BTreeMap<Reason, ReasonTotal> {
-    let weighted = weighted_marks(profile, side, now);
+    let weighted = weighted_marks(profile, side, now, model);
     let mut weight_by_partner: BTreeMap<Party, i64> = BTreeMap::new();
     for promise in &weighted {
         let counts = matches!(promise.found.mark.effect(), MarkEffect::Honoured | MarkEffect::Broken);
@@ -68,6 +71,7 @@ pub(super) fn totals_by_reason(
         let sum = sums.entry(reason).or_default();
         sum.weight += weight;
         sum.times += 1;
+        sum.is_corroborated |= corroborated;
         sum.records.extend(found.records);
     }
     if let Some(sum) = sums.get_mut(&Reason::Mark(Mark::Disputed)) {
@@ -77,8 +81,8 @@ pub(super) fn totals_by_reason(
 }
 
 /// The marks with their decayed weights; negative ones older than five years are dropped.
-fn weighted_marks(profile: &Profile, side: Side, now: Time) -> Vec<WeightedMark> {
-    let found = profile.marks(side, now).into_iter();
+fn weighted_marks(profile: &Profile, side: Side, now: Time, model: Model) -> Vec<WeightedMark> {
+    let found = profile.marks(side, now, model).into_iter();
     found
         .map(|found| WeightedMark {
             // The faults of one deal share one weight.

@@ -3,7 +3,7 @@
 use super::{advance_days, credit_step, deadline, expect_value, subject_history, with_member, without_member};
 use crate::RuleSet;
 use crate::credit::report::CreditReport;
-use crate::credit::score::{AsOf, Profile, TradeGraph};
+use crate::credit::score::{AsOf, Model, Profile, TradeGraph};
 use crate::testing::{Scenario, Step, World, party, profile, run_scenario_in};
 use serde_json::{Value, json};
 
@@ -179,7 +179,7 @@ pub(super) fn report_of(world: &World, name: &str) -> CreditReport {
         partners: &|_| Vec::new(),
     };
     let (height, time) = (1, world.time());
-    CreditReport::new(&profile_of(world, name), &graph, AsOf { height, time })
+    CreditReport::new(&profile_of(world, name), &graph, AsOf { height, time }, Model::Two)
 }
 
 #[test]

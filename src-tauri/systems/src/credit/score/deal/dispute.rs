@@ -1,6 +1,7 @@
 //! Finds the open disputes of a deal, and the problems that its two sides have remedied.
 
-use super::super::{DAY_MILLIS, Side};
+use super::super::{DAY_MILLIS, Model, Side};
+use super::award::Penalty;
 use super::invoice::{CONFIRMATION_TIMEOUT, InvoiceHistory};
 use super::verdict::SupportingRecords;
 use super::{Deal, DealEvent, DealEventKind, Reporter};
@@ -16,6 +17,10 @@ pub(super) struct Disputes {
     pub(super) remedied: SupportingRecords,
     /// Whether the firm reported a refund that the buyer denies receiving.
     pub(super) refund_missing: bool,
+    /// Awards against the firm that are unpaid and not yet overdue.
+    pub(super) open_awards: SupportingRecords,
+    /// Those that are overdue.
+    pub(super) overdue_awards: SupportingRecords,
     /// The unresolved disputes.
     pub(super) open: SupportingRecords,
 }
@@ -34,10 +39,14 @@ struct ClauseClaims {
 
 impl Disputes {
     /// Collects the disputes of a deal from this side's point of view.
-    pub(super) fn from_deal(deal: &Deal, side: Side, now: Time) -> Self {
+    pub(super) fn from_deal(deal: &Deal, side: Side, now: Time, model: Model) -> Self {
         let mut disputes = Self::default();
         let past = |since: Option<Time>, days: i64| since.is_some_and(|since| now > since.plus_millis(days));
-        disputes.add_claims(deal, side, &past);
+        let mut claims = deal.claims();
+        if model >= Model::Two {
+            disputes.take_unpaid_awards(deal, &mut claims, side, now);
+        }
+        disputes.add_claims(claims, side, &past);
         disputes.add_returns(deal, side, &past);
         // A buyer that has the goods and ignores their invoice counts like one that denies it; this is not held against
         // the seller. A buyer that denies delivery has the goods if a third party reports their arrival.
@@ -88,9 +97,26 @@ impl Disputes {
         blamed.for_each(|arrival| self.open.merge(arrival.proof));
     }
 
-    fn add_claims(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
+    /// Moves the awards that this side has not paid out of `claims`. Its other debts count as met only if paid in full.
+    fn take_unpaid_awards(&mut self, deal: &Deal, claims: &mut BTreeMap<u8, ClauseClaims>, side: Side, now: Time) {
+        claims.retain(|clause, claim| {
+            if claim.creditor == Some(Reporter::Side(side)) {
+                return true;
+            }
+            let penalty = deal.penalty(*clause, now);
+            claim.met = matches!(penalty, Penalty::Met);
+            match penalty {
+                Penalty::Met | Penalty::Claimed => return true,
+                Penalty::Open(proof) => self.open_awards.merge(proof),
+                Penalty::Overdue(proof) => self.overdue_awards.merge(proof),
+            }
+            false
+        });
+    }
+
+    fn add_claims(&mut self, claims: BTreeMap<u8, ClauseClaims>, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
         let us = Reporter::Side(side);
-        for claim in deal.claims().into_values() {
+        for claim in claims.into_values() {
             let (we_owe, disputed) = (claim.creditor != Some(us), claim.disputed.time.is_some());
             match claim.agreed {
                 Some(true) if we_owe => self.remedied.merge(claim.claimed),
@@ -143,15 +169,8 @@ impl Deal {
     fn claims(&self) -> BTreeMap<u8, ClauseClaims> {
         let mut claims: BTreeMap<u8, ClauseClaims> = BTreeMap::new();
         for (record, event) in &self.said {
-            let clause = match &event.word {
-                DealEventKind::Claimed { clause } | DealEventKind::Met { clause } => *clause,
-                DealEventKind::Disputed { claim } | DealEventKind::Agreed { claim, .. } => {
-                    match self.said.get(claim).map(|event| &event.word) {
-                        Some(DealEventKind::Claimed { clause }) => *clause,
-                        _ => continue,
-                    }
-                }
-                _ => continue,
+            let Some(clause) = self.clause_of(&event.word) else {
+                continue;
             };
             let claim = claims.entry(clause).or_default();
             match &event.word {
@@ -160,10 +179,9 @@ impl Deal {
                     claim.claimed.add(record, event);
                 }
                 DealEventKind::Disputed { .. } => claim.disputed.add(record, event),
-                DealEventKind::Agreed { something, .. } => {
-                    claim.agreed = Some(*something || claim.agreed == Some(true))
-                }
-                _ => claim.met = true,
+                DealEventKind::Agreed { share, .. } => claim.agreed = Some(*share > 0 || claim.agreed == Some(true)),
+                DealEventKind::Met { .. } => claim.met = true,
+                _ => {}
             }
         }
         // A deposit that was met without a claim is not a dispute.

@@ -1,6 +1,6 @@
 //! Turns a deal into marks: the promises that a side honoured, broke or is in dispute over.
 
-use super::super::Side;
+use super::super::{Model, Side};
 use super::dispute::Disputes;
 use super::invoice::InvoiceHistory;
 use super::{Deal, DealEvent};
@@ -21,6 +21,8 @@ pub(in super::super) enum Mark {
     Repaid,
     /// The two sides remedied a problem.
     Remedied,
+    /// An award is unpaid and not yet overdue.
+    AwardOpen,
     /// The goods came late.
     Late,
     /// An authority held the goods through the firm's fault.
@@ -31,6 +33,8 @@ pub(in super::super) enum Mark {
     Overdue,
     /// A lender declared the default of a loan that the firm had agreed to.
     Defaulted,
+    /// An award is overdue, or a guarantor paid it and is not repaid.
+    AwardOverdue,
     /// The two sides disagree.
     Disputed,
 }
@@ -48,10 +52,17 @@ impl Mark {
     pub(in super::super) const fn effect(self) -> MarkEffect {
         match self {
             Self::Delivered | Self::InTime | Self::Paid | Self::PaidInTime | Self::Repaid => MarkEffect::Honoured,
-            Self::Remedied => MarkEffect::Neutral,
-            Self::Late | Self::Held | Self::PaidLate | Self::Overdue | Self::Defaulted => MarkEffect::Broken,
+            Self::Remedied | Self::AwardOpen => MarkEffect::Neutral,
+            Self::Late | Self::Held | Self::PaidLate | Self::Overdue | Self::Defaulted | Self::AwardOverdue => {
+                MarkEffect::Broken
+            }
             Self::Disputed => MarkEffect::Disputed,
         }
+    }
+
+    /// The faults of one deal share one weight. An award has its own, or not paying for a delay would cost nothing.
+    pub(in super::super) fn shares_weight(self) -> bool {
+        self.effect() == MarkEffect::Broken && self != Self::AwardOverdue
     }
 }
 
@@ -110,9 +121,18 @@ pub(super) fn set_earliest(known: &mut Option<Time>, at: Time) {
 
 impl Deal {
     /// The marks for this side's promises.
-    pub(in super::super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
+    pub(in super::super) fn marks(&self, side: Side, now: Time, model: Model) -> Vec<DealMark> {
+        let disputes = Disputes::from_deal(self, side, now, model);
+        let awards = [
+            disputes.open_awards.into_mark(Mark::AwardOpen, self.counterparty(side)),
+            disputes
+                .overdue_awards
+                .into_mark(Mark::AwardOverdue, self.counterparty(side)),
+        ];
+        let awards: Vec<DealMark> = awards.into_iter().flatten().collect();
         if self.cancelled {
-            return Vec::new();
+            // Cancelling the order does not waive them.
+            return awards;
         }
         let mut marks = match side {
             Side::Seller => self.delivery_marks(),
@@ -120,14 +140,14 @@ impl Deal {
         };
         let held = self.holds_caused_by(self.party_on(side));
         marks.extend(held.into_mark(Mark::Held, self.counterparty(side)));
-        let disputes = Disputes::from_deal(self, side, now);
-        if disputes.refund_missing || disputes.remedied.time.is_some() {
+        if disputes.refund_missing || disputes.remedied.time.is_some() || !awards.is_empty() {
             // A promise that needed a remedy counts neither as honoured nor as broken.
             marks.retain(|marks| !matches!(marks.mark, Mark::Delivered | Mark::Paid));
         }
         marks.extend(disputes.remedied.into_mark(Mark::Remedied, self.counterparty(side)));
         marks.extend(disputes.open.into_mark(Mark::Disputed, self.counterparty(side)));
-        let broken = |marks: &DealMark| marks.mark.effect() == MarkEffect::Broken;
+        marks.extend(awards);
+        let broken = |marks: &DealMark| marks.mark.shares_weight();
         let among = marks.iter().filter(|marks| broken(marks)).count();
         let among = i64::try_from(among).unwrap_or(i64::MAX);
         marks

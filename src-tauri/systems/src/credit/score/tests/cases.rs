@@ -265,7 +265,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         ],
     ),
     ScoreCase(
-        "a settled penalty is remedied, a disputed one is open, a waived one does not count",
+        "a settled penalty awaits payment, a disputed one is open, a waived one does not count",
         |market| {
             for (share, buyer) in [(Some(100), "B"), (None, "K"), (Some(0), "R")] {
                 let order = market.place_order(buyer, "M", 10);
@@ -281,7 +281,7 @@ const DISPUTE_CASES: &[ScoreCase] = &[
         &[
             ("Orders delivered and taken", 72),
             ("Delivered in time", 87),
-            ("Made good", 0),
+            ("Awards not yet paid", 0),
             ("Orders in dispute", 0),
         ],
     ),

@@ -1,6 +1,6 @@
 //! Test fixture: a market of firms whose records go to their credit files without passing the ledger's rules.
 
-use super::super::{AsOf, Profile, Score, Side, TradeGraph, score};
+use super::super::{AsOf, Model, Profile, Score, Side, TradeGraph, score};
 use crate::testing::{party, place, secret_key};
 use crate::{CommittedRecord, Payload};
 use ledger::{Hash, Party, Record, RecordDraft, Subject, Time};
@@ -443,9 +443,13 @@ impl Market {
     }
 
     pub(super) fn score(&self, name: &str, side: Side, on: i64) -> Score {
+        self.score_under(Model::Two, name, side, on)
+    }
+
+    pub(super) fn score_under(&self, model: Model, name: &str, side: Side, on: i64) -> Score {
         let (height, time) = (self.height(), day(on));
         self.graph_fixture()
-            .with_graph(|graph| score(&self.profile(name), side, graph, AsOf { height, time }))
+            .with_graph(|graph| score(&self.profile(name), side, graph, AsOf { height, time }, model))
     }
 }
 

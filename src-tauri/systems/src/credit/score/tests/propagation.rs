@@ -1,7 +1,7 @@
 //! Tests on a ledger that a trade's records propagate to both credit files and determine their scores.
 
 use super::super::Side::{self, Buyer, Seller};
-use super::super::{AsOf, Profile, Score, TradeGraph, score};
+use super::super::{AsOf, Model, Profile, Score, TradeGraph, score};
 use crate::CommittedRecord;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
 use crate::testing::{Scenario, Step, World, amount, day, party, run_scenario_in};
@@ -73,7 +73,7 @@ pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time)
         is_operator: &|other| *other != party(name),
         partners: &|_| Vec::new(),
     };
-    score(&profile, side, &graph, AsOf { height: 1, time: now })
+    score(&profile, side, &graph, AsOf { height: 1, time: now }, Model::Two)
 }
 
 /// The first three words of each reason in a score.
