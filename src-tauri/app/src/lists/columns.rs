@@ -49,6 +49,9 @@ const LENDING_COLUMNS: [&str; 7] = [
     "maturity",
 ];
 
+/// The further columns of declarations, after currency and amount.
+const FILING_COLUMNS: [&str; 2] = ["client", "mrn"];
+
 /// The last column of a file in which a row cannot be read in full. It says why.
 const UNREADABLE: &str = "unreadable";
 
@@ -99,7 +102,13 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         };
         let is_given = |field: &&str| lines.iter().any(|line| line.contains_key(*field));
         let used = PLAIN_COLUMNS.into_iter().filter(is_used);
-        let used = used.chain(MARKET_COLUMNS.into_iter().chain(LENDING_COLUMNS).filter(is_given));
+        let used = used.chain(
+            MARKET_COLUMNS
+                .into_iter()
+                .chain(LENDING_COLUMNS)
+                .chain(FILING_COLUMNS)
+                .filter(is_given),
+        );
         columns = used.map(|field| (field, header(field))).collect();
     }
     if lines.iter().any(|line| line.contains_key(UNREADABLE)) {
@@ -277,6 +286,8 @@ impl Reader<'_> {
                 UNREADABLE,
                 facts.unreadable.and_then(|error| text(error.message(self.language))),
             ),
+            ("client", facts.client.and_then(text)),
+            ("mrn", facts.mrn.and_then(text)),
             ("container", facts.container.and_then(text)),
             ("bill_of_lading", facts.bill_of_lading.and_then(text)),
         ]);
@@ -293,6 +304,7 @@ impl Reader<'_> {
             "party" | "partner" => self.firm(&subject)?,
             "lot" => self.lot(&subject, row)?,
             "listing" | "tender" => market_entries(row),
+            "filing" => amounts(facts.amount, None),
             "invoice" => self.invoice(&subject)?,
             "finance" | "loan" | "guarantee" => {
                 // These have no name of their own, and go by that of a side.

@@ -142,6 +142,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     match list.table {
         Table::Orders => consumer_orders::rows(workspace, query),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
+        Table::Filings => customs::cases::list::rows(workspace, query),
         Table::Lots => lots(pending, query, list.our_stock == Some(true)),
         Table::Products if list.our_stock == Some(true) => stock::rows(workspace, query, true),
         _ => read_model::rows(workspace, &query),

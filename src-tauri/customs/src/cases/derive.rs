@@ -3,7 +3,7 @@
 //! Time alone changes only the points of a hold: a request stays open past its deadline, and waiting times are not stored.
 
 use super::trade_documents::declaration_document;
-use super::{actions, earlier, holds, outdated, precedents, receipts};
+use super::{actions, earlier, holds, list, outdated, precedents, receipts};
 use crate::worklist::{closed, numbers};
 use base::error::{Result, UserError};
 use node::model::Related;
@@ -28,6 +28,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     holds::derive(derivation, view);
     derivation.or_mark(receipts::derive(derivation, view))?;
     let declared = declaration_document(derivation.workspace, view)?;
+    list::derive(derivation, view, &declared)?;
     earlier::derive(derivation, view, &declared)?;
     if is_assigned && !actions::is_open_case(view) {
         closed::derive(derivation, view, &declared)?;

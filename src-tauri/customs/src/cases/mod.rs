@@ -16,6 +16,7 @@ pub(crate) mod form_details;
 pub(crate) mod goods;
 mod holds;
 pub(crate) mod import_form;
+pub mod list;
 mod outdated;
 pub mod pdf;
 mod precedents;
@@ -43,10 +44,13 @@ use ceb::export as messages;
 use draft::draft_declaration;
 use systems::Payload;
 use systems::customs::records::FilingWithdrawn;
+use systems::view::Row;
 use workspace::firm_data::Shared;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
@@ -67,6 +71,10 @@ impl BusinessSystem for Customs {
             "lot" => outdated::derive_lot(derivation),
             _ => derive::derive(derivation),
         }
+    }
+
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        list::row_facts(pending, row)
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
