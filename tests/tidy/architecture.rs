@@ -307,8 +307,8 @@ pub mod system_layers {
 }
 
 const SYSTEMS_DIR: &str = "src-tauri/systems/src/";
-/// The folder that, like the top-level files, composes the systems and is none itself.
-const PROJECTION: &str = "projection";
+/// The folders that, like the top-level files, compose the systems and are none themselves.
+const COMPOSING: [&str; 2] = ["losers", "projection"];
 
 fn check_system_layers(tree: &Tree) -> Vec<Offence> {
     let in_systems =
@@ -321,7 +321,7 @@ fn check_system_layers(tree: &Tree) -> Vec<Offence> {
                 .split_once('/')
                 .map(|(system, _)| system)
         })
-        .filter(|system| !["shared", PROJECTION].contains(system))
+        .filter(|system| *system != "shared" && !COMPOSING.contains(system))
         .collect();
     let mut found = Vec::new();
     for source in tree.rust_sources().filter(in_systems) {
@@ -445,7 +445,7 @@ pub mod state_variants_stay_private {
         for source in tree.rust_sources() {
             let inside = source.path.strip_prefix(super::SYSTEMS_DIR);
             let system = inside.and_then(|inside| Some(inside.split_once('/')?.0));
-            let system = system.filter(|system| *system != super::PROJECTION);
+            let system = system.filter(|system| !super::COMPOSING.contains(system));
             if system.is_none() && source.path != EFFECTS_FILE {
                 continue;
             }

@@ -22,6 +22,7 @@ pub mod grants;
 #[cfg(test)]
 mod limit_tests;
 pub mod logistics;
+pub mod losers;
 pub mod marketplace;
 pub mod parties;
 pub mod parts;
@@ -41,7 +42,6 @@ mod testing;
 #[cfg(test)]
 mod tests;
 pub mod view;
-mod void_losers;
 #[cfg(test)]
 mod void_tests;
 

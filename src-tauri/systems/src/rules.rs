@@ -205,7 +205,7 @@ fn check_in_order(record: &Record, validated: &ValidatedPayload, ctx: &Context<'
     credit::rules::check(&meta, payload, ctx)?;
     consent::check(&meta, payload, ctx)?;
     void::check_created_again(record, payload, ctx)?;
-    crate::void_losers::check(record, payload, ctx)?;
+    crate::losers::check(record, payload, ctx)?;
     grants::rules::check(&meta, payload, ctx)?;
     alliance::rules::check(&meta, payload, ctx)
 }

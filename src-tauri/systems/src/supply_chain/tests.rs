@@ -34,7 +34,7 @@ fn processing_body(inputs: Value, outputs: Value) -> Value {
     json!({"inputs": inputs, "outputs": outputs, "place": place("CNXIA"), "at": day(7)})
 }
 
-fn inspection_body(about: &str) -> Value {
+pub(crate) fn inspection_body(about: &str) -> Value {
     json!({"about": about, "outcome": "passed", "at": day(8)})
 }
 

@@ -395,7 +395,7 @@ fn with_largest_shipment(world: World) -> World {
 fn all_maxima_hold_on_one_order_with_a_contract() {
     let mut steps = Vec::new();
     for number in 1..=100 {
-        let shipped = ship(number, if number == 100 { 27 } else { 18 });
+        let shipped = ship(number, if number == 100 { 22 } else { 18 });
         // The first is planned already.
         steps.extend(shipped.into_iter().skip(usize::from(number == 1)));
         let invoice = json!({"number": format!("R{number}"), "order": ORDER, "due": "2026-03-02T12:00:00.000Z",

@@ -136,8 +136,9 @@ fn seller_alone_neither_voids_nor_backdates_its_late_arrival() {
         json!({"shipment": SHIPMENT, "record": "#arrived", "reason": "incorrect-entry", "note": "x", "at": day(19)});
     let mut steps = trade::packed_steps();
     steps.push(trade::movement_step("", "logistics.departed", "CNXIA", 10));
+    // From set 4 on the correction is refused.
     let world = assert_undone(
-        start(steps),
+        run(World::with_rule_set(crate::RuleSet::Three), steps),
         trade::movement_step("arrived", "logistics.arrived", "DEDUI", 25),
         "B",
     );

@@ -181,12 +181,12 @@ fn corrected_arrival() -> Scenario {
     let mut steps = trade::packed_steps();
     steps.extend(trade::transport_steps(19));
     let more = vec![
-        correct("arrived", json!({"at": day(22)})),
-        expect_arrival(Some("2026-01-22T04:00:00.000Z")),
+        correct("arrived", json!({"at": day(17)})),
+        expect_arrival(Some("2026-01-17T04:00:00.000Z")),
         correct("arrived", json!({"place": place("PLMAA")})),
         expect_arrival(None),
-        correct("arrived", json!({"place": place("DEDUI"), "at": day(24)})),
-        expect_arrival(Some("2026-01-24T04:00:00.000Z")),
+        correct("arrived", json!({"place": place("DEDUI"), "at": day(18)})),
+        expect_arrival(Some("2026-01-18T04:00:00.000Z")),
         correct("arrived", json!({"reason": "did-not-occur"})),
         expect_arrival(None),
     ];

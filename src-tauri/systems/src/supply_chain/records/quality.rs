@@ -214,6 +214,11 @@ impl RecordBody for Corrected {
     fn event_time(&self) -> Option<&EventTime> {
         self.at.as_ref()
     }
+
+    /// Only the original of a withdrawn inspection tells who has confirmed it.
+    fn reads_records(&self) -> bool {
+        self.reason == CorrectionReason::DidNotOccur
+    }
 }
 
 /// The severity of a recall (based on Regulation (EU) 2023/988, General Product Safety: recalls, and products of

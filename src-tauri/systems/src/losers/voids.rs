@@ -1,26 +1,23 @@
-//! Who would lose by a void beyond its own subject: in a score, a penalty, a pledge or a recall (protocol section 44).
-//!
-//! These checks span the systems, and hold whatever the rules of the original's system allow. They bind the two sides
-//! of a trade. A carrier or inspector gains nothing, and could not foresee a refusal, since it reads no order.
+//! Who must agree to a void beyond its own subject: for a score, a penalty, a pledge or a recall.
 
-use crate::contracts::evaluate::{TrustLevel, evaluate_clause};
-use crate::contracts::state::{ContractState, Term};
+use super::{block_of, is_relied_on, penalty_loser};
+use crate::contracts::state::ContractState;
 use crate::logistics::records::{Arrived, Delivered, Departed};
 use crate::marketplace::state::InvoiceState;
-use crate::shared::context::{BlockContext, Context, RecordMeta, Result, require};
+use crate::shared::context::{Context, RecordMeta, Result, require};
 use crate::shared::facts::OrderFacts;
 use crate::shared::goods::PartyRef;
 use crate::shared::overwritten::require_not_overtaken;
 use crate::shared::state_parts::{StoredPlace, is_party};
 use crate::shared::subject_state::SubjectState;
 use crate::shared::void::{Void, require_consent};
-use crate::{Payload, State, is_sink};
-use ledger::{Record, Subject};
+use crate::{Payload, State};
+use ledger::Record;
 
 /// A report of payment counts as disputed after 30 days, and may be dated a day ahead.
 const UNDISPUTED_MILLIS: i64 = 29 * 24 * 60 * 60 * 1000;
 
-pub(crate) fn check(record: &Record, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
+pub(super) fn check(record: &Record, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     let Some(void) = payload.void() else { return Ok(()) };
     let meta = RecordMeta::from_record(record);
     let written = || {
@@ -39,7 +36,7 @@ pub(crate) fn check(record: &Record, payload: &Payload, ctx: &Context<'_>) -> Re
     require_not_overtaken(void.pledge.is_none() || invoice.is_some_and(|invoice| !invoice.void))?;
     for (subject, state) in written() {
         let is_late = matches!(state, State::Order(order) if order.is_late_by(void.record));
-        if let Some(order) = state.order().filter(|_| state.subscribers().iter().any(is_sink))
+        if let Some(order) = state.order().filter(|_| is_relied_on(state, ctx.alliance.rules))
             && let Some(other) = order.counterparty(meta.party)
             && (is_late || shifts_scores(&meta, void, &order, invoice, ctx))
         {
@@ -55,11 +52,10 @@ pub(crate) fn check(record: &Record, payload: &Payload, ctx: &Context<'_>) -> Re
         {
             require_consent(&meta, void, &shipment.consignee, ctx)?;
         }
-        if let State::Contract(contract) = state
-            && shifts_penalties(&meta, payload, (subject, contract), ctx)
-        {
-            for side in [contract.buyer, contract.seller] {
-                require_consent(&meta, void, &PartyRef::Party(side), ctx)?;
+        if let State::Contract(before) = state {
+            let after = ContractState::apply(before, subject, &meta, payload, &block_of(ctx));
+            if let Some(loser) = penalty_loser(meta.party, before, &after, ctx.time) {
+                require_consent(&meta, void, &PartyRef::Party(loser), ctx)?;
             }
         }
     }
@@ -95,38 +91,4 @@ fn shifts_scores(
         | Payload::RefundAnswered(_) => true,
         _ => false,
     }
-}
-
-/// Whether a side's void lowers what it owes under a clause, or raises what it is owed.
-fn shifts_penalties(
-    meta: &RecordMeta<'_>,
-    payload: &Payload,
-    (subject, before): (&Subject, &ContractState),
-    ctx: &Context<'_>,
-) -> bool {
-    let Some(side) = before.side_of(meta.party) else {
-        return false;
-    };
-    let Context {
-        height, time, alliance, ..
-    } = *ctx;
-    let after = before.apply(subject, meta, payload, &BlockContext { height, time, alliance });
-    let owed = |contract: &ContractState, term: &Term| {
-        let accrued = |trust| evaluate_clause(term, contract, time, trust).share;
-        [
-            accrued(TrustLevel::All),
-            accrued(TrustLevel::Independent),
-            contract.outstanding_share(term),
-        ]
-    };
-    before.terms.iter().zip(&after.terms).any(|(old, new)| {
-        let mut shares = owed(before, old).into_iter().zip(owed(&after, new));
-        shares.any(|(was, is)| {
-            if old.clause.debtor() == side {
-                is < was
-            } else {
-                is > was
-            }
-        })
-    })
 }
