@@ -14,6 +14,7 @@ use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::reporting_stored_records;
 use workspace::signing::late_entry;
+use workspace::signing::restatement::guarding;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
@@ -140,9 +141,11 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
         return Ok(reply);
     }
     let started = Instant::now();
-    let in_count = take_in_count(&mut request)?;
+    let in_count = take_flag(&mut request, "in_count")?;
+    let is_guarded = take_flag(&mut request, "guarded")? == Some(true);
     crate::renumbered_lots::resolve(app, &mut request)?;
-    let reply = reporting_stored_records(|| late_entry::answering(in_count, || handler(app, request)));
+    let call = || guarding(is_guarded, || handler(app, request));
+    let reply = reporting_stored_records(|| late_entry::answering(in_count, call));
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),
@@ -151,11 +154,10 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     reply
 }
 
-/// Removes the answer about later stock counts, which every call takes.
-fn take_in_count(request: &mut Value) -> Result<Option<bool>> {
-    let answer = request.as_object_mut().and_then(|members| members.remove("in_count"));
-    serde_json::from_value(answer.unwrap_or_default())
-        .map_err(|error| ErrorCode::BadCall.at("in_count").with("what", error))
+/// Removes a flag that every call takes.
+fn take_flag(request: &mut Value, name: &str) -> Result<Option<bool>> {
+    let answer = request.as_object_mut().and_then(|members| members.remove(name));
+    serde_json::from_value(answer.unwrap_or_default()).map_err(|error| ErrorCode::BadCall.at(name).with("what", error))
 }
 
 /// Removes the member `call` and finds what it names.

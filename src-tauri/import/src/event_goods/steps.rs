@@ -15,6 +15,7 @@ use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::submit::sign_all;
+use workspace::signing::restatement::check_guarded;
 use workspace::signing::review::sign_changes;
 
 /// Lines that a report lists in each state.
@@ -314,7 +315,7 @@ fn find_problems(workspace: &Workspace, steps: &[Step]) -> Result<Vec<Option<Use
         }));
     }
     let records = sign_all(workspace, &identity, &drafts)?;
-    let (mut outcomes, mut start) = (workspace.node.check(&records)?.into_iter(), 0);
+    let (mut outcomes, mut start) = (check_guarded(workspace, &records)?.into_iter(), 0);
     let problem = |count: Result<usize>| -> Result<Option<UserError>> {
         let count = match count {
             Ok(count) => count,

@@ -2,6 +2,7 @@
 
 pub mod calls;
 mod derive;
+mod lost_rights;
 mod request;
 pub mod types;
 
@@ -22,7 +23,7 @@ use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{main_subject, topic};
-use workspace::signing::consent::{self, ASKED_FOR};
+use workspace::signing::consent;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::{Correcting, Review, SigningEffect};
@@ -32,11 +33,15 @@ pub struct Consents;
 
 impl BusinessSystem for Consents {
     fn derived_types(&self) -> &'static [&'static str] {
-        ASKED_FOR.types
+        &["consent", "order", "lot", "item"]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        derive::derive(derivation)
+        if derivation.subject.type_name() == "consent" {
+            derive::derive(derivation)
+        } else {
+            lost_rights::derive(derivation)
+        }
     }
 
     /// Refuses to agree to figures that our own copy of the records does not give. No rule can check them.

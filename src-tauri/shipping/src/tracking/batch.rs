@@ -19,6 +19,7 @@ use workspace::records::compose::{Composer, SaltedFields, Signer};
 use workspace::records::details::{self, Change};
 use workspace::records::private;
 use workspace::records::submit::submit_with_timeout;
+use workspace::signing::restatement::check_guarded;
 
 /// Rules that refuse an event for its own time or place. Any other also refuses the later events of its kind.
 const OWN_FAULTS: [&str; 3] = ["logistics.time-order", "logistics.elsewhere", "logistics.destination"];
@@ -76,7 +77,7 @@ pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: boo
         open.iter_mut().try_for_each(|work| work.draft(&mut round))?;
         let drafted = open.iter().flat_map(|work| &work.drafted);
         let records: Vec<Record> = drafted.map(|one| one.record.clone()).collect();
-        let mut outcomes = workspace.node.check(&records)?.into_iter();
+        let mut outcomes = check_guarded(workspace, &records)?.into_iter();
         for work in open {
             let own: Vec<_> = outcomes.by_ref().take(work.drafted.len()).collect();
             let refused = own

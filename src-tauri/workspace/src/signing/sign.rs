@@ -1,5 +1,6 @@
 //! Composes, validates and signs payloads, with the private fields and checks that the business systems add.
 
+use super::restatement::check_guarded;
 use super::types::SignResult;
 use crate::hooks;
 use crate::open_ledger::{Identity, Workspace};
@@ -45,7 +46,7 @@ pub fn compose_all(
 /// Validates records in order, each against the state left by the earlier ones. Includes the checks that
 /// the business systems add to the rules. A document in parts counts as one record and has its first problem.
 pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
-    let checked = workspace.node.check(records)?;
+    let checked = check_guarded(workspace, records)?;
     let many = parts::documents(records).count() > 1;
     let (mut problems, mut checked, mut end) = (Vec::new(), checked.into_iter(), 0);
     for (i, document) in parts::documents(records).enumerate() {
