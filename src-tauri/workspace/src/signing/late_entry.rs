@@ -79,7 +79,8 @@ pub fn ask(count: LaterCount) {
     });
 }
 
-pub(super) fn unanswered() -> Option<Vec<LaterCount>> {
+/// The counts that have been noted in this call, if any.
+pub fn unanswered() -> Option<Vec<LaterCount>> {
     let counts = QUESTION.with_borrow(|question| Some(question.as_ref()?.counts.clone()));
     counts.filter(|counts| !counts.is_empty())
 }

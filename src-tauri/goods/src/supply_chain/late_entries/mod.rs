@@ -15,7 +15,7 @@ use super::booking::booking_day;
 use super::counts::{Stock, stock_model};
 use super::lot_identity::carton_number;
 use super::receipts;
-use base::error::{ErrorCode, Result, UserError};
+use base::error::Result;
 use changes::StockChanges;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
@@ -24,7 +24,6 @@ use new_stock::Arrival;
 use node::model::ReadModel;
 use recount::StoredCount;
 use std::collections::{BTreeMap, BTreeSet};
-use std::convert::Infallible;
 use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
@@ -103,23 +102,22 @@ impl BusinessSystem for LateEntries {
 
 /// The day of the first count about which a review of these records would ask, for a caller that opens none.
 pub fn next_count_day(workspace: &Workspace, build: impl FnOnce() -> Result<Vec<Change>>) -> Result<Option<String>> {
-    // The trial always ends in a refusal, since that lists the counts.
-    let Err(refusal) = late_entry::answering(None, || -> Result<Infallible> {
-        let changes = build()?;
-        let mut trial = Correction::begin(None)?;
-        trial.add(workspace, changes)?;
-        LateEntries.close_correction(workspace, &mut trial)?;
-        Err(ErrorCode::BadRecord.into())
-    });
-    if refusal.is_storage_failure() {
-        return Err(refusal);
-    }
-    let Some(listed) = refusal.values.get("later_counts") else {
-        return Ok(None);
-    };
-    let counts: Vec<serde_json::Value> = serde_json::from_str(listed).map_err(UserError::bad_reply)?;
-    let days = counts.iter().filter_map(|count| count.get("day")?.as_str());
-    Ok(days.min().map(str::to_owned))
+    late_entry::answering(None, || {
+        let outcome = build().and_then(|changes| {
+            let mut trial = Correction::begin(None)?;
+            trial.add(workspace, changes)?;
+            LateEntries.close_correction(workspace, &mut trial)
+        });
+        match outcome {
+            Err(error) if error.is_storage_failure() => Err(error),
+            // An answer may lift a refusal.
+            _ => Ok(late_entry::unanswered()
+                .into_iter()
+                .flatten()
+                .map(|count| count.day)
+                .min()),
+        }
+    })
 }
 
 /// The day on which a record says that goods were made or moved.
