@@ -289,3 +289,19 @@ fn list_and_confirmation_tell_parts_from_replacements() {
         json!([["replaced", 3], ["part", 2], ["replacement", 2], ["replacement", 1]])
     );
 }
+
+#[test]
+fn a_script_ships_an_expired_lot_last_and_is_warned() {
+    let firm = ShopFixture::new();
+    let lot = firm.lot("GONE", "LAMP", 2, 30);
+    let review =
+        firm.call(json!({ "call": "review-lot-correction", "lot": lot, "details": { "expires": "2020-01-31" } }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    let orders = [firm.order("#1", &[("LAMP", 100)]), firm.order("#2", &[("LAMP", 2)])];
+    let in_window = firm.call(json!({ "call": "parcels-ship-preview", "orders": orders, "skip_doubtful": true }));
+    assert_eq!(in_window["shipped"], json!([orders[0]]));
+    let warnings = ship(&firm, &orders, false)["warnings"].take();
+    assert_eq!(packed(&firm, &orders[1]), ["2 GONE"]);
+    assert_eq!(warnings[0]["order"], json!(orders[1]));
+    assert!(warnings.to_string().contains("Lot GONE has expired"), "{warnings}");
+}

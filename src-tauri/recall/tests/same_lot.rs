@@ -415,13 +415,19 @@ fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
     dealer.enter("J-41", 150);
     dealer.enter("j-14", 50);
     let shipment = plan(firm, "S-1", &dealer.hansa);
-    let pack = |count: &str, lot: Option<&str>| {
+    let input = |count: &str, lot: Option<&str>| {
         let mut input = firm.call(json!({ "call": "packing-draft", "subject": shipment }))["input"].take();
         input["rows"] = json!([{ "product": firm.subject("product", "PAN"), "cartons": 1, "per_carton": count }]);
         if let Some(lot) = lot {
             input["rows"][0]["lot"] = json!(lot);
         }
-        firm.call(json!({ "call": "packing-review", "input": input }))
+        input
+    };
+    let scripted = firm.call(json!({ "call": "packing-review", "input": input("200", None) }));
+    assert_eq!(scripted["made"], json!([]));
+    assert!(scripted.to_string().contains("recall-may-cover"));
+    let pack = |count: &str, lot: Option<&str>| {
+        firm.call(json!({ "call": "packing-review", "input": input(count, lot), "skip_doubtful": true }))
     };
     let short = || column(&pack("200", None)["made"], "/quantity/value");
     let is_asked = || {

@@ -61,7 +61,9 @@ impl Clerk {
 
     pub fn ship_parcel(&self, parcel: usize) -> Outcome {
         let orders = json!([self.shop_order(parcel)?]);
-        let reply = self.office.call(json!({ "call": "parcels-ship", "orders": orders }))?;
+        let reply = self
+            .office
+            .call(json!({ "call": "parcels-ship", "orders": orders, "skip_doubtful": true }))?;
         same(&reply, &reply["shipped"], &orders)
     }
 
@@ -72,7 +74,8 @@ impl Clerk {
         self.go_to_main_desk()?;
         self.import_order(first, false, book)?;
         self.import_order(second, false, book)?;
-        let preview = json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?] });
+        let preview =
+            json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?], "skip_doubtful": true });
         self.office.hand_over(|office| {
             same(
                 "offered at the second desk",

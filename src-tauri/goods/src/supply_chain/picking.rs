@@ -284,7 +284,7 @@ pub fn candidates(
             continue;
         };
         one.obstacle = recalled.get(&one.stock.lot).copied().or(one.obstacle);
-        if one.obstacle.is_none() && suspected.contains(&one.stock.lot) {
+        if matches!(one.obstacle, None | Some(Obstacle::Expired(_))) && suspected.contains(&one.stock.lot) {
             one.obstacle = Some(Obstacle::Suspected);
         }
         if counted.contains(&one.stock) {

@@ -103,10 +103,10 @@ fn build(context: &Context<'_>, group: &mut RowGroup<'_>, input: PackingInput, n
         }
         Ok(input)
     };
-    let takes_expired = context.file.options.ask_stock != Some(true);
-    stock_questions::check_packing(context, group.first(), &numbered(context.workspace)?, takes_expired);
+    let takes_doubtful = context.file.options.ask_stock != Some(true);
+    stock_questions::check_packing(context, group.first(), &numbered(context.workspace)?, takes_doubtful)?;
     Ok(Box::new(move |workspace| {
-        Ok(packing::unreviewed(workspace, &numbered(workspace)?, takes_expired)?.changes)
+        Ok(packing::unreviewed(workspace, &numbered(workspace)?, takes_doubtful)?.changes)
     }))
 }
 

@@ -10,11 +10,17 @@ use formats::fields::SheetKind;
 use formats::table;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::late_entries;
+use goods::supply_chain::lot_identity::carton_number;
 use node::model::ReadModel;
+use parcels::unknown_lots::in_stock;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use trade::packing::{self, types::PackingInput};
+use trade::packing::{self, Doubt, Unreviewed, types::PackingInput};
 use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::read_model;
+use workspace::reads::if_here;
 
 /// The answer to a question of yes or no. While it is open, the row waits or gets this warning.
 fn ask(
@@ -86,22 +92,62 @@ impl<'a> Counts<'a> {
     }
 }
 
-/// Names the expired lots that a script's packing may take, and asks before a lot is made although younger ones are there.
-pub(super) fn check_packing(context: &Context<'_>, row: &mut RowParser<'_>, input: &PackingInput, takes_expired: bool) {
+/// Warns of the doubtful and recalled lots of a packing, and of stock that has left already.
+fn warn_of_stock(
+    workspace: &Workspace,
+    row: &mut RowParser<'_>,
+    input: &PackingInput,
+    packing: &Unreviewed,
+) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let mut warnings = BTreeMap::<&'static str, BTreeSet<String>>::new();
+    for (lot, doubt) in &packing.doubtful {
+        let code = match doubt {
+            Doubt::Expired => "import.expired-packed",
+            Doubt::Suspected => "import.suspected-packed",
+        };
+        warnings.entry(code).or_default().insert(carton_number(&pending, lot)?);
+    }
+    for lot in &packing.recalled {
+        warnings
+            .entry("import.recalled-packed")
+            .or_default()
+            .insert(carton_number(&pending, lot)?);
+    }
+    // The file's other packings take stock too, so the quantity of this one decides nothing.
+    let gone = in_stock::totals(workspace, None, |product| {
+        input.rows.iter().any(|packed| packed.product == *product)
+    });
+    for product in if_here(gone)?.unwrap_or_default().keys() {
+        warnings
+            .entry("import.unknown-packed")
+            .or_default()
+            .insert(number_of(product));
+    }
+    for (code, numbers) in warnings {
+        row.warn("", &table::join_names(numbers.into_iter()), code);
+    }
+    Ok(())
+}
+
+/// Warns of what a packing may take, and asks before a lot is made although younger ones are there.
+pub(super) fn check_packing(
+    context: &Context<'_>,
+    row: &mut RowParser<'_>,
+    input: &PackingInput,
+    takes_doubtful: bool,
+) -> Result<()> {
     // The check of the document reports why it cannot be built.
-    let Ok(packing) = packing::unreviewed(context.workspace, input, takes_expired) else {
-        return;
+    let Ok(packing) = packing::unreviewed(context.workspace, input, takes_doubtful) else {
+        return Ok(());
     };
-    if takes_expired && !packing.expired.is_empty() {
-        row.warn(
-            "",
-            &table::join_names(packing.expired.into_iter()),
-            "import.expired-packed",
-        );
+    if !packing.changes.is_empty() {
+        warn_of_stock(context.workspace, row, input, &packing)?;
     }
     for lot in packing.younger {
         if ask(context, row, "younger-lot", &lot, "import.younger-lot-left") == Some(false) {
             row.add_error("", &lot, "import.younger-lot");
         }
     }
+    Ok(())
 }

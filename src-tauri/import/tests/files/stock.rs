@@ -117,3 +117,19 @@ fn no_lot_is_made_in_silence_beside_a_younger_one() {
     let refused = report(json!({ "answers": { "younger-lot:a": "no" } }));
     assert_eq!(refused["refused"][0]["code"], "import.younger-lot");
 }
+
+#[test]
+fn a_recalled_lot_that_has_left_is_packed_with_a_warning() {
+    let folder = TestFolder::new();
+    let app = with_lot(&folder, "A,L-2,100,2025-01-15,");
+    let terms = json!({ "hazard": "serious", "reason": { "en": "Fire" }, "instruction": { "en": "Stop" } });
+    let scope = json!({ "subjects": [own(&app, "lot", "A")] });
+    let recall = call_ok(&app, json!({ "call": "recall-review", "scope": scope, "terms": terms }));
+    call_ok(
+        &app,
+        json!({ "call": "sign", "review": recall["review"]["review"], "draft": null }),
+    );
+    let file = "Shipment No,Item No,Lot No,Cartons,Qty\nS-1,L-2,A,1,80\n";
+    assert_warned(&run(&app, "packing", file, json!({})), "import.recalled-packed");
+    assert_eq!(stock(&app, "2025-03-15"), "A 20");
+}

@@ -29,11 +29,15 @@ calls!(
         /// Leave out orders until it is known what their refund was for.
         #[ts(optional)]
         ask_refunds: Option<bool>,
+        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+        #[ts(optional)]
+        skip_doubtful: Option<bool>,
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
             deduct_unknown: deduct_unknown == Some(true),
             ask_refunds: ask_refunds == Some(true),
+            skip_doubtful: skip_doubtful == Some(true),
         };
         super::ship::preview(workspace, &orders, options)
     }
@@ -53,11 +57,15 @@ calls!(
         /// Leave out orders until it is known what their refund was for.
         #[ts(optional)]
         ask_refunds: Option<bool>,
+        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+        #[ts(optional)]
+        skip_doubtful: Option<bool>,
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
             deduct_unknown: deduct_unknown == Some(true),
             ask_refunds: ask_refunds == Some(true),
+            skip_doubtful: skip_doubtful == Some(true),
         };
         super::ship::ship_with(workspace, &orders, options)
     }

@@ -7,6 +7,7 @@ use crate::orders::refunds;
 use crate::unknown_lots::in_stock;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Packed};
@@ -16,11 +17,12 @@ use systems::{Payload, State};
 use trade::consumers::country_place;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use trade::packing::query::catalogue::Catalogue;
-use trade::packing::{Stock, lot_record, stated};
+use trade::packing::{Doubt, Stock, lot_record, stated};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
@@ -34,6 +36,7 @@ pub(super) struct ShipOptions {
     pub(super) make_lots: bool,
     pub(super) deduct_unknown: bool,
     pub(super) ask_refunds: bool,
+    pub(super) skip_doubtful: bool,
 }
 
 /// Millionths of each product's unit.
@@ -116,6 +119,19 @@ fn shippable(
     Ok(ready)
 }
 
+/// What has left of these products with its lot unknown. A mere warning does not wait for a colleague's details.
+fn unknown_totals(
+    workspace: &Workspace,
+    needed: &BTreeMap<&Subject, i64>,
+    options: ShipOptions,
+) -> Result<BTreeMap<Subject, Quantity>> {
+    let totals = in_stock::totals(workspace, None, |product| needed.contains_key(product));
+    if options.deduct_unknown {
+        return totals;
+    }
+    Ok(if_here(totals)?.unwrap_or_default())
+}
+
 /// The parcels of a selection, of which nothing is signed yet.
 struct Plan {
     at: EventTime,
@@ -138,7 +154,7 @@ impl Plan {
         for product in needed.keys() {
             catalogue.add_product(&pending, product)?;
         }
-        let (stock, mut blocked) = Stock::for_consumers(workspace, &mut catalogue, time)?;
+        let (stock, mut blocked) = Stock::for_consumers(workspace, &mut catalogue, time, !options.skip_doubtful)?;
         let zone = start_of(day_of(time))?.zone;
         let mut plan = Self {
             at: EventTime { time, zone },
@@ -152,14 +168,17 @@ impl Plan {
             report,
         };
         let mut origins = BTreeMap::new();
-        let gone = if options.deduct_unknown {
-            in_stock::totals(workspace, None, |product| needed.contains_key(product))?
-        } else {
-            BTreeMap::new()
-        };
+        let gone = unknown_totals(workspace, &needed, options)?;
+        let mut on_shelf = BTreeMap::new();
         for (product, amount) in needed {
             let lot_unknown = gone.get(product);
-            let held_back = lot_unknown.map_or(0, |gone| plan.stock.hold_back(product, gone.millionths_in(gone.unit)));
+            let departed = lot_unknown.map_or(0, |gone| gone.millionths_in(gone.unit));
+            let mut held_back = 0;
+            if options.deduct_unknown {
+                held_back = plan.stock.hold_back(product, departed);
+            } else if departed > 0 && plan.stock.held(product) > 0 {
+                on_shelf.insert(product.clone(), plan.stock.held(product) - departed);
+            }
             if amount > plan.stock.held(product) {
                 let origin = stated::origin(&pending, product)?.unwrap_or_else(|| plan.home.clone());
                 let mut shortage = plan.shortage(
@@ -183,7 +202,41 @@ impl Plan {
             plan.allocate(run, order, &origins);
         }
         plan.make_lots(run, &origins)?;
+        plan.warn_of_stock(run, on_shelf)?;
         Ok(plan)
+    }
+
+    /// Names the parcels that take a doubtful lot, or more than is `on_shelf` without the goods of unknown lot.
+    fn warn_of_stock(&mut self, run: &Run<'_>, mut on_shelf: BTreeMap<Subject, i64>) -> Result<()> {
+        let pending = PendingView::new(run.workspace);
+        for (order, contents) in &self.parcels {
+            let mut texts = BTreeSet::new();
+            for content in contents {
+                let key = match self.stock.doubt(&content.subject) {
+                    Some(Doubt::Expired) => "parcel-batch.takes-expired",
+                    Some(Doubt::Suspected) => "parcel-batch.takes-suspected",
+                    None => continue,
+                };
+                let number = carton_number(&pending, &content.subject)?;
+                texts.insert(run.text(key, &[("lot", number.as_str())]));
+            }
+            for (product, amount) in demand([order]) {
+                let Some(left) = on_shelf.get_mut(product) else {
+                    continue;
+                };
+                *left = left.saturating_sub(amount);
+                if *left < 0 {
+                    texts.insert(run.text(
+                        "parcel-batch.takes-unknown",
+                        &[("product", number_of(product).as_str())],
+                    ));
+                }
+            }
+            self.report
+                .warnings
+                .extend(texts.into_iter().map(|text| problem(order, text)));
+        }
+        Ok(())
     }
 
     fn quantity(&self, product: &Subject, millionths: i64) -> Quantity {

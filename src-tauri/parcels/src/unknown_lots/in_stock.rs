@@ -74,8 +74,8 @@ pub(super) fn total(workspace: &Workspace, product: &Subject, day: Option<NaiveD
     sum(&PendingView::new(workspace), product, &all, past_day)
 }
 
-/// The [`total`] of each wanted product that has any.
-pub(crate) fn totals(
+/// How much of its stock has left, for each wanted product that has any.
+pub fn totals(
     workspace: &Workspace,
     day: Option<NaiveDate>,
     is_wanted: impl Fn(&Subject) -> bool,

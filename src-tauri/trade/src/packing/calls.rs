@@ -37,8 +37,11 @@ calls!(
         /// The draft's `packing`, which allows signed cartons and the orders to change.
         #[ts(optional)]
         corrects: Option<Correcting>,
+        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+        #[ts(optional)]
+        skip_doubtful: Option<bool>,
     ) -> Result<PackingReview> {
-        super::review(workspace, &input, corrects.as_ref())
+        super::review(workspace, &input, corrects.as_ref(), skip_doubtful != Some(true))
     }
 
     /// The packing list of a shipment.

@@ -5,7 +5,7 @@ use super::matching::{Matched, match_cartons};
 use super::query::details::{PackingDetails, read_packing};
 use super::query::{add_expiry_dates, build_list};
 use super::rows::Cartons;
-use super::stock::{Stock, demand, unnamed};
+use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
@@ -19,7 +19,7 @@ use goods::supply_chain::expiry;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
@@ -41,6 +41,8 @@ pub(super) struct Planned {
     pub(super) made: Vec<LotToMake>,
     /// What the review says of the expired and suspected lots that were left out, and of recalled ones.
     pub(super) left_out: Vec<SigningEffect>,
+    /// The doubtful lots of its products, packed or not.
+    pub(super) doubtful: BTreeMap<Subject, Doubt>,
 }
 
 fn public(payload: Payload) -> Change {
@@ -169,7 +171,7 @@ pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
 pub(super) const MADE_FOR_SUSPECTED: &str = "consequence.stock-suspected-short";
 /// Likewise for a lot that was made after the packing.
 pub(super) const MADE_FOR_YOUNGER: &str = "consequence.stock-younger-short";
-pub(super) const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
+const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
 
 /// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
 fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> Result<Option<SigningEffect>> {
@@ -259,6 +261,11 @@ fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
     Ok(())
 }
 
+/// Released scripts know `packing.recalled` only for a recalled product.
+fn explains_recall(target: &Target, product: &Subject) -> bool {
+    !target.takes_doubtful || target.catalogue.article(product).is_some_and(|one| one.is_recalled)
+}
+
 /// Adds the records that pack these cartons, and returns their packages.
 fn pack(
     workspace: &Workspace,
@@ -288,13 +295,14 @@ fn pack(
 
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
+    planned.doubtful = stock.doubtful();
+    if target.takes_doubtful {
+        stock.admit_doubtful();
+    }
     stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
-    stock.reserve(&pending, cartons)?;
+    stock.reserve(&pending, cartons, |product| explains_recall(target, product))?;
     planned.left_out = lots_left_out(&pending, &stock, cartons)?;
-    if target.takes_expired {
-        stock.admit_expired();
-    }
     let new_lots = Lookups::run(|lookups| {
         let origin = |product: &Subject| {
             let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
@@ -399,6 +407,7 @@ pub(super) fn plan(
         list: PackingList::default(),
         made: Vec::new(),
         left_out: Vec::new(),
+        doubtful: BTreeMap::new(),
     };
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
     if !is_whole {

@@ -20,12 +20,16 @@ pub mod usual;
 pub use changes::lot_record;
 pub use derive::Packings;
 pub use draft::next_number;
-pub use stock::{Stock, is_made_for};
+pub use stock::{Doubt, Stock, is_made_for};
 
 use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
+use goods::supply_chain::blocking::recalled_at;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::stock::uses;
 use target::Target;
 use types::{PackingDraft, PackingInput, PackingList, PackingPreview, PackingReview, Shipped};
 use usual::{set_usual, usual};
@@ -85,27 +89,28 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
 /// A packing that is signed without a review.
 pub struct Unreviewed {
     pub changes: Vec<Change>,
-    /// The numbers of the expired lots of its products.
-    pub expired: Vec<String>,
-    /// Those of lots that were made after it, and in whose place it makes a new one.
+    /// The doubtful lots that it takes, or may take once other packings have used the rest.
+    pub doubtful: BTreeMap<Subject, Doubt>,
+    /// The recalled lots that it takes.
+    pub recalled: BTreeSet<Subject>,
+    /// The numbers of lots that were made after it, and in whose place it makes a new one.
     pub younger: Vec<String>,
 }
 
 /// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
 /// has the field `rows.INDEX.MEMBER`.
-pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_expired: bool) -> Result<Unreviewed> {
+pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: bool) -> Result<Unreviewed> {
     let (mut target, packing) = read_valid(workspace, input)?;
-    target.takes_expired = takes_expired;
+    target.takes_doubtful = takes_doubtful;
     let planned = changes::plan(workspace, &mut target, input, &packing)?;
     let lots = |code: &str| {
         let warnings = planned.left_out.iter().filter(|warning| warning.code == code);
         Vec::from_iter(warnings.filter_map(|warning| warning.values.get("lot").cloned()))
     };
-    let expired = [changes::EXPIRED_LEFT, changes::MADE_FOR_EXPIRED].map(lots).concat();
     let younger = lots(changes::MADE_FOR_YOUNGER);
     // No review would say that these goods may be leaving under a new number.
     for warning in planned.left_out {
-        if warning.code == changes::MADE_FOR_EXPIRED && !takes_expired {
+        if warning.code == changes::MADE_FOR_EXPIRED {
             let mut refusal = ErrorCode::StockExpired.at("rows");
             refusal.values = warning.values;
             return Err(refusal);
@@ -116,9 +121,19 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_expired: bo
             return Err(ErrorCode::PackingRecalled.at("rows").with("value", lot));
         }
     }
+    let mut taken = BTreeSet::<Subject>::new();
+    for (payload, _) in &planned.changes {
+        taken.extend(uses(payload).iter().map(|used| used.goods.clone()));
+    }
+    let picked = BTreeMap::from_iter(stock::demand(&packing.cartons));
+    let mut doubtful = planned.doubtful;
+    doubtful.retain(|lot, _| {
+        taken.contains(lot) || (takes_doubtful && picked.contains_key(target.catalogue.product_of(lot)))
+    });
     Ok(Unreviewed {
         changes: planned.changes,
-        expired,
+        doubtful,
+        recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
         younger,
     })
 }
@@ -128,8 +143,10 @@ pub(crate) fn review(
     workspace: &Workspace,
     input: &PackingInput,
     corrects: Option<&Correcting>,
+    takes_doubtful: bool,
 ) -> Result<PackingReview> {
     let (mut target, packing) = read_valid(workspace, input)?;
+    target.takes_doubtful = takes_doubtful;
     if corrects.is_some() && target.existing.is_some() {
         target.corrected = if_here(query::packing_list(workspace, &target.subject))?;
     }

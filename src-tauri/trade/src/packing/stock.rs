@@ -62,6 +62,14 @@ impl StockLot {
     }
 }
 
+/// Why the window picks a lot only by name, and a script only after all others.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Doubt {
+    Expired,
+    /// It may hold recalled goods.
+    Suspected,
+}
+
 /// The lots that can be packed.
 #[derive(Clone, Default)]
 pub struct Stock {
@@ -75,6 +83,8 @@ pub struct Stock {
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
     /// Likewise those that may hold recalled goods, each with its carton number.
     suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
+    /// The doubtful lots among the free ones.
+    admitted: BTreeMap<Subject, Doubt>,
     /// By product, the recalled ones.
     recalled: BTreeMap<Subject, Vec<RecalledLot>>,
     /// By product, the counts since the packing that missed goods.
@@ -220,12 +230,34 @@ impl Stock {
         making_day::correction(workspace, &counts::Stock::new(lot, None), at)
     }
 
-    /// Lets the expired lots be taken after all others.
-    pub fn admit_expired(&mut self) {
+    /// The lots that are left out because they have expired or may hold recalled goods.
+    pub(super) fn doubtful(&self) -> BTreeMap<Subject, Doubt> {
+        let mut lots = BTreeMap::new();
+        for (held, _) in self.expired.values().flatten() {
+            lots.insert(held.lot.clone(), Doubt::Expired);
+        }
+        for (held, _) in self.suspected.values().flatten() {
+            lots.insert(held.lot.clone(), Doubt::Suspected);
+        }
+        lots
+    }
+
+    /// Lets the doubtful lots be taken after all others, as released scripts expect.
+    pub(super) fn admit_doubtful(&mut self) {
+        self.admitted = self.doubtful();
         for (product, lots) in std::mem::take(&mut self.expired) {
-            let lots = lots.into_iter().map(|(held, _)| held).filter(|held| held.left > 0);
+            let lots = lots.into_iter().map(|(held, _)| held);
             self.free.entry(product).or_default().extend(lots);
         }
+        for (product, lots) in std::mem::take(&mut self.suspected) {
+            let lots = lots.into_iter().map(|(held, _)| held);
+            self.free.entry(product).or_default().extend(lots);
+        }
+    }
+
+    /// What speaks against a lot that may be taken nevertheless.
+    pub fn doubt(&self, lot: &Subject) -> Option<Doubt> {
+        self.admitted.get(lot).copied()
     }
 
     /// Asks about the later counts that missed goods which these cartons may have taken.
@@ -309,8 +341,14 @@ impl Stock {
         self.youngest
     }
 
-    /// Sets aside what these cartons take from the lots that they name.
-    pub(super) fn reserve(&mut self, pending: &PendingView<'_>, cartons: &[Cartons]) -> Result<()> {
+    /// Sets aside what these cartons take from the lots that they name. Unless a product `explains_recall`, its recalled
+    /// lots are refused like missing ones.
+    pub(super) fn reserve(
+        &mut self,
+        pending: &PendingView<'_>,
+        cartons: &[Cartons],
+        explains_recall: impl Fn(&Subject) -> bool,
+    ) -> Result<()> {
         // A sheet may name each of a thousand lots, so their numbers are read once.
         let mut numbers = BTreeMap::<Subject, String>::new();
         let mut is_named = |lot: &Subject, typed: &str| -> Result<bool> {
@@ -339,6 +377,7 @@ impl Stock {
                 }
                 let recalled = self.recalled.get_mut(product).into_iter().flatten();
                 let blocked = recalled::add_named(recalled, &mut lots, |lot| is_named(lot, &named.number))?;
+                let blocked = blocked.filter(|_| explains_recall(product));
                 let Some(first) = lots.first() else {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     for lot in self.failed.get(product).into_iter().flatten() {

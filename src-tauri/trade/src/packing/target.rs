@@ -59,8 +59,8 @@ pub(super) struct Target {
     pub(super) orders: Vec<OrderView>,
     /// Whether they are not those of the existing shipment.
     pub(super) is_moved: bool,
-    /// Whether expired lots fill what the others leave short.
-    pub(super) takes_expired: bool,
+    /// Whether expired and possibly recalled lots fill what the others leave short.
+    pub(super) takes_doubtful: bool,
     pub(super) consignee: PartyRef,
     /// Knows the products of the orders and the goods that are packed.
     pub(super) catalogue: Catalogue,
@@ -78,7 +78,7 @@ impl Target {
                 existing: None,
                 former: None,
                 corrected: None,
-                takes_expired: false,
+                takes_doubtful: false,
                 is_moved: false,
                 consignee: order.buyer.clone(),
                 orders: vec![order],
@@ -182,7 +182,7 @@ impl Target {
             }),
             former: None,
             corrected: None,
-            takes_expired: false,
+            takes_doubtful: false,
             is_moved: false,
             orders,
             catalogue,
