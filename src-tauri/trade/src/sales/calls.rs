@@ -106,8 +106,11 @@ calls!(
         /// The order.
         #[ts(type = "string")]
         order: ledger::Subject,
+        /// Also those of shipments whose departure is not recorded.
+        #[ts(optional)]
+        with_packed: Option<bool>,
     ) -> Result<Vec<ReturnableLot>> {
-        super::returned_goods::returnable(workspace, &order)
+        super::returned_goods::returnable(workspace, &order, with_packed == Some(true))
     }
 
     /// Review the shipment by which such lots have come back. It closes an order that is delivered.

@@ -33,7 +33,7 @@ use workspace::signing::types::Review;
 
 /// The lots of an order's products that were packed for a customer without a key and have not come back. A shipment
 /// may have left without a record of its departure.
-pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<ReturnableLot>> {
+pub(super) fn returnable(workspace: &Workspace, order: &Subject, with_packed: bool) -> Result<Vec<ReturnableLot>> {
     let (view, us) = (load_order(workspace, order)?, workspace.party());
     if view.seller != PartyRef::Party(us) {
         return Err(ErrorCode::BillingNotSeller.with("value", &view.number));
@@ -43,7 +43,8 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject) -> Result<Vec<R
     for tracked in &view.shipments {
         let shipment = parse_subject(&tracked.subject)?;
         let sent = shipment_view(&pending, &shipment)?;
-        if matches!(sent.consignee, PartyRef::Party(_)) || sent.stage == Stage::Planned {
+        let is_here = sent.stage == Stage::Planned || (sent.stage == Stage::Packed && !with_packed);
+        if matches!(sent.consignee, PartyRef::Party(_)) || is_here {
             continue;
         }
         let kept = kept_goods(&shipped, back.as_ref(), &shipment);
@@ -148,7 +149,7 @@ fn add_delivery(workspace: &Workspace, steps: &mut Correction, order: &Subject, 
 }
 
 pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], day: Option<&str>) -> Result<Review> {
-    check_goods(goods, &returnable(workspace, order)?)?;
+    check_goods(goods, &returnable(workspace, order, true)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
     let view = load_order(workspace, order)?;

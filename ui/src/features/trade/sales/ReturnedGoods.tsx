@@ -51,7 +51,7 @@ function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set
 function ReturnForm({ detail }: { detail: Detail }) {
   const { t, f } = useLocale();
   const order = detail.row.subject;
-  const lots = useCall({ call: "returnable-lots", order });
+  const lots = useCall({ call: "returnable-lots", order, with_packed: true });
   const [typed, setTyped] = useState<Record<string, string>>({});
   const [typedDay, setTypedDay] = useState("");
   const day = parseDate(typedDay)?.day ?? (typedDay.trim() || undefined);
