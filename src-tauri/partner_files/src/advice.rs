@@ -168,6 +168,9 @@ pub struct Shipment {
 pub struct Receipt {
     pub packages: Option<CountedPackages>,
     pub orders: Vec<Counted>,
+    /// The recipient's other shipments that were counted together with this one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub further: Vec<Subject>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -1,10 +1,10 @@
 //! Writes the advice about one of our orders or shipments for one partner.
 
-use super::advice::{self, Advice, Counted, CountedPackages, Firm, Ids, Lot, Order, Product, Receipt, Shipment, Side};
+use super::advice::{self, Advice, Counted, Firm, Ids, Lot, Order, Product, Receipt, Shipment, Side};
 use super::links::{Link, Links};
 use super::plans::{self, Adopted};
 use super::senders::Pin;
-use super::{order_threads, orders};
+use super::{order_threads, orders, receipts};
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
@@ -265,36 +265,51 @@ impl<'a> Outgoing<'a> {
         Ok(())
     }
 
-    /// The figures of our receipt, without its remarks. Only the supplier gets the quantities.
-    fn receipt(&mut self, shipment: &Shipment, sides: &[Side; 2]) -> Result<Option<Receipt>> {
-        if sides[0] == Side::Sender {
-            return Ok(None);
-        }
-        let (ours, mut orders) = (&shipment.ids.id, Vec::new());
-        if *sides == [Side::Recipient, Side::Sender] {
-            for order in &shipment.orders {
-                if Links::read(self.workspace, &order.id)?.of(&self.key).is_some()
-                    && let Some((at, lines)) = super::receipts::counted(self.workspace, &order.id, ours)?
-                {
-                    orders.push(Counted {
-                        order: order.clone(),
-                        at,
-                        lines,
-                    });
+    /// What we have counted in these shipments of each order that the recipient knows.
+    fn counted_orders(&self, shipments: &[Subject]) -> Result<Vec<Counted>> {
+        let mut orders = Vec::new();
+        for shipment in shipments {
+            let version = next_version(self.workspace, shipment)?;
+            for order in version.and_then(|version| version.details.orders).unwrap_or_default() {
+                if !orders.contains(&order) {
+                    orders.push(order);
                 }
             }
-            let lines = orders.iter().flat_map(|one| &one.lines);
+        }
+        let mut counts = Vec::new();
+        for order in &orders {
+            if Links::read(self.workspace, order)?.of(&self.key).is_some()
+                && let Some((at, lines)) = receipts::counted(self.workspace, order, shipments)?
+            {
+                let order = self.ids(order)?;
+                counts.push(Counted { order, at, lines });
+            }
+        }
+        Ok(counts)
+    }
+
+    /// The figures of our receipts of a shipment and its parts, without remarks. Only the supplier gets the quantities.
+    fn receipt(&mut self, ours: &Subject, sides: &[Side; 2]) -> Result<Option<Receipt>> {
+        let link = Links::read(self.workspace, ours)?
+            .of(&self.key)
+            .cloned()
+            .unwrap_or_default();
+        // The figures of some parts would report the others as missing.
+        if sides[0] == Side::Sender || !receipts::awaited_parts(self.workspace, ours, &link)?.is_empty() {
+            return Ok(None);
+        }
+        let shipments = Vec::from_iter(std::iter::once(ours).chain(&link.parts).cloned());
+        let mut receipt = Receipt {
+            packages: receipts::counted_packages(self.workspace, &shipments)?,
+            orders: Vec::new(),
+            further: link.further.into_iter().filter_map(|one| one.theirs).collect(),
+        };
+        if *sides == [Side::Recipient, Side::Sender] {
+            receipt.orders = self.counted_orders(&shipments)?;
+            let lines = receipt.orders.iter().flat_map(|one| &one.lines);
             self.advice.products = self.products(lines.map(|line| &line.product).collect())?;
         }
-        let packages = shipping::receiving::own_receipt(self.workspace, ours)?.map(|one| CountedPackages {
-            place: one.place,
-            at: one.at,
-            expected: one.expected,
-            short: one.short,
-            damaged: one.damaged,
-            surplus: one.surplus,
-        });
-        Ok((packages.is_some() || !orders.is_empty()).then_some(Receipt { packages, orders }))
+        Ok((receipt.packages.is_some() || !receipt.orders.is_empty()).then_some(receipt))
     }
 
     fn name_orders(&self, shipment: &mut Shipment, orders: &[Subject], sides: &[Side; 2]) -> Result<()> {
@@ -308,6 +323,7 @@ impl<'a> Outgoing<'a> {
     }
 
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
+        let subject = &Links::whole_shipment(self.workspace, subject, &self.key)?;
         let state = self.workspace.pending_state(subject)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
@@ -344,7 +360,7 @@ impl<'a> Outgoing<'a> {
                 (self.advice.lots, self.advice.products) = (lots, products);
             }
             (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
-            shipment.receipt = self.receipt(&shipment, &sides)?;
+            shipment.receipt = self.receipt(subject, &sides)?;
             if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
                 shipment.recalled = gravest_recall(self.workspace, subject)?;
             }

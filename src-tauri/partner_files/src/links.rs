@@ -113,6 +113,18 @@ impl Links {
         Ok(details::read(workspace, ours)?.unwrap_or_default())
     }
 
+    /// Our shipment under which a partner knows this one, which may be a part of it.
+    pub fn whole_shipment(workspace: &Workspace, ours: &Subject, partner: &Subject) -> Result<Subject> {
+        if let Some(whole) = Self::read(workspace, ours)?.part_of
+            && Self::read(workspace, &whole)?
+                .of(partner)
+                .is_some_and(|link| link.parts.contains(ours))
+        {
+            return Ok(whole);
+        }
+        Ok(ours.clone())
+    }
+
     pub fn of(&self, partner: &Subject) -> Option<&Link> {
         self.by.get(partner.as_str())
     }

@@ -6,14 +6,15 @@ use super::intake::Intake;
 use super::late_lots::{self, Cause};
 use super::links::{Link, Links};
 use super::types::PartnerFileReport;
-use super::{lots, notices};
+use super::{lots, notices, receipts};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use ledger::disclosure::Audience;
 use systems::KindId;
 use systems::shared::goods::PartyRef;
-use trade::purchases::{changed_receipts, may_sign};
+use trade::purchases::{changed_receipts, drop_made_shipment, may_sign};
+use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -91,6 +92,12 @@ fn apply_again(
     } else if may_sign(workspace, KindId::PartiesAnnotated)? {
         late_lots::match_lots(&mut intake, shipment, &mut link, Cause::Receipt)?;
     }
+    for part in receipts::awaited_parts(workspace, shipment, &link)? {
+        let effect = effect_message("consequence.purchase-part-awaited", []);
+        intake
+            .plan
+            .explain(effect.with_value("number", names::number_of(&part)));
+    }
     intake.store_link(shipment, link, None)
 }
 
@@ -98,6 +105,7 @@ fn apply_again(
 fn advise(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link) -> Result<()> {
     for part in std::mem::take(&mut link.parts) {
         intake.set_part_of(&part, None)?;
+        drop_made_shipment(intake.workspace, intake.plan, &part)?;
     }
     let file = intake.file;
     let late = Vec::from_iter(file.advice.lots.iter().filter(|lot| link.is_late(lot)));

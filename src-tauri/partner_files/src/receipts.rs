@@ -1,18 +1,19 @@
 //! States our goods receipt to a partner, and enters a partner's as exceptions and as the receipt of our order.
 
-use super::advice::{Counted, Receipt, Shipment};
+use super::advice::{Counted, CountedPackages, Receipt, Shipment};
 use super::intake::Intake;
-use super::links::Link;
+use super::links::{Link, Links};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::logistics::records::{ExceptionCode, ExceptionRaised, ExceptionResolved};
 use systems::marketplace::records::{Received, ReceivedLine};
-use systems::shared::goods::{EventTime, PartyRef, Quantity};
-use systems::view::OrderView;
+use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
+use systems::view::{OrderView, Stage};
+use systems::{Payload, State};
+use trade::purchases::expected::is_received;
 use workspace::hooks;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -41,13 +42,17 @@ fn signed(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<
     Ok(found)
 }
 
-/// What is counted of an order in one shipment after all recounts, and when it was first counted.
+/// What is counted of an order in these shipments after all recounts, and when it was first counted.
 pub(super) fn counted(
     workspace: &Workspace,
     order: &Subject,
-    shipment: &Subject,
+    shipments: &[Subject],
 ) -> Result<Option<(EventTime, Vec<ReceivedLine>)>> {
-    let (receipts, mut sums) = (signed(workspace, order, shipment)?, BTreeMap::new());
+    let mut receipts = Vec::new();
+    for shipment in shipments {
+        receipts.extend(signed(workspace, order, shipment)?);
+    }
+    let mut sums = BTreeMap::new();
     for (_, receipt) in &receipts {
         for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
             let sum = sums
@@ -65,6 +70,46 @@ pub(super) fn counted(
             rejected: (rejected > 0).then(|| Quantity::from_millionths(rejected, unit)),
         });
     Ok(receipts.first().map(|(_, first)| (first.at.clone(), lines.collect())))
+}
+
+/// The sum of our counts of packages in these shipments.
+pub(super) fn counted_packages(workspace: &Workspace, shipments: &[Subject]) -> Result<Option<CountedPackages>> {
+    let mut total = None;
+    for shipment in shipments {
+        let Some(one) = shipping::receiving::own_receipt(workspace, shipment)? else {
+            continue;
+        };
+        let sum = total.get_or_insert(CountedPackages {
+            place: one.place,
+            at: one.at,
+            expected: 0,
+            short: 0,
+            damaged: 0,
+            surplus: 0,
+        });
+        sum.expected = sum.expected.saturating_add(one.expected);
+        sum.short = sum.short.saturating_add(one.short);
+        sum.damaged = sum.damaged.saturating_add(one.damaged);
+        sum.surplus = sum.surplus.saturating_add(one.surplus);
+    }
+    Ok(total)
+}
+
+/// Of several shipments that one file covers, those whose receipt was voided.
+pub(super) fn awaited_parts(workspace: &Workspace, whole: &Subject, link: &Link) -> Result<Vec<Subject>> {
+    let mut awaited = Vec::new();
+    if link.parts.is_empty() {
+        return Ok(awaited);
+    }
+    for part in std::iter::once(whole).chain(&link.parts) {
+        let state = workspace.pending_state(part)?;
+        if matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled)
+            && !is_received(workspace, part)?
+        {
+            awaited.push(part.clone());
+        }
+    }
+    Ok(awaited)
 }
 
 /// Our order with its packed quantities, if we are its seller.
@@ -91,39 +136,98 @@ fn digits(quantity: &Quantity) -> String {
     quantity.to_string().split(' ').take(1).collect()
 }
 
-/// The sender's count as a receipt of our order. Adds the products of which it accepted less than we packed to `short`.
-fn as_ours(intake: &Intake<'_>, ours: &Subject, count: &Counted, short: &mut Vec<String>) -> Result<Option<Received>> {
+/// What a shipment holds of a product of an order, in millionths of `unit`.
+fn packed(view: &OrderView, shipment: &Subject, product: &Subject, unit: Unit) -> i64 {
+    let sent = view.shipments.iter().filter(|one| one.subject == shipment.as_str());
+    let mut lines = view.lines.iter().zip(sent.flat_map(|one| &one.holds));
+    lines
+        .find(|(ordered, _)| ordered.product == product.as_str())
+        .map_or(0, |(_, held)| held.millionths_in(unit))
+}
+
+/// Divides a count among shipments, filling each in turn. The last one that has a product takes any excess.
+fn divide(view: &OrderView, shipments: &[Subject], lines: Vec<ReceivedLine>) -> BTreeMap<Subject, Vec<ReceivedLine>> {
+    let mut shares = BTreeMap::<Subject, Vec<ReceivedLine>>::new();
+    if let [only] = shipments {
+        shares.insert(only.clone(), lines);
+        return shares;
+    }
+    for line in lines {
+        let unit = line.received.unit;
+        let mut received = line.received.millionths_in(unit);
+        let mut rejected = line.rejected.as_ref().map_or(0, |one| one.millionths_in(unit));
+        let mut holders = Vec::from_iter(
+            shipments
+                .iter()
+                .filter(|one| packed(view, one, &line.product, unit) > 0),
+        );
+        if holders.is_empty() {
+            holders.extend(shipments.first());
+        }
+        for shipment in &holders {
+            let mut share = received;
+            if holders.last() != Some(shipment) {
+                share = share.min(packed(view, shipment, &line.product, unit));
+            }
+            let rejected_share = rejected.min(share);
+            received = received.saturating_sub(share);
+            rejected = rejected.saturating_sub(rejected_share);
+            shares.entry((*shipment).clone()).or_default().push(ReceivedLine {
+                product: line.product.clone(),
+                received: Quantity::from_millionths(share, unit),
+                rejected: (rejected_share > 0).then(|| Quantity::from_millionths(rejected_share, unit)),
+            });
+        }
+    }
+    shares
+}
+
+/// The sender's count as receipts of our order. Adds the products of which it accepted less than we packed to `short`.
+fn as_ours(
+    intake: &Intake<'_>,
+    shipments: &[Subject],
+    count: &Counted,
+    short: &mut Vec<String>,
+) -> Result<Vec<Received>> {
     let Some(order) = intake.find(&count.order)? else {
-        return Ok(None);
+        return Ok(Vec::new());
     };
     let Some(view) = Correction::before(|| sale(intake.workspace, &order))? else {
-        return Ok(None);
+        return Ok(Vec::new());
     };
     let mut lines = count.lines.clone();
     for line in &mut lines {
         line.product = intake.product(&line.product)?;
     }
     lines.sort_by(|one, other| one.product.cmp(&other.product));
-    let sent = view.shipments.iter().filter(|one| one.subject == ours.as_str());
-    for (ordered, packed) in view.lines.iter().zip(sent.flat_map(|one| &one.holds)) {
-        let (product, unit) = (base::convert::parse_subject(&ordered.product)?, packed.unit);
+    for ordered in &view.lines {
+        let product = base::convert::parse_subject(&ordered.product)?;
+        let unit = ordered.ordered.unit;
+        let sent = shipments
+            .iter()
+            .map(|one| packed(&view, one, &product, unit))
+            .fold(0, i64::saturating_add);
         let accepted = lines.iter().find(|line| line.product == product).map_or(0, |line| {
             let rejected = line.rejected.as_ref().map_or(0, |one| one.millionths_in(unit));
             line.received.millionths_in(unit).saturating_sub(rejected)
         });
-        if accepted < packed.millionths_in(unit) {
+        if accepted < sent {
             let accepted = digits(&Quantity::from_millionths(accepted, unit));
-            short.push(format!("{} {accepted}/{}", number_of(&product), digits(packed)));
+            let sent = digits(&Quantity::from_millionths(sent, unit));
+            short.push(format!("{} {accepted}/{sent}", number_of(&product)));
         }
     }
-    Ok(Some(Received {
-        order,
-        shipment: ours.clone(),
-        lines,
-        instead: None,
-        at: not_ahead(intake.workspace, &count.at),
-        parts: None,
-    }))
+    let receipts = divide(&view, shipments, lines)
+        .into_iter()
+        .map(|(shipment, lines)| Received {
+            order: order.clone(),
+            shipment,
+            lines,
+            instead: None,
+            at: not_ahead(intake.workspace, &count.at),
+            parts: None,
+        });
+    Ok(receipts.collect())
 }
 
 /// Raises an exception for each new finding, and resolves those that the sender no longer states.
@@ -192,9 +296,20 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
         .map(|one| Hash::of(json!(one).to_string().as_bytes()));
     let (is_new, none, mut short) = (stated != link.receipt, Receipt::default(), Vec::new());
     let receipt = shipment.receipt.as_ref().unwrap_or(&none);
+    let mut shipments = vec![ours.clone()];
+    for further in &receipt.further {
+        // A file can name only what we have sent to its sender.
+        if !shipments.contains(further) && Links::read(intake.workspace, further)?.of(&intake.partner).is_some() {
+            shipments.push(further.clone());
+        }
+    }
     for count in &receipt.orders {
-        if let Some(received) = as_ours(intake, ours, count, &mut short)? {
-            let known = counted(intake.workspace, &received.order, ours)?;
+        for received in as_ours(intake, &shipments, count, &mut short)? {
+            let known = counted(
+                intake.workspace,
+                &received.order,
+                std::slice::from_ref(&received.shipment),
+            )?;
             if known.is_none_or(|(_, lines)| is_new && lines != received.lines) {
                 intake.receipts.push(received);
             }

@@ -139,6 +139,18 @@ impl Deal {
         ["totals", "under_way"].map(|place| stock[place][0]["value"].as_i64().unwrap_or(0))
     }
 
+    /// Sends the buyer's shipment to the seller. Returns what its sale has as received, and the first exception of S-1.
+    fn report(&self, number: &str) -> Value {
+        let shipment = json!(self.buyer.subject("shipment", number));
+        take(&self.seller, &send(&self.buyer, &shipment, &self.to_seller));
+        let sale = open(&self.seller, self.sale.as_ref().unwrap());
+        let sent = open(&self.seller, &json!(self.seller.subject("shipment", "S-1")));
+        json!([
+            sale["view"]["lines"][0]["received"]["value"],
+            sent["view"]["exceptions"][0]["note"]
+        ])
+    }
+
     fn deliveries(&self) -> usize {
         open(&self.buyer, &self.purchase)["view"]["shipments"]
             .as_array()
@@ -381,4 +393,41 @@ fn one_receipt_covers_several_files() {
         .call(json!({ "call": "goods-receipt-draft", "order": deal.purchase }));
     assert_eq!(draft["lines"][0]["expected"], pieces(400));
     assert_eq!(draft["lines"][1]["expected"], pieces(800));
+}
+
+#[test]
+fn the_supplier_gets_all_receipts_of_its_shipment_and_a_void_is_no_shortage() {
+    let deal = Deal::new();
+    deal.receive(None, &[("YA", 400)]);
+    deal.receive(None, &[("YA", 300)]);
+    take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 700)]));
+    let void = |number: &str| deal.void_receipt(&json!(deal.buyer.subject("shipment", number)));
+    void("IN-P-2");
+    assert_eq!(deal.report("IN-P-1"), json!([0, null]));
+    deal.receive(None, &[("YA", 300)]);
+    assert_eq!(deal.report("IN-P-2"), json!([700, null]));
+    void("IN-P-2");
+    void("IN-P-1");
+    assert_eq!(deal.places(), [0, 700]);
+    deal.receive(None, &[("YA", 700)]);
+    assert_eq!(deal.places(), [700, 0]);
+}
+
+#[test]
+fn the_supplier_divides_one_receipt_among_its_shipments() {
+    let deal = Deal::new();
+    deal.receive(None, &[("", 1_190)]);
+    for (number, lot) in [("S-1", ("YA", 300)), ("S-2", ("YB", 900))] {
+        import(
+            &deal.buyer,
+            &deal.dispatch(number, &[lot]),
+            &json!({ "shipment": "IN-P-1" }),
+        )
+        .unwrap();
+    }
+    let reported = deal.report("IN-P-1");
+    assert_eq!(reported[0], 1_190);
+    assert!(reported[1].to_string().contains("YK-28 1190/1200"), "{reported}");
+    let sale = open(&deal.seller, deal.sale.as_ref().unwrap());
+    assert_eq!(sale["view"]["shipments"][1]["counted"], true);
 }

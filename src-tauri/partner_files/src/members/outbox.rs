@@ -154,7 +154,8 @@ fn send_receipts(workspace: &Workspace, network: &Network, order: &Subject, to: 
     if order.type_name() == "order" {
         for decoded in timeline::history(workspace, order)? {
             if let systems::Payload::GoodsReceived(receipt) = &decoded.payload {
-                send_advice(workspace, network, &receipt.shipment, to)?;
+                let whole = Links::read(workspace, &receipt.shipment)?.part_of;
+                send_advice(workspace, network, whole.as_ref().unwrap_or(&receipt.shipment), to)?;
             }
         }
     }

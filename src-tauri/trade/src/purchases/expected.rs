@@ -50,6 +50,8 @@ pub struct SentGoods {
 #[derive(Default, Serialize, Deserialize)]
 struct FileLinks {
     by: BTreeMap<String, FileLink>,
+    /// Our shipment whose file covers this one too.
+    part_of: Option<Subject>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -69,7 +71,7 @@ impl Details for FileLinks {
 /// Whether a partner's file describes one of our shipments.
 pub(super) fn is_in_a_file(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     let links: FileLinks = details::read(workspace, shipment)?.unwrap_or_default();
-    Ok(links.by.values().any(|link| link.theirs.is_some()))
+    Ok(links.part_of.is_some() || links.by.values().any(|link| link.theirs.is_some()))
 }
 
 /// Our lots of the goods that partners' files have advised for a shipment.

@@ -18,6 +18,7 @@ mod warnings;
 pub use arrival::may_sign;
 pub use by_product::{changed_receipts, complete_counts};
 pub(crate) use draft::fill_advised_quantities;
+pub use receipt::drop_made_shipment;
 
 use crate::consumers::derive::is_consumer_order;
 use base::error::Result;

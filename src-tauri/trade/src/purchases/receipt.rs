@@ -192,6 +192,21 @@ fn undo_arrival(workspace: &Workspace, plan: &mut Correction, delivery: &Deliver
     Ok(())
 }
 
+/// Takes back a shipment that a void receipt had made, once no file keeps it open.
+pub fn drop_made_shipment(workspace: &Workspace, plan: &mut Correction, shipment: &Subject) -> Result<()> {
+    let state = shipment_state(workspace, shipment)?;
+    if state.stage == Stage::Cancelled || state.stage == Stage::Delivered || !state.held.is_empty() {
+        return Ok(());
+    }
+    let entries = receipts::versions::<Entry>(&PendingView::new(workspace), shipment)?;
+    if entries.iter().any(|entry| entry.has_made_shipment) {
+        arrival::take_back(workspace, plan, shipment, |step| {
+            matches!(step, Payload::ShipmentPlanned(_))
+        })?;
+    }
+    Ok(())
+}
+
 /// Takes back all that a receipt has booked besides its count.
 pub(super) fn unbook(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>) -> Result<()> {
     let shipment = &delivery.shipment;
