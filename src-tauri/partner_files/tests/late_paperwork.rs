@@ -203,3 +203,42 @@ fn a_late_sale_takes_nothing_from_rejected_goods() {
     trader.submit(sale);
     assert_eq!([-10, 0].map(|day| trader.stock(day)), [[32, 5], [42, 5]]);
 }
+
+#[test]
+fn home_asks_about_a_count_after_an_arrival_that_a_file_reports_late() {
+    let trader = Trader::new();
+    trader.receive(20, -20);
+    let seller = firm("Ningbo Lamps", "CN");
+    let record = |kind: &str, mut body: Value, day: i64| {
+        body["place"] = place("Hamburg", "DEHAM");
+        body["at"] = json!(start_of(trader.date(day)).unwrap());
+        seller.sign(kind, body, json!({}));
+    };
+    let lot =
+        json!({ "number": "KY", "product": product(&seller, "LAMP", "Lamp"), "quantity": pieces(80), "origin": "CN" });
+    record("supply-chain.lot-made.1", lot, -16);
+    let buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let shipment = json!(plan(&seller, "S-1", &buyer, None));
+    let contents = json!([{ "subject": seller.subject("lot", "KY"), "quantity": pieces(80) }]);
+    let packed = json!({ "shipment": shipment, "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+    record("logistics.packed.1", packed, -15);
+    let code = seller.call(json!({ "call": "sender-code" }));
+    let choices = json!({ "code": code, "products": { "LAMP": "LAMP" }, "shipment": "new" });
+    import(&trader.firm, &send(&seller, &shipment, &buyer), &choices).unwrap();
+    trader.count(100, -5);
+
+    record(
+        "logistics.arrived.1",
+        json!({ "shipment": shipment, "mode": "vessel", "reported": true }),
+        -10,
+    );
+    record(
+        "logistics.delivered.1",
+        json!({ "shipment": shipment, "packages": 1 }),
+        -10,
+    );
+    take(&trader.firm, &send(&seller, &shipment, &buyer));
+    let home = trader.firm.call(json!({ "call": "home" }));
+    assert_eq!(home["now"][0]["code"], "count-doubled");
+    assert_eq!(home["now"][0]["names"]["balance"]["en"], "80 pcs");
+}

@@ -134,6 +134,9 @@ impl<'a> Delivery<'a> {
                 moved.kind = "received";
                 moved.record = arrival.record;
                 moved.signed = arrival.signed;
+            } else if let Some(arrival) = direct.filter(|arrival| finding.is_none() && day_of(arrival.signed) > day) {
+                // A count before the late report did not have these goods in its books.
+                moved.signed = moved.signed.max(arrival.signed);
             }
             derivation.add_stock(moved);
         }
