@@ -190,6 +190,12 @@ fn a_later_delivery_stands_in_for_one_that_was_used_since() {
     assert_eq!([-14, -13, -6, 0].map(|day| trader.stock(day)[0]), [20, 12, 52, 32]);
     trader.count(9, -10);
     assert_eq!([-11, -10, -6, 0].map(|day| trader.stock(day)[0]), [12, 9, 49, 29]);
+
+    let page = open(&trader.firm, &json!(trader.lot()));
+    let mut records = page["timeline"].as_array().unwrap().iter();
+    let count = records.find(|one| one["payload"]["body"]["counted"].is_object());
+    trader.submit(json!({ "call": "review-void", "record": count.unwrap()["id"] }));
+    assert_eq!([-10, 0].map(|day| trader.stock(day)[0]), [12, 32]);
 }
 
 #[test]

@@ -3,10 +3,12 @@
 
 use super::goods_of;
 use super::replacement::Successors;
+use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::counts::{Count, Stock, lot_state};
 use crate::supply_chain::lot_records::first_booked;
+use crate::supply_chain::shelves;
 use base::error::Result;
-use ledger::Time;
+use ledger::{Hash, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::stock::uses;
@@ -37,6 +39,32 @@ pub(super) fn set_aside(
         .iter()
         .rev()
         .try_for_each(|(id, _)| correction.take_back(workspace, id))
+}
+
+/// The shares of a count's difference that deliveries of its lot bear. None while the lot has another count of that day.
+fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, StockAdjusted)>> {
+    let mut entries = Vec::new();
+    for delivery in shelves::deliveries(workspace, &Stock::of(count))? {
+        entries.extend(delivery.entries(&PendingView::new(workspace))?);
+    }
+    entries.retain(|(_, entry)| {
+        entry != count && entry.reason == AdjustmentReason::Count && booking_day(&entry.at) == booking_day(&count.at)
+    });
+    if entries.iter().any(|(_, entry)| entry.counted.is_some()) {
+        entries.clear();
+    }
+    Ok(entries)
+}
+
+/// Voids what a void count has booked on deliveries that stood in for the counted one.
+pub(super) fn void_shares(workspace: &Workspace, correction: &mut Correction, count: &StockAdjusted) -> Result<()> {
+    for (record, share) in Correction::before(|| shares_of(workspace, count))?.iter().rev() {
+        if Stock::of(share) != Stock::of(count) {
+            set_aside(workspace, correction, &Stock::of(share), Some(share.at.time))?;
+            correction.take_back(workspace, record)?;
+        }
+    }
+    Ok(())
 }
 
 /// Voids the counts that followed a corrected processing, of each stock from which it now takes more or less.

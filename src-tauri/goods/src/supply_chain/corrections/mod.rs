@@ -162,6 +162,9 @@ fn void_entry(
 ) -> Result<()> {
     if correction.target == Some(original.record.id()) {
         later_counts::set_aside(workspace, correction, &Stock::of(entry), Some(entry.at.time))?;
+        if entry.counted.is_some() && !correction.is_replaced {
+            later_counts::void_shares(workspace, correction, entry)?;
+        }
     }
     for (lot, _) in Stock::of(entry).surplus_lots(workspace)? {
         for (id, share) in Stock::new(&lot, None).entries(&PendingView::new(workspace))? {
