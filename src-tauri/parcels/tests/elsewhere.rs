@@ -267,3 +267,25 @@ fn a_count_or_scrap_of_returned_goods_outlasts_the_naming() {
     });
     assert_eq!(lamps(&emptied.app)[0].as_i64().unwrap_or_default(), 0);
 }
+
+#[test]
+fn a_lot_is_named_together_with_the_surplus_of_its_count() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    let ago = |days: i64| firm.workspace().clock.now().plus_millis(-days * DAY_MILLIS);
+    let submit = |call: Value| firm.call(json!({ "call": "sign", "review": firm.call(call)["review"], "draft": null }));
+    // The surplus of a processed lot is a lot of its own.
+    firm.lot("WIRE", "CABLE", 100, 30);
+    let lot = json!({ "number": "MADE", "product": lamp(app), "quantity": pieces(2), "origin": "CN",
+        "place": place("Ningbo", "CNNBO"), "at": { "time": ago(10), "zone": "+00:00" } });
+    let materials = json!([{ "material": "CABLE", "number": "WIRE", "quantity": pieces(100) }]);
+    submit(json!({ "call": "review-lot", "lot": lot, "materials": materials, "attached": [] }));
+    let lines = json!([{ "lot": firm.subject("lot", "MADE"), "quantity": pieces(3) }]);
+    submit(
+        json!({ "call": "review-stock-entry", "reason": "count", "lines": lines, "day": day_of(ago(5)).to_string() }),
+    );
+    import_orders(app, COLLECTED, 1);
+    assert_eq!(lamps(app), json!([103, 3, 3]));
+    settle(app, &json!([order(app, "#2")]), "named", &["MADE"]);
+    assert_eq!(lamps(app), json!([100, 0, null]));
+}
