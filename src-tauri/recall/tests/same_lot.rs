@@ -396,6 +396,10 @@ fn reviews_home_and_the_stock_list_show_what_a_recall_covers_or_may_cover() {
     assert!(warns(&arrival));
     sign_review(firm, &arrival);
     assert_eq!(on_home("recall-uncertain"), 1);
+    let list = firm.call(json!({ "call": "stock-list" }));
+    let lots = list["products"][0]["lots"].as_array().unwrap().iter();
+    let undecided = lots.filter(|lot| lot["undecided"] == true);
+    assert_eq!(Vec::from_iter(undecided.map(|lot| &lot["number"])), ["j14"]);
     let shipment = plan(firm, "S-1", &dealer.hansa);
     for (packed, is_uncertain) in [(firm.subject("lot", "j14"), true), (sound, false)] {
         let cargo = packing(firm, &shipment, content(&packed, 1));

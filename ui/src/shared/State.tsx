@@ -81,6 +81,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   expired: ["unverified", IconClock],
   "kit-tried": ["confirmed", IconCircleCheck],
   "kit-untried": ["late", IconAlertTriangle],
+  "possibly-recalled": ["late", IconAlertTriangle],
   suspected: ["late", IconAlertTriangle],
   agrees: ["agreed", IconCircleFilled],
   silent: ["unverified", IconCircle],

@@ -1,7 +1,7 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
 use super::articles::{our_product, units_fit};
-use super::blocking::blocked_now;
+use super::blocking::{blocked_now, recalled_at};
 use super::counts::{Stock, stock_model};
 use super::expiry;
 use super::shelves::{self, Shelf};
@@ -71,6 +71,10 @@ pub struct ListedLot {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled: Option<Quantity>,
+    /// It is blocked only because nobody has decided whether it holds recalled goods.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub undecided: Option<bool>,
     /// Rejected at the goods receipt.
     pub blocked: Quantity,
     /// Received, but not usable until the shipment is delivered.
@@ -122,7 +126,12 @@ impl Selection {
     }
 }
 
-fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf, recalled: &BTreeSet<Subject>) -> Result<Option<ListedLot>> {
+fn listed_lot(
+    pending: &PendingView<'_>,
+    shelf: &Shelf,
+    blocked: &BTreeSet<Subject>,
+    recalled: &BTreeSet<Subject>,
+) -> Result<Option<ListedLot>> {
     let any = shelf
         .balances
         .first()
@@ -137,7 +146,8 @@ fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf, recalled: &BTreeSet<Subj
     let sum = |part: fn(&StockBalance) -> i64| {
         Quantity::from_millionths(shelf.balances.iter().map(part).fold(0, i64::saturating_add), shelf.unit)
     };
-    let under_recall = shelf.balances.iter().filter(|balance| recalled.contains(&balance.lot));
+    let is_recalled = shelf.balances.iter().any(|balance| recalled.contains(&balance.lot));
+    let under_recall = shelf.balances.iter().filter(|balance| blocked.contains(&balance.lot));
     let under_recall = under_recall
         .map(|balance| balance.millionths)
         .reduce(i64::saturating_add);
@@ -148,6 +158,7 @@ fn listed_lot(pending: &PendingView<'_>, shelf: &Shelf, recalled: &BTreeSet<Subj
         expires: days.first().map(NaiveDate::to_string),
         on_hand: sum(|balance| balance.millionths),
         recalled: under_recall.map(|millionths| Quantity::from_millionths(millionths, shelf.unit)),
+        undecided: (under_recall.is_some() && !is_recalled).then_some(true),
         blocked: sum(|balance| balance.blocked),
         awaiting_delivery: sum(|balance| balance.awaiting_delivery),
         in_transit: sum(|balance| balance.in_transit),
@@ -184,13 +195,14 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
     let total = saturating_u32(by_product.len() as u64);
     let pending = PendingView::new(workspace);
     let listed = by_product.values().skip(offset).take(limit).flatten();
-    let recalled = blocked_now(workspace, listed.map(|balance| &balance.lot))?;
+    let blocked = blocked_now(workspace, listed.map(|balance| &balance.lot))?;
+    let recalled = recalled_at(workspace, blocked.iter(), workspace.clock.now())?;
     let mut products = Vec::new();
     for ((number, product), balances) in by_product.into_iter().skip(offset).take(limit) {
         let mut lots = Vec::new();
         for shelf in shelves::group(&pending, balances)? {
             if selection.lot().is_none_or(|lot| shelf.holds(lot)) {
-                lots.extend(listed_lot(&pending, &shelf, &recalled)?);
+                lots.extend(listed_lot(&pending, &shelf, &blocked, &recalled)?);
             }
         }
         let state = pending.signed_state(&product)?;

@@ -40,7 +40,8 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
         <tr key={lot.lot}>
           <td />
           <td>
-            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link> {lot.recalled && <StateChip state="recalled" />}
+            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>{" "}
+            {lot.recalled && <StateChip state={lot.undecided ? "possibly-recalled" : "recalled"} />}
             {lot.recalled && lot.recalled.value > 0 && (
               <Hint>{f.pair(t("stock.list.recalled"), f.quantity(lot.recalled))}</Hint>
             )}
