@@ -4,15 +4,17 @@ use crate::returns::shipment::is_return_number;
 use base::error::Result;
 use goods::supply_chain::counts::{Stock, lot_state};
 use goods::supply_chain::overdrawn::{self, Overdrawn};
-use ledger::{Hash, Subject};
-use std::collections::BTreeSet;
+use ledger::{Hash, Record, Subject};
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::logistics::records::Packed;
 use systems::shared::goods::Unit;
-use systems::shared::stock::uses;
+use systems::shared::stock::{counting_stock, uses};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::read_model;
+use workspace::query::pending::PendingView;
+use workspace::query::voided::void_of;
+use workspace::records::subjects::parse_payload;
 use workspace::signing::correction::Step;
 
 /// What one packing has taken too much of one stock.
@@ -27,30 +29,47 @@ pub struct Overdraft {
     pub unit: Unit,
 }
 
-/// The packings of a lot for customers, in the ledger's order.
-fn packings_of(workspace: &Workspace, lot: &Subject) -> Result<Vec<Hash>> {
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
-    let mut moves = model.stock_moves(lot, 0, u32::MAX)?.rows;
-    moves.retain(|moved| moved.kind == "packed" && !is_return_number(&number_of(&moved.source)));
-    let mut ordered = BTreeSet::new();
-    for record in moves.iter().filter_map(|moved| moved.record) {
-        let stored = workspace.node.record(&record)?;
-        let position = stored.map_or((u64::MAX, 0), |stored| (stored.height, stored.index));
-        ordered.insert((position, record));
+/// Our standing packing that a record is, or for which it has reserved goods.
+fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>> {
+    let mut packing = None;
+    match parse_payload(record).filter(|_| *record.party() == pending.workspace.party()) {
+        Some(Payload::Packed(_)) => packing = Some(record.clone()),
+        Some(Payload::PackingReserved(_)) => {
+            for reservation in record.subjects().iter().filter(|one| one.type_name() == "reservation") {
+                for decoded in pending.history(reservation)? {
+                    if matches!(decoded.payload, Payload::Packed(_)) {
+                        packing = Some(decoded.stored.record);
+                    }
+                }
+            }
+        }
+        _ => {}
     }
-    Ok(ordered.into_iter().map(|(_, record)| record).collect())
+    let Some(packing) = packing else { return Ok(None) };
+    Ok(void_of(pending.workspace, &packing)?.is_none().then(|| packing.id()))
 }
 
-/// The excess falls on the packings that reached the ledger last, as a rejection would.
-fn of_stock(workspace: &Workspace, overdrawn: &Overdrawn) -> Result<Vec<Overdraft>> {
+/// The last packings for customers in a subject's history that cover the excess, each with all that it takes.
+fn last_packings(workspace: &Workspace, subject: &Subject, overdrawn: &Overdrawn) -> Result<Vec<Overdraft>> {
     let Overdrawn { stock, product, .. } = overdrawn;
     let unit = lot_state(workspace, &stock.lot)?.unit;
+    let pending = PendingView::new(workspace);
+    let mut records = pending.outbox_of(subject)?.to_vec();
+    let mut unread = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
+    let mut seen = BTreeSet::new();
     let mut unexplained = overdrawn.excess;
     let mut found = Vec::new();
-    for record in packings_of(workspace, &stock.lot)?.into_iter().rev() {
-        if unexplained <= 0 {
-            break;
+    // From the end, since a lot may be in thousands of parcels.
+    while unexplained > 0 {
+        if records.is_empty() && unread > 0 {
+            unread -= 1;
+            let earlier = workspace.node.history(subject, unread, 1)?;
+            records.extend(earlier.into_iter().map(|stored| stored.record));
         }
+        let Some(newest) = records.pop() else { break };
+        let Some(record) = packing_of(&pending, &newest)?.filter(|packing| seen.insert(*packing)) else {
+            continue;
+        };
         let payload = Step::read(workspace, &record)?.payload;
         let taken: i64 = uses(&payload)
             .iter()
@@ -59,16 +78,50 @@ fn of_stock(workspace: &Workspace, overdrawn: &Overdrawn) -> Result<Vec<Overdraf
             .sum();
         if let Payload::Packed(packed) = payload
             && taken > 0
+            && !is_return_number(&number_of(&packed.shipment))
         {
             found.push(Overdraft {
                 record,
                 packed,
                 stock: stock.clone(),
                 product: product.clone(),
-                excess: taken.min(unexplained),
+                excess: taken,
                 unit,
             });
             unexplained -= taken;
+        }
+    }
+    Ok(found)
+}
+
+/// The excess falls on the packings that reached the ledger last, as a rejection would.
+fn of_stock(workspace: &Workspace, overdrawn: &Overdrawn) -> Result<Vec<Overdraft>> {
+    let Stock { lot, received_in } = &overdrawn.stock;
+    let us = workspace.party();
+    let subjects = match received_in {
+        // What takes received goods writes one of their stocks, or their shipment where stocks are not in force.
+        Some(shipment) => vec![
+            shipment.clone(),
+            counting_stock(&us, shipment, lot, false)?,
+            counting_stock(&us, shipment, lot, true)?,
+        ],
+        None => vec![lot.clone()],
+    };
+    let mut ordered = BTreeMap::new();
+    for subject in &subjects {
+        for packing in last_packings(workspace, subject, overdrawn)? {
+            let stored = workspace.node.record(&packing.record)?;
+            let position = stored.map_or((u64::MAX, 0), |stored| (stored.height, stored.index));
+            ordered.insert((position, packing.record), packing);
+        }
+    }
+    let mut unexplained = overdrawn.excess;
+    let mut found = Vec::new();
+    for mut packing in ordered.into_values().rev() {
+        packing.excess = packing.excess.min(unexplained);
+        unexplained -= packing.excess;
+        if packing.excess > 0 {
+            found.push(packing);
         }
     }
     Ok(found)
