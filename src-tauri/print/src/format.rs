@@ -239,6 +239,11 @@ impl LocaleFormat {
     /// A place in the reader's language if it is known, together with the name in the record.
     pub fn place(&self, place: &Place) -> String {
         let Some(code) = &place.locode else {
+            if let Some(country) = place.country.as_deref().and_then(places::country_name)
+                && country.en.as_ref() == Some(&place.name)
+            {
+                return self.localize(&country).to_owned();
+            }
             let names = main_code(place).and_then(places::trade_place).map(|known| known.names);
             let names = names.filter(|names| names.contains(&place.name.as_str()));
             return names.map_or(place.name.as_str(), |names| self.pick(names)).to_owned();

@@ -30,6 +30,10 @@ describe("places", () => {
     expect((await read("zh")).town(MILL)).toBe("吉林雪绒工厂");
     expect((await read("de")).place(MILL)).toBe(MILL.name);
   });
+
+  it("translates a country that stands for a place", async () => {
+    expect((await read("zh")).place({ name: "China", country: "CN" })).toBe("中国");
+  });
 });
 
 describe("times", () => {

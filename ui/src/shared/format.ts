@@ -67,13 +67,18 @@ function nameInUserScript(name: string, language: string): string {
 }
 
 function placeFormats(language: string) {
+  // Where only the country is known, the record has its English name.
+  const asCountry = ({ name, country }: Place) =>
+    country && /^[A-Z]{2}$/.test(country) && regionNames("en").of(country) === name
+      ? regionNames(language).of(country)
+      : undefined;
   const town = (place: Place) =>
-    findTradePlace(place.locode)?.name[language as "en"] ?? nameInUserScript(place.name, language);
+    findTradePlace(place.locode)?.name[language as "en"] ?? asCountry(place) ?? nameInUserScript(place.name, language);
   return {
     localPart: (name: string) => nameInUserScript(name, language),
     town,
     place(place: Place) {
-      if (!place.locode) return place.name;
+      if (!place.locode) return asCountry(place) ?? place.name;
       const known = findTradePlace(place.locode);
       const own = town(place);
       if (place.name.includes(own)) return `${nameInUserScript(place.name, language)} (${place.locode})`;
