@@ -291,6 +291,9 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         ],
         "filing" => vec![
             paper("customs-case"),
+json!({ "call": "filing-documents", "filing": subject }),
+json!({ "call": "certificate-files", "subject": subject }),
+json!({ "call": "certificate-files-send", "subject": subject }),
             json!({ "call": "filing-settle", "filing": subject }),
             json!({ "call": "officer-case", "id": subject }),
             json!({ "call": "filing-mrn", "filing": subject }),

@@ -1,10 +1,12 @@
 //! The calls of `cases`.
 
-use super::types::{AssumedGoods, CebExport, CustomsCase, FilingDraft, FilingInput};
-use super::{outdated, receipts, rule_files};
+use super::types::{AssumedGoods, CebExport, CertificateFiles, CustomsCase, FilingDocuments, FilingDraft, FilingInput};
+use super::{certificate_files, documents, outdated, receipts, rule_files};
 use crate::filings::types::{CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
 use crate::messages::ceb::Particulars;
+use base::convert::parse_subject;
 use base::error::Result;
+use base::replies::Done;
 use systems::customs::records::Regime;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -44,6 +46,33 @@ calls!(
         filing: String,
     ) -> Result<SignResult> {
         outdated::settle(workspace, &filing)
+    }
+
+    /// The files and answers of a customs case.
+    fn filing_documents(
+        workspace: &Workspace,
+        /// The filing.
+        filing: String,
+    ) -> Result<FilingDocuments> {
+        documents::of_filing(workspace, &super::find_filing(workspace, &filing)?)
+    }
+
+    /// The files of a consignment's valid certificates.
+    fn certificate_files(
+        workspace: &Workspace,
+        /// A shipment, or our filing.
+        subject: String,
+    ) -> Result<CertificateFiles> {
+        certificate_files::list(workspace, &parse_subject(&subject)?)
+    }
+
+    /// Send those files to the shipment's other parties, or to the filing's authority.
+    fn certificate_files_send(
+        workspace: &Workspace,
+        /// A shipment, or our filing.
+        subject: String,
+    ) -> Result<Done> {
+        certificate_files::send(workspace, &parse_subject(&subject)?)
     }
 
     /// Messages of a filing for China's customs client.

@@ -4,8 +4,10 @@ pub(crate) mod actions;
 pub mod calls;
 pub mod case;
 pub(crate) mod ceb;
+mod certificate_files;
 pub(crate) mod codes;
 pub(crate) mod derive;
+mod documents;
 pub(crate) mod draft;
 pub(crate) mod earlier;
 mod enclosed;
@@ -63,12 +65,16 @@ pub struct Customs;
 
 impl BusinessSystem for Customs {
     fn derived_types(&self) -> &'static [&'static str] {
-        &["filing", "lot"]
+        &["filing", "lot", "product"]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         match derivation.subject.type_name() {
-            "lot" => outdated::derive_lot(derivation),
+            "product" => certificate_files::derive_scans(derivation),
+            "lot" => {
+                outdated::derive_lot(derivation)?;
+                certificate_files::derive_scans(derivation)
+            }
             _ => derive::derive(derivation),
         }
     }

@@ -21,6 +21,7 @@ use systems::shared::goods::{EventTime, LocalText, Place};
 use systems::shared::money::Bps;
 use systems::view::Row;
 use ts_rs::TS;
+use workspace::attachments::types::DocumentLine;
 
 /// A declaration prefilled from a shipment's records.
 #[derive(Clone, Debug, Serialize, TS)]
@@ -205,6 +206,37 @@ pub struct CaseCertificate {
     pub declared: Validity,
     /// Whether it can be relied on now.
     pub today: Validity,
+}
+
+/// The files of a consignment's valid certificates, as far as this device has them.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CertificateFiles {
+    /// The files.
+    pub files: Vec<CertificateFile>,
+    /// The shipment's other parties, or the filing's authority.
+    pub readers: Vec<LocalText>,
+}
+
+/// The file of a certificate.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CertificateFile {
+    /// The id with which `review` attaches it.
+    pub id: String,
+    /// The file.
+    pub document: DocumentLine,
+    /// False if we have yet to send it to one of the readers.
+    pub sent: bool,
+}
+
+/// What declarant and authority have sent each other.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct FilingDocuments {
+    /// The files of the declaration, of answers and of shared notes.
+    pub documents: Vec<DocumentLine>,
+    /// How many more were signed that this device cannot read.
+    pub awaited: usize,
+    /// The text of each answer that has one, by RecordId; null if this device cannot read it.
+    pub answers: BTreeMap<String, Option<String>>,
 }
 
 /// The production of a lot.

@@ -1,0 +1,176 @@
+//! Finds the files of a consignment's certificates, and passes them on to a broker or to customs.
+
+use super::documents;
+use super::enclosed::EnclosedFields;
+use super::filings::find_filing;
+use super::trade_documents::{BorderSide, Cargo};
+use super::types::{CertificateFile, CertificateFiles};
+use base::convert::parse_subject;
+use base::error::Result;
+use base::i18n::translate;
+use base::replies::Done;
+use formats::day::Day;
+use ledger::{Hash, Party, Record, Subject};
+use serde_json::json;
+use std::collections::BTreeSet;
+use workspace::attachments::attach::{MAX_ATTACHMENTS, forwarding_id};
+use workspace::attachments::types::DocumentLine;
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, Role};
+use workspace::records::details::other_parties;
+use workspace::{attachments, notes};
+
+/// Our notes with files by their text. The scan of a paper certificate is a note on only one of its goods, and is
+/// titled with standard and number.
+const SCANS: Role = Role::new("titled-scan", &["product", "lot"]);
+/// The private field that marks a note as passing on certificates.
+const MARK_FIELD: &str = "certificates";
+
+pub(super) fn derive_scans(derivation: &Derivation<'_>) -> Result<()> {
+    if !derivation.is_ours() {
+        return Ok(());
+    }
+    let workspace = derivation.workspace;
+    for is_shared in [false, true] {
+        for note in notes::notes_of(derivation.pending, &workspace.party(), derivation.subject, is_shared)? {
+            if documents::committed_files(&note) > 0
+                && let Some(title) = notes::read_text(workspace, &note.id())?
+            {
+                let rank = -note.claimed().millis();
+                derivation.relate_ranked(SCANS, &title, rank, Some(note.id().to_string()));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn files_of(workspace: &Workspace, records: impl IntoIterator<Item = Hash>) -> Result<Vec<DocumentLine>> {
+    let mut files = Vec::new();
+    for record in records {
+        files.extend(attachments::for_record(workspace, &record)?);
+    }
+    Ok(files)
+}
+
+/// The files of a shipment's valid certificates that we have at first hand. Internal notes on a certificate stay so.
+fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLine>> {
+    let cargo = Cargo::find(
+        workspace,
+        shipment.as_str(),
+        BorderSide::Europe,
+        &EnclosedFields::default(),
+    )?;
+    let today = Day::from_time(workspace.clock.now());
+    let mut records = BTreeSet::new();
+    for certificate in cargo.documents.certificates.iter().filter(|one| one.is_valid_on(today)) {
+        let number = certificate.number.as_deref().unwrap_or_default();
+        let signed = number.parse::<Subject>().ok();
+        if signed.is_some_and(|subject| subject.type_name() == "certificate") {
+            let all = notes::page(workspace, number)?.notes;
+            records.extend(all.into_iter().filter(|note| note.shared).map(|note| note.id));
+        } else {
+            let title = format!("{} {number}", certificate.standard.as_deref().unwrap_or_default());
+            let scans = SCANS.page(workspace, &title, 0, u32::MAX)?.rows;
+            records.extend(scans.into_iter().filter_map(|scan| scan.data));
+        }
+    }
+    files_of(workspace, records.iter().filter_map(|id| id.parse::<Hash>().ok()))
+}
+
+/// The notes in which a firm has passed certificates on to a shipment's other parties.
+fn passed_on(workspace: &Workspace, author: &Party, shipment: &Subject) -> Result<Vec<Record>> {
+    let mut found = notes::notes_of(&PendingView::new(workspace), author, shipment, true)?;
+    found.retain(|note| note.commits().iter().any(|commitment| commitment.name == MARK_FIELD));
+    Ok(found)
+}
+
+/// The files that other firms have passed on to us.
+fn received(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLine>> {
+    let mut found = Vec::new();
+    for author in other_parties(workspace, shipment)? {
+        found.extend(passed_on(workspace, &author, shipment)?);
+    }
+    files_of(workspace, found.iter().map(Record::id))
+}
+
+/// Each copy is encrypted anew, so it is recognised by name and size. Files that agree in both are counted.
+fn compare(offered: &[DocumentLine], sent: &[DocumentLine]) -> Vec<CertificateFile> {
+    let describe = |document: &DocumentLine| {
+        let is_same = |other: &&DocumentLine| other.name == document.name && other.size == document.size;
+        CertificateFile {
+            id: forwarding_id(document),
+            document: document.clone(),
+            sent: sent.iter().filter(is_same).count() >= offered.iter().filter(is_same).count(),
+        }
+    };
+    offered.iter().map(describe).collect()
+}
+
+fn of_shipment(workspace: &Workspace, shipment: &Subject, readers: &[Party]) -> Result<Vec<CertificateFile>> {
+    let mut for_all = Vec::new();
+    for note in passed_on(workspace, &workspace.party(), shipment)? {
+        if notes::unreached(workspace, &note, readers)?.is_empty() {
+            for_all.push(note.id());
+        }
+    }
+    let mut files = compare(&originals(workspace, shipment)?, &files_of(workspace, for_all)?);
+    let theirs = received(workspace, shipment)?;
+    files.extend(compare(&theirs, &theirs));
+    Ok(files)
+}
+
+fn of_filing(workspace: &Workspace, filing: &Subject) -> Result<Vec<CertificateFile>> {
+    let view = find_filing(workspace, filing.as_str())?;
+    if filing.owner() != Some(workspace.party()) {
+        return Ok(Vec::new());
+    }
+    let shipment = parse_subject(&view.shipment)?;
+    let mut offered = originals(workspace, &shipment)?;
+    offered.extend(received(workspace, &shipment)?);
+    let mut sent = documents::of_filing(workspace, &view)?.documents;
+    sent.retain(|document| !document.readers.is_empty());
+    Ok(compare(&offered, &sent))
+}
+
+/// The certificates' files of a shipment or of our filing.
+pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<CertificateFiles> {
+    let readers = other_parties(workspace, subject)?;
+    let files = match subject.type_name() {
+        "filing" => of_filing(workspace, subject)?,
+        _ => of_shipment(workspace, subject, &readers)?,
+    };
+    let readers = readers.iter().map(|party| names::party_name(workspace, party));
+    Ok(CertificateFiles {
+        files,
+        readers: readers.collect::<Result<_>>()?,
+    })
+}
+
+/// Sends the files that the subject's other parties lack, as shared notes.
+pub(super) fn send(workspace: &Workspace, subject: &Subject) -> Result<Done> {
+    let unsent = list(workspace, subject)?.files.into_iter().filter(|file| !file.sent);
+    let mut ids: Vec<String> = unsent.map(|file| file.id).collect();
+    let mut changes = Vec::new();
+    // The new notes replace the earlier ones, or a broker would get each file twice.
+    if subject.type_name() == "shipment" && !ids.is_empty() {
+        ids = originals(workspace, subject)?.iter().map(forwarding_id).collect();
+        for note in passed_on(workspace, &workspace.party(), subject)? {
+            changes.push(notes::removal(workspace, subject, &note.id(), true)?);
+        }
+    }
+    let title = translate(
+        settings::language(&workspace.local_store)?,
+        "customs.certificate-files",
+        &[],
+    );
+    for attached in ids.chunks(MAX_ATTACHMENTS) {
+        let (note, mut fields) = notes::note_change(workspace, subject, &title, true)?;
+        fields.insert(MARK_FIELD.to_owned(), json!(true));
+        changes.push((note, fields));
+        notes::sign_with_files(workspace, std::mem::take(&mut changes), attached.to_vec())?;
+    }
+    Ok(Done {})
+}
