@@ -4,7 +4,7 @@ use super::earlier::earlier_declarations;
 use super::enclosed::EnclosedFields;
 use super::filings::{find_filing, undecided_filings};
 use super::holds::declarant_holds;
-use super::trade_documents::{BorderSide, Cargo};
+use super::trade_documents::{BorderSide, Cargo, whole_lots};
 use super::types::{CaseCertificate, CaseFile, CaseFinding, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions};
 use super::{actions, ceb, goods, outdated, rule_files};
 use crate::cases;
@@ -12,14 +12,15 @@ use crate::checks::{self, FindingLevel, RequiredCertificates};
 use crate::duty::{self, Consignment, LandedCost};
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
 use crate::valuation::Valuation;
+use ::goods::badges::types::Badge;
 use ::goods::labels::mentions;
-use ::goods::{serials, trace};
+use ::goods::{badges, serials, trace};
 use base::convert::parse_subject;
 use base::error::Result;
 use formats::day::Day;
 use ledger::{Subject, Time};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
@@ -110,6 +111,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase>
             valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
             landed: landed_cost(workspace, &documents, &options, today)?,
             certificates: Vec::new(),
+            badges: Vec::new(),
             origins: Vec::new(),
             serial_warnings: None,
             bases: Vec::new(),
@@ -268,10 +270,46 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
         names: mentions::mentioned_rows(workspace, &[json!(documents), json!(certificates), json!(origins)])?,
         bases: bases.cloned().collect(),
         certificates,
+        badges: case_badges(workspace, view, cargo)?,
         origins,
         serial_warnings: Some(warnings).filter(|warnings| !warnings.is_empty()),
         papers: documents,
     })
+}
+
+/// The badges of the packed and the declared goods, and of certificates that are only cited.
+fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Result<Vec<Badge>> {
+    let lines = &view.declaration.lines;
+    let packed = cargo.goods.iter().flat_map(|line| &line.lots);
+    let lots = whole_lots(&PendingView::new(workspace), packed)?;
+    let products = BTreeSet::from_iter(lines.iter().map(|line| &line.product));
+    let mut cited = BTreeSet::from_iter(lines.iter().flat_map(|line| &line.certificates).cloned());
+    for answer in view.requests.iter().filter_map(|request| request.answer.as_ref()) {
+        cited.extend(answer.certificates.iter().filter_map(|id| id.parse::<Subject>().ok()));
+    }
+    let mut found: Vec<Badge> = Vec::new();
+    // Products come first, since a lot's disclosure repeats their certificates with fewer details.
+    for subject in products.into_iter().chain(&lots).chain(&cited) {
+        for badge in badges::of(workspace, subject)? {
+            match found.iter_mut().find(|known| is_same_badge(known, &badge)) {
+                None => found.push(badge),
+                Some(_) if cited.contains(subject) => {}
+                Some(known) => {
+                    for covered in badge.goods {
+                        if known.goods.iter().all(|one| one.subject != covered.subject) {
+                            known.goods.push(covered);
+                        }
+                    }
+                }
+            }
+        }
+    }
+    Ok(found)
+}
+
+fn is_same_badge(one: &Badge, other: &Badge) -> bool {
+    let is_same_copy = one.key.is_some() && one.key == other.key && one.valid_until == other.valid_until;
+    is_same_copy || (one.certificate.is_some() && one.certificate == other.certificate) || one == other
 }
 
 /// The landed cost, with the user's overrides and duty rates.

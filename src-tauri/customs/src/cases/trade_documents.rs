@@ -9,22 +9,21 @@ use crate::export_declaration::types::DeclarationDetails;
 use crate::trade_documents::{
     Certificate, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments, Waybill,
 };
-use ::goods::conformity::types::CertificateTerms;
-use ::goods::publications;
+use ::goods::conformity::query::certificates_of;
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::gazetteer::known_country;
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::logistics::records::{Package, count_packages};
 use systems::logistics::view::ShipmentView;
 use systems::marketplace::records::Incoterm;
+use systems::marketplace::state::Validity;
 use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Money, Prices, minor_digits};
@@ -36,9 +35,9 @@ use trade::sales::query::{TERMS_FIELD, calculation_of};
 use trade::sales::types::OrderTerms;
 use trade::{billing, packing};
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::query::{corrected, names};
 use workspace::reads::if_here;
 use workspace::records::private::read_private_field;
 
@@ -469,9 +468,8 @@ fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<
     let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);
-        let lots = lines
-            .flat_map(|line| &line.lots)
-            .map(|lot| load_certificates(pending, lot));
+        let lots = whole_lots(pending, lines.flat_map(|line| &line.lots))?;
+        let lots = lots.iter().map(|lot| load_certificates(pending, lot));
         let lots = lots.collect::<Result<Vec<_>, _>>()?;
         for certificate in load_certificates(pending, &parse_subject(product)?)?
             .iter()
@@ -508,7 +506,7 @@ fn add_lapsed_certificates(
     found: &mut Vec<Certificate>,
 ) -> Result<()> {
     for line in goods {
-        for lot in &line.lots {
+        for lot in &whole_lots(pending, &line.lots)? {
             let all = load_certificates(pending, lot)?;
             let renewed = |certificate: &Certificate| {
                 all.iter()
@@ -536,56 +534,42 @@ fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<It
     })
 }
 
-/// The certificates of a product or lot, read from its history.
+/// The lots of packed goods, each once. An item stands for its lot.
+pub(super) fn whole_lots<'a>(
+    pending: &PendingView<'_>,
+    packed: impl IntoIterator<Item = &'a Subject>,
+) -> Result<BTreeSet<Subject>> {
+    let mut lots = BTreeSet::new();
+    for one in packed {
+        let mut lot = None;
+        if one.type_name() == "item" {
+            let links = pending.try_state(one)?.map(|state| state.links()).unwrap_or_default();
+            lot = links.into_iter().find(|link| link.type_name() == "lot");
+        }
+        lots.insert(lot.unwrap_or_else(|| one.clone()));
+    }
+    Ok(lots)
+}
+
+/// The certificates of a product, or of a lot and its product, as conformity counts them.
 fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<Certificate>> {
     let mut found = Vec::new();
-    let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
+    for certificate in certificates_of(pending.workspace, goods)? {
+        let badge = certificate.badge.as_ref();
+        let subject = badge.and_then(|badge| badge.certificate.clone());
+        let record = match &subject {
+            Some(subject) => creating_record_id(pending, &parse_subject(subject)?)?,
+            None => badge.and_then(|badge| parse_record_id(badge.record.as_deref()?)),
+        };
         found.push(Certificate {
-            record: Some(record),
-            number: Some(number),
-            standard: Some(standard.to_owned()),
-            from: Some(Day::from_time(from)),
-            until: Some(Day::from_time(until)),
-            ..Certificate::default()
+            record,
+            number: subject.or(Some(certificate.terms.number)),
+            standard: Some(certificate.terms.standard),
+            from: certificate.terms.valid_from,
+            until: certificate.terms.valid_until,
+            revoked: (certificate.validity == Validity::Revoked).then_some(true),
+            covers: Vec::new(),
         });
-    };
-    let mut revoked = Vec::new();
-    for decoded in corrected::apply(pending.workspace, pending.history(goods)?)? {
-        let record = &decoded.stored.record;
-        match &decoded.payload {
-            Payload::Certified(body) => {
-                let number = Subject::owned("certificate", record.party(), &body.number);
-                let number = number.map_or_else(|_| body.number.clone(), |number| number.to_string());
-                add(record.id(), number, &body.standard, body.valid_from, body.valid_until);
-            }
-            Payload::Inspected(body) => {
-                if let Some(certificate) = &body.certificate {
-                    let (from, until) = (certificate.valid_from, certificate.valid_until);
-                    add(
-                        record.id(),
-                        certificate.number.clone(),
-                        &certificate.standard,
-                        from,
-                        until,
-                    );
-                }
-            }
-            Payload::CertificateRevoked(body) => revoked.push(body.certificate.to_string()),
-            _ => {}
-        }
-    }
-    let copies = publications::read::<CertificateTerms>(pending.workspace, goods)?.into_values();
-    found.extend(copies.map(|copy| Certificate {
-        number: Some(copy.number),
-        standard: Some(copy.standard),
-        from: copy.valid_from,
-        until: copy.valid_until,
-        ..Certificate::default()
-    }));
-    for known in &mut found {
-        if known.number.as_ref().is_some_and(|number| revoked.contains(number)) {
-            known.revoked = Some(true);
-        }
     }
     Ok(found)
 }

@@ -9,6 +9,7 @@ use crate::trade_documents::{Measure, TradeDocuments};
 use crate::valuation::Valuation;
 use base::error::UserError;
 use base::replies::GeneratedFile;
+use goods::badges::types::Badge;
 use goods::sightings::types::LotWarnings;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -181,6 +182,10 @@ pub struct CaseFile {
     pub landed: Option<LandedCost>,
     /// Certificates of the goods.
     pub certificates: Vec<CaseCertificate>,
+    /// The certificates and inspections of the goods, and the certificates that the declarant has cited.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Badge>>", optional)]
+    pub badges: Vec<Badge>,
     /// Where the goods come from, back to the raw material.
     pub origins: Vec<CaseOrigin>,
     /// The makers' warnings about serials of the packed lots, if there are any.
