@@ -77,6 +77,12 @@ pub(super) fn is_in_force(until: Option<Time>, now: Time) -> bool {
 }
 
 impl GrantState {
+    /// The last moment of the grant of this subject, if it has one.
+    #[must_use]
+    pub fn expiry(&self, subject: &Subject) -> Option<Time> {
+        self.grants.0.get(&mark_of(subject)).copied().flatten()
+    }
+
     /// Whether a grant of this subject is in force.
     #[must_use]
     pub fn covers(&self, subject: &Subject, now: Time) -> bool {
