@@ -7,6 +7,7 @@ use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;
 use formats::tariff;
+use goods::badges::stated_day;
 use goods::conformity::types::CertificateTerms;
 use goods::labels::address::{Address, LabelData};
 use goods::passport::did_web::{did_web, jose_key_id};
@@ -232,8 +233,8 @@ fn certificates(all: &AttestedFacts, facts: &AttestedGoods) -> Vec<Certificate> 
     let dated = |standard: &str, description, from, until| Certificate {
         standard: standard.to_owned(),
         description,
-        valid_from: Some(day_of(from).to_string()),
-        valid_until: Some(day_of(until).to_string()),
+        valid_from: Some(stated_day(from).to_string()),
+        valid_until: Some(stated_day(until).to_string()),
     };
     let (mut found, mut revoked) = (Vec::new(), Vec::new());
     for one in &facts.certificates {

@@ -11,7 +11,8 @@ pub use standing::issuer;
 use crate::conformity::query::day_of;
 use crate::conformity::query::goods::Goods;
 use base::error::Result;
-use ledger::{Party, Subject};
+use formats::day::Day;
+use ledger::{Party, Subject, Time};
 use systems::State;
 use systems::marketplace::state::Validity;
 use types::{Badge, BadgeGoods, BadgeKind, BadgeReport, BadgeStatus, Issuer, IssuerStanding};
@@ -48,6 +49,19 @@ impl Badge {
     fn set_status(&mut self, status: BadgeStatus) {
         self.status = status;
         self.trusted = self.is_in_force() && self.issuer.standing == IssuerStanding::Vouched;
+    }
+}
+
+/// The day on which a certificate begins or ends. Forms store it as 00:00 or 23:59 UTC, which elsewhere is another day.
+#[must_use]
+pub fn stated_day(time: Time) -> Day {
+    const MINUTE_MILLIS: i64 = 60_000;
+    const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
+    let since_midnight = time.millis().rem_euclid(DAY_MILLIS);
+    if since_midnight == 0 || since_midnight == DAY_MILLIS - MINUTE_MILLIS {
+        Day::from_time(time)
+    } else {
+        day_of(time)
     }
 }
 
@@ -101,8 +115,8 @@ fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Bad
         certificate: Some(subject.to_string()),
         standard: Some(certificate.standard.clone()),
         number: Some(names::number_of(subject)),
-        valid_from: Some(day_of(certificate.valid_from)),
-        valid_until: Some(day_of(certificate.valid_until)),
+        valid_from: Some(stated_day(certificate.valid_from)),
+        valid_until: Some(stated_day(certificate.valid_until)),
         ..Badge::new(BadgeKind::Certificate, issuer(workspace, &signer, &owners)?, goods)
     };
     badge.set_status(match certificate.validity(workspace.clock.now()) {

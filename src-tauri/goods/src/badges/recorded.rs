@@ -1,8 +1,8 @@
 //! Reads the certificates, inspections and paper copies of goods, from their records or else from their disclosure.
 
 use super::standing::{issuer, unknown_issuer};
+use super::stated_day;
 use super::types::{Badge, BadgeGoods, BadgeKind, BadgeStatus, Issuer};
-use crate::conformity::query::day_of;
 use crate::conformity::query::goods::Goods;
 use crate::conformity::types::CertificateTerms;
 use crate::publications;
@@ -163,8 +163,8 @@ impl Reader<'_> {
             certificate: Some(one.subject.to_string()),
             standard: Some(one.standard.clone()),
             number: Some(names::number_of(&one.subject)),
-            valid_from: Some(day_of(one.valid_from)),
-            valid_until: Some(day_of(one.valid_until)),
+            valid_from: Some(stated_day(one.valid_from)),
+            valid_until: Some(stated_day(one.valid_until)),
             status: if one.revoked {
                 BadgeStatus::Revoked
             } else {
@@ -180,8 +180,8 @@ impl Reader<'_> {
             standard: cited.map(|cited| cited.standard.clone()),
             number: cited.map(|cited| cited.number.clone()),
             attributed_to: cited.map(|cited| cited.issuer.clone()),
-            valid_from: cited.map(|cited| day_of(cited.valid_from)),
-            valid_until: cited.map(|cited| day_of(cited.valid_until)),
+            valid_from: cited.map(|cited| stated_day(cited.valid_from)),
+            valid_until: cited.map(|cited| stated_day(cited.valid_until)),
             inspected: Day::parse(&days::day_of_event(&one.at).to_string()).ok(),
             outcome: Some(one.outcome),
             status: match one.outcome {
