@@ -2,7 +2,7 @@
 
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
-use crate::testing::{TestFolder, app_with_firm};
+use crate::testing::{TestFolder, app_with_firm, test_profile};
 use serde_json::{Value, json};
 use systems::RuleSet;
 
@@ -33,7 +33,7 @@ fn make_lot(firm: &Machine) -> String {
 
 fn certify(issuer: &Machine, holder: &Machine, number: &str) -> String {
     let body = json!({ "number": number, "standard": STANDARD, "holder": holder.party, "about": ["safety"],
-        "scope": [holder.subject("product", "K")], "valid_from": time(issuer, -5), "valid_until": time(issuer, 400) });
+        "scope": [holder.subject("product", "K")], "valid_from": time(issuer, -5), "valid_until": "2099-12-31T23:59:00.000Z" });
     sign(issuer, "marketplace.certified", body);
     issuer.subject("certificate", number)
 }
@@ -146,6 +146,7 @@ fn a_badge_says_that_rule_set_3_has_no_vouching() {
     define_kettle(&seller);
     let report = operator.call(badges(&certify(operator, &seller, "C-1")));
     assert_eq!(verdict(&report["badges"][0]), json!(["valid", "needs-rule-set", false]));
+    assert_eq!(report["badges"][0]["valid_until"], "2099-12-31");
 }
 
 #[test]
@@ -170,4 +171,9 @@ fn own_entries_earn_no_badge_and_a_late_result_replaces_no_newer_one() {
     );
     assert_eq!(report["badges"][2]["attributed_to"], "Famous Lab");
     assert_eq!(report["badges"][2]["issuer"]["party"], firm.party);
+
+    let export = json!({ "call": "export", "subject": lot, "record": null, "as": "evidence", "for": "public" });
+    let file = firm.call(export);
+    let checked = firm.call(json!({ "call": "verify", "file": file["content"], "anchor": null, "not_before": null }));
+    assert_eq!(checked["attested"]["signers"][&firm.party], test_profile()["name"]);
 }

@@ -1,6 +1,6 @@
 // Shows whether goods are conforming: the chips, and the warning before they are shipped.
 
-import { IconAlertTriangle, IconCheck, IconClock, IconQuestionMark } from "@tabler/icons-react";
+import { IconAlertTriangle, IconCheck, IconCircleDashed, IconClock, IconQuestionMark } from "@tabler/icons-react";
 import type { ConformityQuery, GoodsRequirement, MarketConformity } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Banner, Link, PlainList } from "../components/Blocks";
@@ -38,15 +38,23 @@ export function useConformityText() {
 export function ConformityChip({ market }: { market: MarketConformity }) {
   const { t, f } = useLocale();
   const text = useConformityText();
+  const isVouched = market.requirements.every(({ state, vouched }) => vouched || state === "upcoming");
+  const status = market.status === "conforming" && !isVouched ? "declared" : market.status;
   const looks = {
+    declared: isExpiring(market) ? (["late", IconClock] as const) : (["unverified", IconCircleDashed] as const),
     conforming: isExpiring(market) ? (["late", IconClock] as const) : (["confirmed", IconCheck] as const),
     "not-conforming": ["refused", IconAlertTriangle] as const,
     "not-assessed": ["unverified", IconQuestionMark] as const,
   };
-  const [tone, icon] = looks[market.status];
+  const [tone, icon] = looks[status];
   return (
-    <Chip tone={tone} icon={icon} id={`conformity-${market.market}`}>
-      {f.pair(text.market(market.market), t(`conformity.status.${market.status}`))}
+    <Chip
+      tone={tone}
+      icon={icon}
+      title={status === "declared" ? t("conformity.declared-why") : undefined}
+      id={`conformity-${market.market}`}
+    >
+      {f.pair(text.market(market.market), t(`conformity.status.${status}`))}
     </Chip>
   );
 }

@@ -1,10 +1,17 @@
 // Shows what validators attest of goods whose records are withheld.
 
 import type { ReactNode } from "react";
-import type { AttestedGoods, AttestedMaterial, AttestedNotice, DisclosedGoods, Place } from "../api/generated";
+import type {
+  AttestedGoods,
+  AttestedMaterial,
+  AttestedNotice,
+  AttestedSummary,
+  DisclosedGoods,
+  Place,
+} from "../api/generated";
 import { Facts, Paragraph, PlainList, Soft, Warning } from "../components/Blocks";
 import { currentTime } from "./clock";
-import { useLocale } from "./format";
+import { shortId, useLocale } from "./format";
 import { LocalTime } from "./LocalTime";
 import { findTradePlace } from "./places";
 import { StateChip } from "./State";
@@ -27,28 +34,49 @@ function Material({ material }: { material: AttestedMaterial }) {
   );
 }
 
-function Approvals({ facts }: { facts: AttestedGoods }) {
+type Signers = AttestedSummary["signers"];
+
+function Signer({ party, firms }: { party: string | undefined; firms: Signers }) {
+  const { t, f } = useLocale();
+  if (!party) return <Soft>{t("badges.undisclosed")}</Soft>;
+  return <Soft>{`${t("badges.signed-by")} ${f.local(firms?.[party]) || shortId(party)}`}</Soft>;
+}
+
+/** Those of an evidence file, which does not say who vouches for their signers. */
+function Approvals({ facts, firms }: { facts: AttestedGoods; firms: Signers }) {
   const { t, f } = useLocale();
   const now = currentTime().toISOString();
   return (
     <PlainList>
       {facts.certificates.map((one) => (
         <li key={one.subject} className="sr-line">
-          {one.standard} <Soft>{t("goods.valid-until", { day: f.date(one.valid_until) })}</Soft>
+          {one.standard} <Signer party={/did:key:[^:]+/.exec(one.subject)?.[0]} firms={firms} />{" "}
+          <Soft>{t("goods.valid-until", { day: f.date(one.valid_until) })}</Soft>
           {(one.revoked || one.valid_until < now) && <StateChip state={one.revoked ? "revoked" : "expired"} />}
         </li>
       ))}
       {facts.inspections.map((one) => (
         <li key={JSON.stringify(one)} className="sr-line">
-          <StateChip state={one.outcome} /> {one.certificate?.standard} <Soft>{f.eventDay(one.at)}</Soft>
+          <StateChip state={one.outcome} /> {one.certificate?.standard} <Signer party={one.author} firms={firms} />{" "}
+          <Soft>{f.eventDay(one.at)}</Soft>
         </li>
       ))}
+      <li className="sr-soft">{t("badges.offline")}</li>
     </PlainList>
   );
 }
 
-/** Who made the goods, where and from what. `more` follows the maker. */
-export function DisclosedFacts(props: { goods: DisclosedGoods; maker?: ReactNode; more?: Array<[string, ReactNode]> }) {
+interface DisclosedFactsProps {
+  goods: DisclosedGoods;
+  maker?: ReactNode;
+  /** Follows the maker. */
+  more?: Array<[string, ReactNode]>;
+  /** Of an evidence file: lists its certificates and inspections. Goods of our ledger have badges instead. */
+  signers?: Signers;
+}
+
+/** Who made the goods, where and from what. */
+export function DisclosedFacts(props: DisclosedFactsProps) {
   const { t, f } = useLocale();
   const { facts, maker } = props.goods;
   const place = disclosedPlace(props.goods);
@@ -67,7 +95,10 @@ export function DisclosedFacts(props: { goods: DisclosedGoods; maker?: ReactNode
           [t("disclosed.origin"), facts.origin && f.country(facts.origin)],
           [t("disclosed.materials"), materials.length > 0 && <PlainList key="m">{materials}</PlainList>],
           [t("fields.description"), f.local(facts.description)],
-          [t("disclosed.certificates"), isApproved && <Approvals key="a" facts={facts} />],
+          [
+            t("disclosed.certificates"),
+            props.signers && isApproved && <Approvals key="a" facts={facts} firms={props.signers} />,
+          ],
           [t("disclosed.withheld"), <Soft key="w">{t("disclosed.withheld-what")}</Soft>],
         ]}
       />

@@ -23,7 +23,6 @@ import {
   IconPencil,
   IconPlugConnectedX,
   IconQuestionMark,
-  IconRosetteDiscountCheck,
   IconScale,
   IconSearch,
   IconSend,
@@ -69,7 +68,9 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   "under-way": ["agreed", IconArrowNarrowRight],
   "at-place": ["agreed", IconMapPin],
   delivered: ["confirmed", IconCircleCheck],
-  passed: ["confirmed", IconRosetteDiscountCheck],
+  // Only a badge knows who vouches for the signer.
+  passed: ["unverified", IconCircleDashed],
+  "certificate.ok": ["draft", IconCircleDashed],
   failed: ["refused", IconCircleX],
   conditional: ["late", IconAlertTriangle],
   proposed: ["draft", IconUsers],

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../api/errors";
 import type { LocalText, NamesakeMarks, Row, Table as TableName, TradeFacts } from "../api/generated";
 import type { Column } from "../components/Table";
+import { TrustedStandards } from "./Badges";
 import { ExpiryDate } from "./ExpiryDate";
 import { CargoStates, FREIGHT_COLUMNS, FreightCell, type FreightColumn, LineValue } from "./FreightCells";
 import { displayNumber, type Formats, joinParts, useLocale } from "./format";
@@ -31,6 +32,7 @@ export type ColumnName =
   | "reference"
   | "hs"
   | "price"
+  | "certified"
   | "date"
   | "expires"
   | "amount"
@@ -130,6 +132,7 @@ function Unreadable({ error }: { error: unknown }) {
 function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   const facts = row.trade?.freight;
   if (isFreightColumn(name)) return <FreightCell name={name} facts={facts} />;
+  if (name === "certified") return <TrustedStandards listing={row.subject} />;
   if (name === "expires") return <ExpiryDate expires={row.trade?.expires} />;
   if (facts?.lines.length && (name === "conveyance" || name === "expected"))
     return <LineValue lines={facts.lines} name={name} />;
@@ -138,7 +141,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
   return renderRowCell(name, row, f, narrow);
 }
 
-type RowColumn = Exclude<ColumnName, FreightColumn | "expires">;
+type RowColumn = Exclude<ColumnName, FreightColumn | "certified" | "expires">;
 
 function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   switch (name) {
@@ -228,7 +231,7 @@ export function useColumns(
     key: name,
     label: t([`columns.${table}.${name}`, `columns.${name}`]),
     right: NUMERIC_COLUMNS.includes(name),
-    sortable: name !== "country" && name !== "price" && name !== "expires",
+    sortable: name !== "country" && name !== "price" && name !== "certified" && name !== "expires",
     always: n === 0,
     extra:
       (HIDDEN_COLUMNS[table]?.includes(name) && !(name === "owner" && showsOwner)) ||

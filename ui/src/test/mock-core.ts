@@ -343,6 +343,8 @@ function cannedKeysReply(request: Call): unknown {
       return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
     case "next-root":
       return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
+    case "badges":
+      return { badges: [], claims: [] };
     case "recall-cases":
       return [];
     default:

@@ -6,6 +6,7 @@ use base::convert::{in_language, saturating_u32};
 use base::i18n::{Language, translate};
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Report, Subject, Verdict};
+use std::collections::BTreeMap;
 use systems::projection::{AttestedFacts, AttestedNotice, AttestedPlace, DisclosedGoods, NoticeKind};
 use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::places::{country_name, localised_name};
@@ -21,6 +22,18 @@ const MAX_GOODS: usize = 20;
 pub fn verified_disclosure(report: &Report, bytes: &[u8]) -> Option<Disclosure> {
     let passed = matches!(report.verdict(), Verdict::Accepted | Verdict::Consistent);
     (passed && Disclosure::is_form(bytes)).then(|| Disclosure::parse(bytes).ok())?
+}
+
+fn signers(facts: &AttestedFacts, goods: &[DisclosedGoods]) -> BTreeMap<String, LocalText> {
+    let mut names = BTreeMap::new();
+    for shown in goods.iter().filter_map(|one| one.facts.as_ref()) {
+        let issuers = shown.certificates.iter().filter_map(|one| one.subject.owner());
+        let inspectors = shown.inspections.iter().filter_map(|one| one.author);
+        for party in issuers.chain(inspectors) {
+            names.insert(party.to_string(), facts.firm_name(&PartyRef::Party(party)));
+        }
+    }
+    names
 }
 
 /// What a file shows. If this program cannot read its facts, that is nothing and `readable` is false.
@@ -53,6 +66,7 @@ pub fn summary(file: &Disclosure) -> AttestedSummary {
             Audience::Party(party) => Some(facts.firm_name(&PartyRef::Party(*party))),
             Audience::Partner(partner) => Some(facts.firm_name(&PartyRef::Partner(partner.clone()))),
         },
+        signers: Some(signers(&facts, &goods)).filter(|names| !names.is_empty()),
         goods,
         goods_count,
         notices: others.cloned().collect(),

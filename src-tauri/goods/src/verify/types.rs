@@ -50,6 +50,10 @@ pub struct AttestedSummary {
     pub goods: Vec<systems::projection::DisclosedGoods>,
     /// How many there are.
     pub goods_count: u32,
+    /// The names of the parties that signed their certificates and inspections, by did:key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub signers: Option<std::collections::BTreeMap<String, systems::shared::goods::LocalText>>,
     /// Revocations, voidings and corrections.
     pub notices: Vec<systems::projection::AttestedNotice>,
     /// Of a public code: how many parties claim it.

@@ -15,6 +15,9 @@ export function journeyView(i18n: Translator, { journey, label, attested }: Evid
   if (label.type === "lot" && !attested && journey.some((event) => event.what === "packed")) {
     section.append(element("p", { class: "soft" }, i18n.translate("journey.ends")));
   }
+  if (journey.some((event) => event.what.startsWith("inspected."))) {
+    section.append(element("p", { class: "soft" }, i18n.translate("journey.inspectors")));
+  }
   return [section];
 }
 

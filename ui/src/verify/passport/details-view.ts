@@ -65,7 +65,7 @@ function certificateRow({ translator }: View, terms: Json, source: string, isRev
   return row(
     textAt(terms, "standard") ?? "",
     detail,
-    tag(translator.text(`certificate.${status}`), status === "valid" ? "good" : "bad"),
+    tag(translator.text(`certificate.${status}`), status === "valid" ? "" : "bad"),
   );
 }
 
@@ -74,9 +74,18 @@ export function certificatesView(view: View): HTMLElement | null {
   const firm = (party: string | null) => translator.local(goods.firmName(party)) ?? translator.text("unnamed");
   const attested = goods.all.flatMap((one) => listAt(one, "certificates"));
   const revoked = attested.filter((one) => valueAt(one, "revoked") === true);
+  const scopeOf = (list: string, entry: Json) => {
+    const covered = goods.all.find((one) => listAt(one, list).includes(entry)) ?? null;
+    return translator.text(`certificate.for-${textAt(covered, "subject")?.split(":")[0]}`);
+  };
   const signed = attested.map((one) => {
     const source = translator.text("certificate.signed", { issuer: firm(ownerOf(textAt(one, "subject") ?? "")) });
-    return certificateRow(view, one, joined(ownNumber(one), source), revoked.includes(one));
+    return certificateRow(
+      view,
+      one,
+      joined(ownNumber(one), scopeOf("certificates", one), source),
+      revoked.includes(one),
+    );
   });
   const stated = (terms: Json, source: string) => {
     const number = textAt(terms, "number");
@@ -88,10 +97,10 @@ export function certificatesView(view: View): HTMLElement | null {
     .flatMap((one) => listAt(one, "inspections"))
     .map((one) => {
       const [author, outcome, at] = [textAt(one, "author"), textAt(one, "outcome"), asMoment(valueAt(one, "at"))];
-      const source = author && translator.text("inspection.by", { firm: firm(author) });
+      const source = joined(scopeOf("inspections", one), translator.text("inspection.by", { firm: firm(author) }));
       if (outcome === "passed" && valueAt(one, "certificate") !== null)
-        return stated(valueAt(one, "certificate"), source ?? "");
-      const result = tag(translator.text(`inspection.${outcome}`), outcome === "passed" ? "good" : "bad");
+        return stated(valueAt(one, "certificate"), source);
+      const result = tag(translator.text(`inspection.${outcome}`), outcome === "passed" ? "" : "bad");
       return row(
         textAt(one, "certificate", "standard") ?? translator.text("inspection"),
         joined(at && translator.day(at.time, at.offset), source),
@@ -104,7 +113,10 @@ export function certificatesView(view: View): HTMLElement | null {
   const notes = ofInputs.map((one) =>
     paragraph(translator.text("certificate.of-material", { standard: textAt(one, "standard") ?? "" }), "bad"),
   );
-  return card(translator, "certificates", rows([...signed, ...copies, ...inspections]), ...notes);
+  const lines = [...signed, ...copies, ...inspections];
+  // Evidence does not say who vouches for a signer, so nothing here is green.
+  const caveat = paragraph(lines.length > 0 && translator.text("certificate.unchecked"), "soft");
+  return card(translator, "certificates", rows(lines), ...notes, caveat);
 }
 
 function claimText({ translator }: View, claim: Json): string {

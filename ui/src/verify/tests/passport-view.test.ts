@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 // @vitest-environment jsdom
 import type { Json } from "../canonical";
 import { codeView, recallView, summaryView, verdictView } from "../passport/answer-view";
+import { certificatesView } from "../passport/details-view";
 import { VerifiedGoods } from "../passport/goods";
 import { Translator } from "../passport/translator";
 import { readSample } from "./samples";
@@ -65,4 +66,14 @@ test("a renumbered lot shows both numbers and its expiry date", () => {
   const card = summaryView({ translator, goods, data: {} }, answer);
   const texts = ["#lot b", "#former b", "#fact-expires"].map((part) => card.querySelector(part)?.textContent);
   expect(texts).toEqual(["L1X", "L1", "1 Mar 2028"]);
+});
+
+test("a passed inspection names its goods and is not green", () => {
+  const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
+  if (goods === null) throw new Error("the evidence is refused");
+  (goods.lot as Map<string, Json>).set("inspections", [new Map([["outcome", "passed"]])]);
+  const card = certificatesView({ translator, goods, data: {} });
+  expect(card?.textContent).toContain("for this lot · recorded by A company that is not named herePassed");
+  expect(card?.textContent).toContain("cannot check whether those named are independent");
+  expect(card?.querySelector(".good")).toBeNull();
 });

@@ -3,7 +3,8 @@
 import { type ReactNode, useState } from "react";
 import type { AttachedFile, GoodsCertificate, GoodsConformity, GoodsRequirement } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Hint, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { Hint, QuietButton, SecondaryButton, Section } from "../../../components/Blocks";
+import { BadgeLine } from "../../../shared/Badges";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { ConformityChip, needsAttention, useConformityText } from "../../../shared/Conformity";
 import { FilePicker } from "../../../shared/form/Attachments";
@@ -111,27 +112,19 @@ function RequirementRow({ goods, one, open }: RowProps & { one: GoodsRequirement
 }
 
 function CertificateRow({ goods, one, open }: RowProps & { one: GoodsCertificate }) {
-  const { t, f } = useLocale();
-  const { terms, validity } = one;
-  const day = f.date(validity === "early" ? terms.valid_from : terms.valid_until);
-  const state = t(validity === "valid" && day ? "conformity.until" : `conformity.state.${validity}`, { day });
+  const { t } = useLocale();
   // The dialog belongs to the row, so that it sees what a colleague saves.
   const [isEditing, setEditing] = useState(false);
+  if (!one.badge) return null;
   return (
-    <li data-testid="certificate">
-      <div>
-        {joinParts(terms.standard, terms.number)}
-        <Subline>
-          {joinParts(terms.issuer, state, t(one.signed_by_issuer ? "conformity.by-issuer" : "conformity.from-paper"))}
-        </Subline>
-      </div>
+    <BadgeLine badge={one.badge} id="certificate">
       {isEditing && <CertificateDialog goods={[goods]} edited={one} close={() => setEditing(false)} />}
       {open && one.key && one.about === goods.subject && (
         <QuietButton size="compact-xs" onClick={() => setEditing(true)} data-testid="certificate-edit">
           {t("conformity.edit")}
         </QuietButton>
       )}
-    </li>
+    </BadgeLine>
   );
 }
 
@@ -151,7 +144,9 @@ export function ConformitySection({ subject }: { subject: string }) {
   const goods = data?.goods[0];
   if (!goods) return null;
   const isCovered = goods.markets.some((market) => market.requirements.length > 0);
-  if (!isCovered && goods.certificates.length === 0 && !(isProduct && open)) return null;
+  // Inspections have a section of their own.
+  const certificates = goods.certificates.filter(({ badge }) => badge?.kind !== "inspection");
+  if (!isCovered && certificates.length === 0 && !(isProduct && open)) return null;
   const add = open && !subject.startsWith("item:") && (
     <SecondaryButton
       onClick={() => open(<CertificateDialog goods={[goods]} close={() => open(null)} />)}
@@ -174,12 +169,10 @@ export function ConformitySection({ subject }: { subject: string }) {
           </ul>
         </div>
       ))}
-      <ul className="sr-plain sr-entries">
-        {goods.certificates
-          .filter((one) => isProduct || one.about === goods.subject)
-          .map((one, n) => (
-            <CertificateRow key={n} {...{ goods, one, open }} />
-          ))}
+      <ul className="sr-plain sr-certificates">
+        {certificates.map((one, n) => (
+          <CertificateRow key={n} {...{ goods, one, open }} />
+        ))}
       </ul>
       {!isCovered && <Hint>{t(goods.hs ? "conformity.no-rule" : "conformity.no-hs")}</Hint>}
       {isCovered && isProduct && <Hint>{t("conformity.basis", { day: f.date(data.edition) })}</Hint>}

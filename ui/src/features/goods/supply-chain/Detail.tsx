@@ -1,18 +1,14 @@
 // The detail view of a product, lot or serialised item: its data, inspections, trace and history.
 
-import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../../api/generated";
+import type { Detail, LotView, ProductView, Row, SerialView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import {
   DetailPage,
   DetailTop,
   Facts,
   Hint,
-  Link,
   PageHead,
-  Paragraph,
-  PlainList,
   SecondaryButton,
-  Section,
   StateRow,
   Warning,
 } from "../../../components/Blocks";
@@ -22,8 +18,8 @@ import { useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
 import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
 import { PartyLink, SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { navigate, recordUrl } from "../../../shared/route";
-import { RowStates, StateChip } from "../../../shared/State";
+import { navigate } from "../../../shared/route";
+import { RowStates } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TariffCode } from "../../../shared/Tariff";
@@ -42,37 +38,6 @@ import { GoodsActions } from "./GoodsActions";
 import { OtherDeliveries } from "./OtherDeliveries";
 import { OurArticle } from "./OurArticle";
 import { StockSection } from "./Stock";
-
-function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
-  const { t, f } = useLocale();
-  const { party } = useSession();
-  if (!inspections.length) return null;
-  return (
-    <Section title={t("goods.inspections")}>
-      <PlainList>
-        {inspections.map((one) => (
-          <li key={one.record} className="sr-inspection">
-            <StateChip state={one.outcome} />
-            <div>
-              <Link href={recordUrl(one.record)}>
-                {one.certificate
-                  ? `${one.certificate.standard} ${one.certificate.number}`
-                  : t("kinds.supply-chain.inspected")}
-              </Link>
-              <div className="sr-soft">
-                {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={names} />}{" "}
-                {one.certificate?.issuer}
-                {one.certificate && ` · ${t("goods.valid-until", { day: f.day(one.certificate.valid_until) })}`}
-              </div>
-              {one.note && <Paragraph>{one.note}</Paragraph>}
-              {one.author === party && <CorrectButton record={one.record} />}
-            </div>
-          </li>
-        ))}
-      </PlainList>
-    </Section>
-  );
-}
 
 function ProductFacts({ view, names }: { view: ProductView; names: SubjectNames }) {
   const { t, f } = useLocale();
@@ -230,7 +195,6 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <PassportSection subject={row.subject} owner={view.owner} />
       {view.type !== "item" && <SightingsSection subject={row.subject} />}
       <ConformitySections detail={detail} />
-      <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
       {view.type !== "product" && <GoodsEvents subject={row.subject} />}
       <TimelineSection detail={detail} />

@@ -25,7 +25,7 @@ export function AttestedGoodsSummary({ summary }: { summary: AttestedSummary }) 
           key={one.subject}
           title={`${f.local(one.facts?.name)} · ${t(`types.${one.subject.split(":")[0]}`)} ${one.number}`}
         >
-          <DisclosedFacts goods={one} />
+          <DisclosedFacts goods={one} signers={summary.signers ?? {}} />
         </Section>
       ))}
       {goods_count > goods.length && <Hint>{t("disclosed.more", { n: goods_count - goods.length })}</Hint>}

@@ -89,7 +89,10 @@ export function PartyDetail({ detail }: DetailProps) {
           items={[
             [t("fields.country"), profile.country && `${f.country(profile.country)} (${profile.country})`],
             [t("fields.address"), profile.address],
-            [t("fields.roles"), f.list(profile.roles.map((role) => t(`values.roles.${role}`)))],
+            [
+              t(view.type === "party" ? "badges.own-roles" : "fields.roles"),
+              f.list(profile.roles.map((role) => t(`values.roles.${role}`))),
+            ],
             ...profile.identifiers.map((id): [string, string] => [t(`values.scheme.${id.scheme}`), id.value]),
             [t("fields.visibility"), profile.visibility && t(`values.visibility.${profile.visibility}`)],
             [t("fields.key"), !listed && view.party && <Mono>{view.party}</Mono>],

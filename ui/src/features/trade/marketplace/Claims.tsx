@@ -1,22 +1,15 @@
-// Lists a seller's claims about a listing, each with its current status and the evidence for or against it.
+// Lists a seller's claims about a listing. Its wording stands apart from what others have signed, and is never green.
 
-import {
-  type Icon,
-  IconAlertTriangle,
-  IconCircleDashed,
-  IconCircleX,
-  IconClock,
-  IconRosetteDiscountCheck,
-} from "@tabler/icons-react";
-import type { ReactNode } from "react";
-import type { Claim, ClaimStatus, ClaimView } from "../../../api/generated";
-import { PlainList, Section, Soft } from "../../../components/Blocks";
+import { type Icon, IconAlertTriangle, IconCircleDashed, IconCircleX, IconClock } from "@tabler/icons-react";
+import type { Badge, Claim, ClaimStatus, ClaimView, ListingView } from "../../../api/generated";
+import { Hint, PlainList, Section, Soft, Subline } from "../../../components/Blocks";
 import { Chip, type Tone } from "../../../components/Chip";
+import { BadgeList, useBadges } from "../../../shared/Badges";
+import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { SubjectLink, SubjectLinks, type SubjectNames } from "../../../shared/RecordBody";
 
-const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
-  backed: ["confirmed", IconRosetteDiscountCheck],
+const CLAIM_STYLES: Record<Exclude<ClaimStatus, "backed">, [Tone, Icon]> = {
   "own-word": ["unverified", IconCircleDashed],
   unbacked: ["unverified", IconCircleDashed],
   "not-covered": ["late", IconAlertTriangle],
@@ -26,67 +19,76 @@ const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
   contradicted: ["refused", IconAlertTriangle],
 };
 
-function ClaimEvidence({ claim, view, names }: { claim: Claim; view: ClaimView; names: SubjectNames }) {
-  const { t, f } = useLocale();
-  const parts: Array<[string, ReactNode]> = [
-    ["market.claim-by", view.by.length > 0 && <SubjectLinks ids={view.by} names={names} />],
-    ["market.claim-against", view.against.length > 0 && <SubjectLinks ids={view.against} names={names} />],
-    ["market.claim-evidence", claim.evidence && <SubjectLink id={claim.evidence} names={names} />],
-    // A revoked certificate's expiry date no longer applies.
-    [
-      "market.claim-until",
-      view.until && view.standing !== "revoked" && <time dateTime={view.until}>{f.date(view.until)}</time>,
-    ],
-    [
-      "market.claim-lots",
-      view.lots.length > 0 && claim.evidence !== view.lots[0] && <SubjectLinks ids={view.lots} names={names} />,
-    ],
-  ];
-  const shown = parts.filter(([, value]) => value);
-  if (!shown.length) return null;
+/** What is wrong with a claim's evidence. Nothing confirms its wording. */
+function Shortcoming({ status }: { status: ClaimStatus }) {
+  const { t } = useLocale();
+  if (status === "backed") return null;
+  const [tone, icon] = CLAIM_STYLES[status];
   return (
-    <div className="sr-soft sr-assessment-note">
-      {shown.map(([key, value]) => (
-        <span key={key}>
-          {t(key)} {value}
-        </span>
-      ))}
+    <Chip tone={tone} icon={icon}>
+      {t(`market.claim.${status}`)}
+    </Chip>
+  );
+}
+
+interface EvidenceProps {
+  claim: Claim;
+  view: ClaimView;
+  badges: Badge[];
+  /** The listing's country of origin. */
+  origin: string;
+  names: SubjectNames;
+}
+
+function ClaimEvidence({ claim, view, badges, origin, names }: EvidenceProps) {
+  const { t, f } = useLocale();
+  if (!claim.evidence) return null;
+  if (badges.length > 0) return <BadgeList badges={badges} />;
+  const statesOrigin = claim.about === "origin" && !view.standard && view.by.length > 0;
+  return (
+    <div>
+      <Subline>
+        {t("market.claim-evidence")} <SubjectLink id={claim.evidence} names={names} />
+      </Subline>
+      {statesOrigin && (
+        <Subline>
+          {t("market.claim-origin", { country: f.country(origin) })} <SubjectLinks ids={view.by} names={names} />
+        </Subline>
+      )}
+      {view.against.length > 0 && (
+        <Subline>
+          {t("market.claim-against")} <SubjectLinks ids={view.against} names={names} />
+        </Subline>
+      )}
     </div>
   );
 }
 
-export function ClaimList({
-  claims,
-  assessments,
-  names,
-}: {
-  claims: Claim[];
-  assessments: ClaimView[];
-  names: SubjectNames;
-}) {
+export function ClaimList({ listing, names }: { listing: ListingView; names: SubjectNames }) {
   const { t, f } = useLocale();
+  const { data, error } = useBadges(listing.subject);
+  const { claims, origin } = listing.page;
   if (!claims.length) return null;
   return (
     <Section title={t("fields.claims")} id="claims">
+      <ErrorBanner error={error} />
       <PlainList>
         {claims.map((claim, n) => {
-          const view = assessments[n];
+          const view = listing.claims[n];
           if (!view) return null;
-          const [tone, icon] = CLAIM_STYLES[view.standing];
           return (
             <li key={n} className="sr-assessment" data-testid={`claim-${view.standing}`}>
-              <Chip tone={tone} icon={icon}>
-                {t(`market.claim.${view.standing}`)}
-              </Chip>
-              <div>
-                <Soft>{t(`values.about.${claim.about}`) + t("market.colon")}</Soft>{" "}
-                <strong>{f.local(claim.text)}</strong>
-                <ClaimEvidence claim={claim} view={view} names={names} />
+              <div className="sr-line">
+                <Soft>{t("market.claim-wording", { topic: t(`values.about.${claim.about}`) })}</Soft>
+                <q>{f.local(claim.text)}</q>
+                <Shortcoming status={view.standing} />
               </div>
+              <ClaimEvidence {...{ claim, view, origin, names }} badges={data?.claims[n] ?? []} />
             </li>
           );
         })}
       </PlainList>
+      {data?.claims.some((cited) => cited.length > 0) && <Hint>{t("market.claims-how")}</Hint>}
     </Section>
   );
 }

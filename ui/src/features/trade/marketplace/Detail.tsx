@@ -1,10 +1,9 @@
 // Detail views of the marketplace: a listing, a tender, a certificate or a review.
 
-import { IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
-import type { CertificateView, ReviewView, Validity } from "../../../api/generated";
-import { Banner, DetailPage, DetailTop, Facts, PageHead, StateRow } from "../../../components/Blocks";
-import { Chip, type Tone } from "../../../components/Chip";
+import type { CertificateView, ReviewView } from "../../../api/generated";
+import { Banner, DetailPage, DetailTop, Facts, PageHead } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
+import { Badges } from "../../../shared/Badges";
 import { useLocale } from "../../../shared/format";
 import { SubjectLink } from "../../../shared/RecordBody";
 import type { DetailProps } from "../../../shared/SubjectLoader";
@@ -14,31 +13,18 @@ import { TenderDetail } from "../buyers/Tender";
 import { CompareDocument } from "./CertificateDocument";
 import { ListingDetail } from "./Listing";
 
-const VALIDITY_STYLES: Record<Validity, [Tone, typeof IconClock]> = {
-  early: ["signed", IconClock],
-  valid: ["confirmed", IconCircleCheck],
-  expired: ["late", IconClock],
-  revoked: ["refused", IconCircleX],
-};
-
 function CertificateDetail({ detail, view }: DetailProps & { view: CertificateView }) {
   const { t, f } = useLocale();
   const { names } = detail;
-  const [tone, icon] = VALIDITY_STYLES[view.validity];
   return (
     <DetailPage subject={view.subject}>
       <PageHead title={view.standard} subtitle={`${t("types.certificate")} ${view.number}`} />
-      <StateRow>
-        <Chip tone={tone} icon={icon} id={`validity-${view.validity}`}>
-          {t(`market.validity.${view.validity}`)}
-        </Chip>
-      </StateRow>
       <Actions detail={detail} />
       <DetailTop>
         {view.revoked && <Banner tone="refused" title={t("market.revoked", { reason: view.revoked })} id="revoked" />}
+        <Badges subject={view.subject} />
         <Facts
           items={[
-            [t("fields.issuer"), <SubjectLink key="i" id={view.issuer} names={names} />],
             [t("fields.marketplace.certified.holder"), <SubjectLink key="h" id={view.holder} names={names} />],
             [
               t("fields.scope"),

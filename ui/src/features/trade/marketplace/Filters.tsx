@@ -1,4 +1,4 @@
-// Filters for the listings table: origin, tariff chapter, seller's country, backed claims and rating.
+// Filters for the listings table: origin, tariff chapter, seller's country, certified topic and rating.
 
 import { Button } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -67,7 +67,7 @@ export function ListingFilters({ filter, set }: { filter: OfferFilter; set(next:
   };
   const topics = CLAIM_TOPICS.map((about) => ({
     value: about,
-    label: t("market.backed", { what: t(`values.about.${about}`) }),
+    label: t("market.certified", { what: t(`values.about.${about}`) }),
   }));
   return (
     <fieldset className="sr-filters" aria-label={t("market.filters")}>
@@ -87,11 +87,11 @@ export function ListingFilters({ filter, set }: { filter: OfferFilter; set(next:
         set={(sellerCountry) => update({ seat: sellerCountry })}
       />
       <FilterSelect
-        id="backed"
-        label={t("market.backed-any")}
+        id="certified"
+        label={t("market.certified-any")}
         data={topics}
-        value={filter.backed}
-        set={(backed) => update({ backed: backed as ClaimAbout | undefined })}
+        value={filter.certified}
+        set={(certified) => update({ certified: certified as ClaimAbout | undefined })}
       />
       <FilterSelect
         id="stars"

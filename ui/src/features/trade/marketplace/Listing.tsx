@@ -136,14 +136,15 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
           </Warning>
         )}
       </DetailTop>
-      <ClaimList claims={page.claims} assessments={view.claims} names={names} />
+      <ClaimList listing={view} names={names} />
       <Section title={t("market.facts")}>
         <ListingFacts view={view} names={names} />
+        <Hint>{t("market.facts-stated")}</Hint>
       </Section>
-      <MissingInformation view={view} />
-      <GroupOrders listing={view} />
       <Opinions about={row.subject} />
       <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
+      <MissingInformation view={view} />
+      <GroupOrders listing={view} />
       <TimelineSection detail={detail} />
     </DetailPage>
   );

@@ -5,7 +5,7 @@ import { useSessionStorage } from "@mantine/hooks";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { OfferFilter } from "../../../api/generated";
-import { PageFrame, PageHead } from "../../../components/Blocks";
+import { Hint, PageFrame, PageHead } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton } from "../../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../../shared/List";
 import { useHasMarket } from "../../../shared/Opinions";
@@ -25,7 +25,7 @@ const STATUS_FILTERS: Record<Tab, readonly string[]> = {
   certificates: ["all", "expired", "revoked"],
 };
 const COLUMNS: Record<Tab, readonly ColumnName[]> = {
-  listings: ["name", "price", "owner", "status", "country", "number", "at", "code"],
+  listings: ["name", "price", "certified", "owner", "status", "country", "number", "at", "code"],
   tenders: ["name", "quantity", "status", "due", "owner", "number", "at"],
   certificates: ["name", "number", "status", "due", "other", "owner", "at"],
 };
@@ -65,6 +65,7 @@ function MarketList({ tab }: { tab: Tab }) {
     <div className="sr-market-tools">
       {tab === "listings" && <ListingFilters filter={offers} set={setOffers} />}
       <OwnOnlySwitch tab={tab} on={ownOnly} set={setOwnOnly} />
+      {tab === "listings" && offers.certified && <Hint>{t("market.certified-how")}</Hint>}
     </div>
   );
   return (

@@ -79,7 +79,7 @@ const subjectOf = (from: FormContext, type: string): string | undefined =>
 /** Builds a subject id such as `certificate:did:key:…:7`, percent-encoding the characters an id cannot contain. */
 const certificateSubject = (issuer: string, number: string): string => `certificate:${issuer}:${encodeNumber(number)}`;
 
-/** Prefills claims from the product's unrevoked certificates, so they are backed from the start. */
+/** Prefills claims from the product's unrevoked certificates, in the words of their standards. */
 function certifiedClaims(from: FormContext): FormValues[] {
   const entries = from.detail?.timeline ?? [];
   const entriesOfKind = (kind: string) => entries.filter((entry) => kindOf(entry.payload) === `marketplace.${kind}`);

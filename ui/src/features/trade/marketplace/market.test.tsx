@@ -3,6 +3,7 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type {
+  Badge,
   CertificateView,
   Detail,
   JsonValue,
@@ -89,6 +90,24 @@ const CERTIFICATE_VIEW: CertificateView = {
   // SHA-256 of the text "hello".
   document: "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824",
 };
+const BADGE: Badge = {
+  kind: "certificate",
+  certificate: CERTIFICATE,
+  record: null,
+  key: null,
+  standard: "EN 1388",
+  number: "C/1",
+  goods: [{ subject: PRODUCT, number: "MUG", name: { en: "Enamel mug" } }],
+  issuer: { party: LAB, name: { en: "Lab" }, roles: ["inspector"], standing: "vouched", vouched_by: [{ en: "Port" }] },
+  attributed_to: null,
+  valid_from: "2026-01-01",
+  valid_until: "2027-01-01",
+  inspected: null,
+  outcome: null,
+  note: null,
+  status: "valid",
+  trusted: true,
+};
 
 function marketDetail(view: View, more: Partial<Detail> = {}): Detail {
   const subject = "subject" in view ? view.subject : LISTING;
@@ -118,13 +137,41 @@ async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<Js
   return requestsOf(transport, "review")[0]?.payloads[0]?.body as JsonValue | undefined;
 }
 
+function renderClaim(badge: Badge) {
+  const view: View = { type: "listing", ...LISTING_VIEW, claims: [{ ...NO_BACKING, standing: "backed" }] };
+  renderApp(READY_SESSION, subjectUrl(LISTING), {
+    open: () => marketDetail(view),
+    badges: () => ({ badges: [], claims: [[badge]] }),
+    ...pictureOverrides,
+  });
+}
+
 describe("listing page", () => {
+  it("puts the green badge on what was signed, apart from the seller's wording", async () => {
+    renderClaim(BADGE);
+    const badge = await screen.findByTestId("badge");
+    expect(badge).toHaveTextContent(/EN 1388.*product MUG Enamel mug · until 1 Jan 2027.*Lab.*Inspector.*by Port/);
+    expect(badge).not.toHaveTextContent("No lead");
+    const claim = screen.getByTestId("claim-backed");
+    expect(claim).toHaveTextContent("Safety, in the seller’s words:No lead");
+    expect([...claim.querySelectorAll(".sr-tone-confirmed")]).toEqual([within(badge).getByTestId("badge-trusted")]);
+    expect(await axeViolations()).toEqual([]);
+  });
+
+  it.each([
+    ["not-vouched", "No operator of the network vouches"],
+    ["needs-rule-set", "once they approve rule set 4"],
+  ] as const)("says why an issuer that is %s gets no green", async (standing, reason) => {
+    renderClaim({ ...BADGE, trusted: false, issuer: { ...BADGE.issuer, standing, vouched_by: [] } });
+    expect(await screen.findByTestId("badge")).toHaveTextContent(reason);
+    expect(screen.getByTestId("claims").querySelector(".sr-tone-confirmed")).toBeNull();
+  });
+
   it("shows each claim's backing and missing legal information", async () => {
     renderApp(READY_SESSION, subjectUrl(LISTING), { open: () => listingDetail, ...pictureOverrides });
     const expired = within(await screen.findByTestId("claim-expired"));
     expect(expired.getByText("The certificate has expired")).toBeVisible();
     expect(expired.getByText("No lead")).toBeVisible();
-    expect(expired.getByText(/Valid until/)).toHaveTextContent("1 Oct 2026");
     expect(screen.getByTestId("claim-unbacked")).toHaveTextContent("No evidence");
     expect(screen.getByTestId("missing")).toHaveTextContent(/Responsible person in the EU.*2023\/988/);
     expect(screen.getByTestId("warnings")).toHaveTextContent("Gets hot.");
@@ -156,9 +203,9 @@ describe("listing search", () => {
       fireEvent.click(await screen.findByTestId(filter));
       fireEvent.click(await screen.findByText(option));
     };
-    await choose("filter-backed", /^Safety: backed by others$/);
+    await choose("filter-certified", /^Safety: by a vouched inspector$/);
     await choose("filter-stars", /4 of 5 stars or more$/);
-    await waitFor(() => expect(last()?.offers).toEqual({ backed: "safety", stars: 4 }));
+    await waitFor(() => expect(last()?.offers).toEqual({ certified: "safety", stars: 4 }));
     expect(last()).toMatchObject({ table: "listings", chip: "on-offer" });
     fireEvent.click(screen.getByTestId("filter-none"));
     fireEvent.click(screen.getByTestId("ours"));
@@ -235,6 +282,7 @@ describe("a certificate", () => {
   it("checks a file against its document hash", async () => {
     renderApp(READY_SESSION, subjectUrl(CERTIFICATE), {
       open: () => marketDetail({ type: "certificate", ...CERTIFICATE_VIEW }),
+      badges: () => ({ badges: [BADGE], claims: [] }),
     });
     const input = await screen.findByTestId("compare-file");
     const compare = (content: string) =>
@@ -243,7 +291,7 @@ describe("a certificate", () => {
     expect(await screen.findByText("hello.pdf is the document of this certificate.")).toBeVisible();
     compare("other");
     expect(await screen.findByText("other.pdf is not the document of this certificate.")).toBeVisible();
-    expect(screen.getByTestId("validity-valid")).toHaveTextContent("Valid");
+    expect(screen.getByTestId("badge-trusted")).toHaveTextContent("Certified");
     expect(await axeViolations()).toEqual([]);
   });
 });

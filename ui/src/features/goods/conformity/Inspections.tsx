@@ -1,0 +1,29 @@
+// The inspections of a product, lot or item, newest first.
+
+import { PlainList, Section } from "../../../components/Blocks";
+import { BadgeLine, useBadges } from "../../../shared/Badges";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { CorrectButton } from "../../../shared/correction/CorrectButton";
+import { useLocale } from "../../../shared/format";
+import { useSession } from "../../../shared/session";
+
+export function InspectionsSection({ subject }: { subject: string }) {
+  const { t } = useLocale();
+  const { party } = useSession();
+  const { data, error } = useBadges(subject);
+  const inspections = (data?.badges ?? []).filter(({ kind }) => kind === "inspection").reverse();
+  inspections.sort((one, other) => (other.inspected ?? "").localeCompare(one.inspected ?? ""));
+  if (!inspections.length && !error) return null;
+  return (
+    <Section title={t("goods.inspections")}>
+      <ErrorBanner error={error} />
+      <PlainList>
+        {inspections.map((badge, n) => (
+          <BadgeLine key={badge.record ?? n} badge={badge}>
+            {badge.record && badge.issuer.party === party && <CorrectButton record={badge.record} />}
+          </BadgeLine>
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
