@@ -47,7 +47,21 @@ pub(crate) fn note(input: impl FnOnce() -> Input) {
 
 /// Runs a calculation, and returns what it has read on this thread.
 pub fn record_inputs(calculate: impl FnOnce()) -> BTreeSet<Input> {
-    RECORDED.set(Some(BTreeSet::new()));
-    calculate();
-    RECORDED.take().unwrap_or_default()
+    with_inputs(calculate).1
+}
+
+/// Like [`record_inputs`], with the result. A calculation around this one has read the same.
+pub fn with_inputs<T>(calculate: impl FnOnce() -> T) -> (T, BTreeSet<Input>) {
+    let outer = RECORDED.replace(Some(BTreeSet::new()));
+    let result = calculate();
+    let inputs = RECORDED.replace(outer).unwrap_or_default();
+    note_inputs(&inputs);
+    (result, inputs)
+}
+
+/// Notes the reads behind a result that is used again.
+pub fn note_inputs(inputs: &BTreeSet<Input>) {
+    for input in inputs {
+        note(|| *input);
+    }
 }

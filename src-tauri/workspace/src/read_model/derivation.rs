@@ -1,6 +1,6 @@
 //! Collects what the business systems derive from one subject.
 
-use super::Role;
+use super::{Role, SharedReads};
 use crate::hooks::home_entries::home_entry;
 use crate::hooks::system::HomeColumn;
 use crate::open_ledger::Workspace;
@@ -17,6 +17,7 @@ use node::model::{DerivedRows, DocumentRow, MoneyEntry, Relation, SalesEntry, St
 use node::{DOCUMENT_TYPES, Participation};
 use std::any::Any;
 use std::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
 use systems::view::Row;
 
 /// How long after a storage error a subject is read again.
@@ -33,6 +34,8 @@ pub struct Derivation<'a> {
     pub subject: &'a Subject,
     /// As we see it. The `place` of shipped goods is not tracked.
     pub row: &'a Row,
+    /// What it shares with the subjects that are derived together with it.
+    pub batch: Rc<SharedReads>,
     participation: Participation,
     now: Time,
     found: OnceCell<Result<Option<PendingSubject>>>,
@@ -48,9 +51,11 @@ pub(super) fn derive(
     subject: &Subject,
     row: &Row,
     participation: Participation,
+    batch: &Rc<SharedReads>,
 ) -> Result<DerivedRows> {
     let workspace = pending.workspace;
-    let derivation = Derivation::new(pending, subject, row, participation);
+    let mut derivation = Derivation::new(pending, subject, row, participation);
+    derivation.batch = Rc::clone(batch);
     let mut result = Ok(());
     let mut inputs = node::record_inputs(|| {
         match derivation.or_mark(twins::is_hidden(workspace, subject)) {
@@ -83,6 +88,7 @@ impl<'a> Derivation<'a> {
             pending,
             subject,
             row,
+            batch: Rc::default(),
             participation,
             now: pending.workspace.clock.now(),
             found: OnceCell::new(),

@@ -7,10 +7,12 @@
 mod derivation;
 mod refresh;
 pub mod roles;
+mod shared_reads;
 pub mod tasks;
 
 pub use derivation::Derivation;
 pub use refresh::{current, current_or_backlog, is_far_behind, remove_erased, without_collecting};
+pub use shared_reads::SharedReads;
 
 use crate::open_ledger::Workspace;
 use base::error::Result;

@@ -1,6 +1,6 @@
 //! Derives the stale subjects, on the thread that needs them or in the background.
 
-use super::{derivation, derived_types};
+use super::{SharedReads, derivation, derived_types};
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::pending::PendingView;
@@ -13,6 +13,7 @@ use node::{NodeError, Participation, Tables};
 use parking_lot::Mutex;
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::TryRecvError;
@@ -111,14 +112,15 @@ impl Collected {
             node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
         let _pinned = self.outbox.pin();
         let (pending, mut derived) = (PendingView::new(workspace), Vec::new());
+        let reads = Rc::new(SharedReads::default());
         for stale in batch {
             let row = self
                 .pending_rows
                 .iter()
                 .chain([&confirmed])
                 .find_map(|rows| rows.get(&stale.subject));
-            let rows =
-                row.map(|(row, participation)| derivation::derive(&pending, &stale.subject, row, *participation));
+            let rows = row
+                .map(|(row, participation)| derivation::derive(&pending, &stale.subject, row, *participation, &reads));
             derived.push((stale, rows.transpose()?));
         }
         // The sample may have switched to another firm.
