@@ -12,6 +12,7 @@ use workspace::hooks::system::BusinessSystem;
 pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parties::Parties,
     &supply_chain::SupplyChain,
+    &goods::concerns::GoodsConcerns,
     &trade::purchases::GoodsReceipts,
     &supply_chain::corrections::GoodsCorrections,
     &supply_chain::late_entries::LateEntries,

@@ -54,6 +54,7 @@ route!(
     workspace::reference_calls,
     workspace::signing::calls,
     goods::badges::calls,
+    goods::concerns::calls,
     goods::conformity::calls,
     goods::events::calls,
     goods::labels::calls,

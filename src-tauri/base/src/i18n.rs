@@ -106,6 +106,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "finance/credit",
     "finance/credit-proof",
     "finance/lending",
+    "goods/concerns",
     "goods/conformity",
     "goods/labels",
     "goods/passport",

@@ -9,6 +9,7 @@
 extern crate no_bindings as ts_rs;
 
 pub mod badges;
+pub mod concerns;
 pub mod conformity;
 pub mod events;
 mod history;

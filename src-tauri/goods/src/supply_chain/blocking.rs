@@ -7,7 +7,7 @@ use super::recall_types::RecallStatus;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
@@ -140,6 +140,24 @@ fn under_notice(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
         named.extend(in_force(system.recalled_by_suppliers(workspace)?, at));
     }
     Ok(named)
+}
+
+/// The goods that suppliers' notices and our cases recall without a record on the ledger, each with the time.
+pub(crate) fn recalled_off_ledger(workspace: &Workspace) -> Result<BTreeMap<Subject, Time>> {
+    let mut recalled = BTreeMap::new();
+    for system in workspace.systems {
+        recalled.extend(system.recalled_by_suppliers(workspace)?);
+    }
+    let mut cases = recall_cases::all(workspace)?;
+    cases.retain(|case| case.status() != RecallStatus::Withdrawn);
+    for case in cases {
+        let subjects = case.details.scope.subjects.iter();
+        let named: BTreeSet<Subject> = subjects.filter_map(|one| one.parse().ok()).collect();
+        let mut unmarked = &same_lots(workspace, &named)? - &named;
+        unmarked.extend(named.into_iter().filter(|one| one.owner() != Some(workspace.party())));
+        recalled.extend(unmarked.into_iter().map(|one| (one, case.since)));
+    }
+    Ok(recalled)
 }
 
 /// The further deliveries of the lots that our recalls name. The ledger may not mark them.

@@ -9,7 +9,7 @@ use crate::read_model::Derivation;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
 use crate::signing::correction::{Correction, Step};
-use crate::signing::types::SigningEffect;
+use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::convert::parse_party;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject, Time};
@@ -114,6 +114,11 @@ pub trait BusinessSystem: Sync {
         Ok(Vec::new())
     }
 
+    /// The text and time of a receipt by which an authority outside the ledger holds the goods of a filing.
+    fn hold_by_receipt(&self, workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
+        Ok(None)
+    }
+
     /// The problem, if a payload binds its author to a private amount that cannot be read here.
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
         Ok(None)
@@ -132,6 +137,11 @@ pub trait BusinessSystem: Sync {
     /// Warnings that a review shows before the effects of any system.
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         Ok(Vec::new())
+    }
+
+    /// Warnings about all records of a review. Queries see the state after a correction, and before any other review.
+    fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
+        Vec::new()
     }
 
     /// Takes back what rests on `original`, newest first, or fails with what stands in the way.

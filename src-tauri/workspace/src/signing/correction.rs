@@ -255,6 +255,7 @@ impl Correction {
             let effects = system.explain_correction(workspace, &self)?;
             self.effects.extend(effects);
         }
+        self.batch.add_warnings(workspace);
         drop(self.plan);
         if self.batch.records.is_empty() {
             return Err(ErrorCode::SharedVoidAgain.into());

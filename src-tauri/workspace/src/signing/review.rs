@@ -115,6 +115,16 @@ impl Batch {
         Ok(problems)
     }
 
+    /// Adds the warnings about the whole to the effects of the last record.
+    pub(super) fn add_warnings(&mut self, workspace: &Workspace) {
+        for system in workspace.systems {
+            let warnings = system.review_warnings(workspace, &self.shown);
+            if let Some(last) = self.shown.last_mut() {
+                last.consequences.extend(warnings);
+            }
+        }
+    }
+
     pub(super) fn append(&mut self, next: Self) {
         if let Some((at, attachments)) = next.attachments {
             self.attachments = Some((self.drafts.len() + at, attachments));
@@ -211,6 +221,7 @@ fn prepare(
     if late_entry::can_ask() {
         inspect(workspace, payloads, &batch, problems.is_empty())?;
     }
+    batch.add_warnings(workspace);
     open(workspace, batch, kit, problems)
 }
 

@@ -102,7 +102,7 @@ pub(crate) fn assess(
 }
 
 /// Like [`assess`], under rules that are loaded already.
-pub(super) fn assess_under(
+pub(crate) fn assess_under(
     workspace: &Workspace,
     (rules, choices): &(ConformityRules, Choices),
     subjects: &[Subject],

@@ -1,0 +1,18 @@
+//! The calls of `concerns`.
+
+use super::types::Concerns;
+use base::convert::parse_subject;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// What stands against goods: found, clear, or unknown to us.
+    fn concerns(
+        workspace: &Workspace,
+        /// A product, lot, item, listing, order, shipment, filing, invoice or request for finance.
+        subject: String,
+    ) -> Result<Concerns> {
+        super::of(workspace, &parse_subject(&subject)?)
+    }
+);

@@ -1,0 +1,119 @@
+//! Checks the goods of a scope, reading each product and lot once.
+
+use super::certificates::{self, Use};
+use super::findings::Findings;
+use super::quality::GoodsFacts;
+use super::scope::Scope;
+use super::types::{ConcernKind, Concerns};
+use crate::conformity::query::rules;
+use crate::supply_chain::blocking;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, SharedReads};
+use workspace::reads::if_here;
+
+/// Finds the concerns of many subjects. It remembers what it has read, so it must not outlive a call.
+pub struct Finder<'a> {
+    pending: PendingView<'a>,
+    derivation: Option<&'a Derivation<'a>>,
+    reads: Rc<SharedReads>,
+}
+
+impl<'a> Finder<'a> {
+    pub fn new(workspace: &'a Workspace) -> Self {
+        Self {
+            pending: PendingView::new(workspace),
+            derivation: None,
+            reads: Rc::default(),
+        }
+    }
+
+    /// One for the read model. It leaves out recalls that are not on the ledger, since finding their lots queries that.
+    pub fn deriving(derivation: &'a Derivation<'a>) -> Self {
+        Self {
+            pending: derivation.pending.clone(),
+            derivation: Some(derivation),
+            reads: Rc::clone(&derivation.batch),
+        }
+    }
+
+    /// What stands against the goods of a subject; nothing applies to a type that has no goods.
+    pub fn of(&mut self, subject: &Subject) -> Result<Concerns> {
+        let mut scope = self.scope();
+        scope.add(subject, None)?;
+        self.check(scope)
+    }
+
+    pub(super) fn scope(&self) -> Scope<'a> {
+        Scope::new(self.pending.clone(), self.derivation)
+    }
+
+    pub(super) fn check(&self, scope: Scope<'_>) -> Result<Concerns> {
+        let mut findings = scope.findings;
+        let mut lot_products: BTreeSet<Subject> = BTreeSet::new();
+        for (goods, usage) in &scope.lots {
+            let mut assessed = goods.clone();
+            let mut next = Some(goods.clone());
+            // An item, its lot, and their product.
+            while let Some(subject) = next {
+                next = self.check_goods(&subject, usage, &mut findings)?;
+                if subject.type_name() == "product" {
+                    lot_products.insert(subject);
+                } else {
+                    assessed = subject;
+                }
+            }
+            self.check_certificates(&assessed, usage, &mut findings)?;
+        }
+        // A reseller orders and declares its own article, and ships its supplier's lots.
+        let named: BTreeSet<&Subject> = scope.products.iter().map(|(product, _)| product).collect();
+        let has_other_lots = lot_products.iter().any(|product| !named.contains(product));
+        // A certificate may name only lots, so those answer for their product.
+        for (product, usage) in &scope.products {
+            if !lot_products.contains(product) {
+                self.check_goods(product, usage, &mut findings)?;
+                let mut usage = usage.clone();
+                usage.country.take_if(|_| has_other_lots);
+                self.check_certificates(product, &usage, &mut findings)?;
+            }
+        }
+        if let Some(derivation) = self.derivation {
+            for day in &findings.last_days {
+                derivation.is_day_past(*day);
+            }
+        }
+        Ok(findings.into_concerns())
+    }
+
+    /// Adds what is recorded of the goods themselves, and returns the lot or product that they belong to.
+    fn check_goods(&self, goods: &Subject, usage: &Use, findings: &mut Findings) -> Result<Option<Subject>> {
+        let pending = &self.pending;
+        let facts = self.reads.get(goods.as_str(), || GoodsFacts::read(pending, goods))?;
+        findings.merge(&facts.findings);
+        facts.check_expiry(pending, goods, usage.day, findings)?;
+        if self.derivation.is_none() {
+            let read = || if_here(blocking::recalled_off_ledger(pending.workspace));
+            let recalled = self.reads.get("recalled off the ledger", read)?;
+            if let Some(recalled) = &*recalled {
+                facts.origins.check_notices(pending, goods, recalled, findings)?;
+            } else {
+                findings.unknown.insert(ConcernKind::Recall);
+            }
+        }
+        Ok(facts.parent.clone())
+    }
+
+    fn check_certificates(&self, goods: &Subject, usage: &Use, findings: &mut Findings) -> Result<()> {
+        let pending = &self.pending;
+        let assessed = self.reads.get(&format!("{goods} {usage:?}"), || {
+            let rules = self.reads.get("rules", || if_here(rules::load(pending.workspace)))?;
+            certificates::check(pending, Option::as_ref(&*rules), goods, usage)
+        })?;
+        findings.merge(&assessed);
+        Ok(())
+    }
+}

@@ -1,0 +1,92 @@
+//! Finds what stops a shipment: the decisions of customs, and reported holds.
+
+use super::findings::{Findings, concern};
+use super::types::{Concern, ConcernKind};
+use base::error::Result;
+use ledger::{Record, Subject};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::customs::records::Decision;
+use systems::logistics::records::ExceptionCode;
+use systems::logistics::state::ShipmentState;
+use systems::shared::goods::LocalText;
+use workspace::query::pending::PendingView;
+use workspace::records::private::find_record;
+
+const KINDS: [ConcernKind; 3] = [ConcernKind::Seizure, ConcernKind::Refusal, ConcernKind::Hold];
+
+pub(super) fn check_shipment(
+    pending: &PendingView<'_>,
+    shipment: &ShipmentState,
+    findings: &mut Findings,
+) -> Result<()> {
+    findings.checked.extend(KINDS);
+    let exceptions = shipment.exceptions.iter().map(|open| &open.record);
+    for id in shipment.held.iter().flatten().chain(exceptions) {
+        match find_record(pending.workspace, id)? {
+            Some(record) => add_record(pending, &record, findings)?,
+            None => findings.unknown.extend(KINDS),
+        }
+    }
+    for (filing, _) in shipment.filings() {
+        for system in pending.workspace.systems {
+            if let Some((text, since)) = system.hold_by_receipt(pending.workspace, filing)? {
+                findings.add(Concern {
+                    what: LocalText::in_all_languages(&text),
+                    since: Some(since.to_string()),
+                    ..concern(pending, ConcernKind::Hold, filing, None)?
+                });
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Decisions propagate to orders and filings, so their readers learn of a hold without the shipment.
+pub(super) fn check_history(pending: &PendingView<'_>, subject: &Subject, findings: &mut Findings) -> Result<()> {
+    let mut in_force: BTreeMap<Subject, Record> = BTreeMap::new();
+    for decoded in pending.history(subject)? {
+        match &decoded.payload {
+            Payload::CustomsDecided(decided) => {
+                in_force.insert(decided.filing.clone(), decoded.stored.record.clone());
+            }
+            Payload::FilingWithdrawn(withdrawn) => {
+                in_force.remove(&withdrawn.filing);
+            }
+            Payload::AppealAnswered(answer) if answer.upheld => {
+                in_force.retain(|_, record| record.id() != answer.decision);
+            }
+            _ => {}
+        }
+    }
+    for record in in_force.values() {
+        add_record(pending, record, findings)?;
+    }
+    Ok(())
+}
+
+fn add_record(pending: &PendingView<'_>, record: &Record, findings: &mut Findings) -> Result<()> {
+    let author = Some(*record.party());
+    match &Payload::parse(record.kind(), record.body_json())? {
+        Payload::CustomsDecided(decided) => {
+            let kind = match decided.decision {
+                Decision::Inspect | Decision::Hold => ConcernKind::Hold,
+                Decision::Detain => ConcernKind::Seizure,
+                Decision::Refuse => ConcernKind::Refusal,
+                Decision::Release => return Ok(()),
+            };
+            findings.add(Concern {
+                what: decided.reason.clone(),
+                since: Some(decided.at.time.to_string()),
+                ..concern(pending, kind, &decided.filing, author)?
+            });
+        }
+        Payload::ExceptionRaised(raised) if raised.code == ExceptionCode::Held => findings.add(Concern {
+            what: LocalText::in_all_languages(&raised.note),
+            since: Some(raised.at.time.to_string()),
+            ..concern(pending, ConcernKind::Hold, &raised.shipment, author)?
+        }),
+        _ => {}
+    }
+    Ok(())
+}

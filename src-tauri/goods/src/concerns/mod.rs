@@ -1,0 +1,45 @@
+//! Answers what stands against goods, for pages, reviews and Home.
+
+pub mod calls;
+mod certificates;
+mod finder;
+mod findings;
+mod holds;
+mod home;
+mod quality;
+mod recalls;
+pub mod review;
+mod scope;
+pub mod types;
+
+pub use finder::Finder;
+
+use base::error::Result;
+use ledger::Subject;
+use types::Concerns;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::Derivation;
+use workspace::signing::types::{ReviewRecord, SigningEffect};
+
+/// What stands against the goods of one subject. For many, or in a derivation, use a [`Finder`].
+pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
+    Finder::new(workspace).of(subject)
+}
+
+/// Shows concerns in reviews and on Home.
+pub struct GoodsConcerns;
+
+impl BusinessSystem for GoodsConcerns {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["shipment", "order", "invoice"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        home::derive(derivation)
+    }
+
+    fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
+        review::of_records(workspace, records)
+    }
+}

@@ -1,0 +1,184 @@
+//! Reads what stands against a product, lot or item wherever it goes.
+
+use super::findings::{Findings, concern};
+use super::recalls::{Origins, status_of};
+use super::scope::current_state;
+use super::types::Concern;
+use super::types::ConcernKind::{self, Counterfeit, Expiry, FailedInspection, MaterialRecall, Recall};
+use crate::supply_chain::expiry;
+use crate::{history, serials};
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::{Party, Subject, Time};
+use std::collections::BTreeMap;
+use systems::projection::AttestedInspection;
+use systems::shared::corrections::Corrections;
+use systems::shared::goods::{LocalText, Outcome};
+use systems::{KindId, Payload};
+use workspace::query::pending::PendingView;
+
+/// Serial numbers that a counterfeit warning names; the lot's page has all.
+const MAX_NAMED_SERIALS: usize = 5;
+
+pub(super) struct GoodsFacts {
+    pub(super) findings: Findings,
+    pub(super) origins: Origins,
+    /// The lot of an item, or else the product.
+    pub(super) parent: Option<Subject>,
+    expires: Option<NaiveDate>,
+}
+
+struct Inspection {
+    author: Option<Party>,
+    at: Time,
+    outcome: Outcome,
+    note: Option<String>,
+}
+
+impl GoodsFacts {
+    pub(super) fn read(pending: &PendingView<'_>, goods: &Subject) -> Result<Self> {
+        let kinds: &[ConcernKind] = if goods.type_name() == "product" {
+            &[Recall, FailedInspection]
+        } else {
+            &[Recall, MaterialRecall, Counterfeit, FailedInspection, Expiry]
+        };
+        let mut findings = Findings::default();
+        findings.checked.extend(kinds);
+        let origins = Origins::check(pending, goods, &mut findings)?;
+        let mut parent = None;
+        let mut inspections = Vec::new();
+        let mut is_current = false;
+        if let Some(disclosure) = pending.workspace.node.disclosed_goods(goods)? {
+            if let Some(facts) = disclosure.facts {
+                is_current = disclosure.current;
+                inspections.extend(facts.inspections.iter().rev().map(attested_inspection));
+                parent = parent_among(goods, facts.lot.into_iter().chain(facts.product).collect());
+            }
+        } else if let Some(state) = current_state(pending, goods)? {
+            is_current = true;
+            if status_of(&state).is_some_and(|status| status.inspections.failed > 0) {
+                inspections = recorded_inspections(pending, goods)?;
+            }
+            parent = parent_among(goods, state.links());
+        }
+        if !is_current {
+            findings.unknown.extend(kinds);
+        }
+        check_inspections(pending, goods, inspections, &mut findings)?;
+        if goods.type_name() == "lot" {
+            check_serials(pending, goods, &mut findings)?;
+        }
+        let expires = expiry::of(pending, goods)?;
+        findings.last_days.extend(expires);
+        Ok(Self {
+            findings,
+            origins,
+            parent,
+            expires,
+        })
+    }
+
+    pub(super) fn check_expiry(
+        &self,
+        pending: &PendingView<'_>,
+        goods: &Subject,
+        day: NaiveDate,
+        findings: &mut Findings,
+    ) -> Result<()> {
+        if let Some(last_day) = self.expires.filter(|last_day| *last_day < day)
+            && !findings.has(Expiry, goods)
+        {
+            findings.add(Concern {
+                since: Some(last_day.to_string()),
+                ..concern(pending, Expiry, goods, None)?
+            });
+        }
+        Ok(())
+    }
+}
+
+fn parent_among(goods: &Subject, links: Vec<Subject>) -> Option<Subject> {
+    let first = |type_name: &str| links.iter().find(|link| link.type_name() == type_name).cloned();
+    match goods.type_name() {
+        "item" => first("lot").or_else(|| first("product")),
+        "lot" => first("product"),
+        _ => None,
+    }
+}
+
+fn attested_inspection(inspection: &AttestedInspection) -> Inspection {
+    Inspection {
+        author: inspection.author,
+        at: inspection.at.time,
+        outcome: inspection.outcome,
+        note: None,
+    }
+}
+
+/// After voids and corrections, in the order of their entry.
+fn recorded_inspections(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<Inspection>> {
+    let records = history::standing(pending, goods, &[KindId::GoodsCorrected, KindId::Inspected])?;
+    let corrections = Corrections::among(records.iter().map(|decoded| &decoded.payload));
+    let mut inspections = Vec::new();
+    for decoded in &records {
+        let record = &decoded.stored.record;
+        if let Some(Payload::Inspected(body)) = corrections.apply(&record.id(), &decoded.payload).as_deref()
+            && body.about == *goods
+        {
+            inspections.push(Inspection {
+                author: Some(*record.party()),
+                at: body.at.time,
+                outcome: body.outcome,
+                note: body.note.clone(),
+            });
+        }
+    }
+    Ok(inspections)
+}
+
+/// Each firm's latest result counts, so that a seller cannot overrule a laboratory.
+fn check_inspections(
+    pending: &PendingView<'_>,
+    goods: &Subject,
+    mut inspections: Vec<Inspection>,
+    findings: &mut Findings,
+) -> Result<()> {
+    inspections.sort_by_key(|inspection| inspection.at);
+    let mut latest = BTreeMap::new();
+    for inspection in inspections {
+        latest.insert(inspection.author, inspection);
+    }
+    for failed in latest.values().filter(|one| one.outcome == Outcome::Failed) {
+        findings.add(Concern {
+            what: failed
+                .note
+                .as_deref()
+                .map(LocalText::in_all_languages)
+                .unwrap_or_default(),
+            since: Some(failed.at.to_string()),
+            ..concern(pending, FailedInspection, goods, failed.author)?
+        });
+    }
+    Ok(())
+}
+
+fn check_serials(pending: &PendingView<'_>, lot: &Subject, findings: &mut Findings) -> Result<()> {
+    let warnings = serials::warnings::read(pending.workspace, lot)?;
+    let mut numbers: Vec<&str> = warnings
+        .copied
+        .union(&warnings.never_made)
+        .map(String::as_str)
+        .collect();
+    if numbers.is_empty() {
+        return Ok(());
+    }
+    if numbers.len() > MAX_NAMED_SERIALS {
+        numbers.truncate(MAX_NAMED_SERIALS);
+        numbers.push("…");
+    }
+    findings.add(Concern {
+        what: LocalText::in_all_languages(&numbers.join(", ")),
+        ..concern(pending, Counterfeit, lot, lot.owner())?
+    });
+    Ok(())
+}

@@ -1,0 +1,266 @@
+//! Warns of concerns before a decision is signed. A warning refuses nothing.
+
+use super::Finder;
+use super::scope::{Scope, country_of};
+use super::types::{Concern, ConcernKind, Concerns, Decision};
+use crate::supply_chain::booking::booking_day;
+use crate::supply_chain::receipts;
+use base::error::Result;
+use base::logging::warn_on_error;
+use chrono::NaiveDate;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::marketplace::records::{Change, Delivery};
+use systems::shared::goods::EventTime;
+use systems::shared::order_terms::Line;
+use systems::shared::stock::uses;
+use systems::supply_chain::records::Hazard;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::signing::types::{ReviewRecord, SigningEffect};
+
+/// What a record decides about.
+enum Target<'a> {
+    /// All goods of a subject.
+    Whole(&'a Subject),
+    /// The goods of a shipment at the time of an event.
+    Event(&'a Subject, &'a EventTime),
+    /// The lines of a quotation or an order.
+    Lines(&'a [Line], &'a Delivery),
+    /// The new lines of an order.
+    NewLines(&'a [Line], &'a Subject),
+    /// What the record takes from stock, perhaps for a shipment.
+    Taken(Option<&'a Subject>, &'a EventTime),
+}
+
+fn decision_of(payload: &Payload) -> Option<(Decision, Target<'_>)> {
+    use Decision::{
+        AcceptingInvoice, Declaring, Delivering, Financing, Listing, Ordering, Packing, Receiving, Releasing,
+    };
+    use Target::{Event, Lines, NewLines, Taken, Whole};
+    Some(match payload {
+        Payload::Listed(body) => (Listing, Whole(&body.product)),
+        Payload::ListingChanged(body) => (Listing, Whole(&body.listing)),
+        Payload::Quoted(body) => (Ordering, Lines(&body.lines, &body.delivery)),
+        Payload::QuotationIssued(body) => (Ordering, Lines(&body.lines, &body.delivery)),
+        Payload::Ordered(body) => (Ordering, Lines(&body.lines, &body.delivery)),
+        Payload::OrderEntered(body) => (Ordering, Lines(&body.lines, &body.delivery)),
+        Payload::OrderAccepted(body) => (Ordering, Whole(&body.order)),
+        Payload::OrderConfirmed(body) => (Ordering, Whole(&body.order)),
+        Payload::ChangeOffered(body) => (Ordering, NewLines(changed_lines(&body.change)?, &body.order)),
+        Payload::ChangeAnswered(body) => (Ordering, NewLines(changed_lines(body.agreed.as_ref()?)?, &body.order)),
+        Payload::Packed(body) => (Packing, Taken(Some(&body.shipment), &body.at)),
+        Payload::Processed(body) => (Packing, Taken(None, &body.at)),
+        // What a carrier reports has happened already.
+        Payload::Departed(body) if !payload.is_reported() => (Delivering, Event(&body.shipment, &body.at)),
+        Payload::HandoverOffered(body) => (Delivering, Event(&body.shipment, &body.at)),
+        Payload::CustodyStated(body) => (Delivering, Event(&body.shipment, &body.at)),
+        Payload::Delivered(body) => (Delivering, Event(&body.shipment, &body.at)),
+        Payload::HandoverAccepted(body) => (Receiving, Event(&body.shipment, &body.at)),
+        Payload::GoodsReceived(body) => (Receiving, Event(&body.shipment, &body.at)),
+        Payload::ShipmentReceived(body) => (Receiving, Whole(&body.shipment)),
+        Payload::ShipmentConfirmed(body) => (Receiving, Whole(&body.shipment)),
+        Payload::FilingMade(body) => (Declaring, Whole(&body.shipment)),
+        Payload::FilingAmended(body) => (Declaring, Whole(&body.filing)),
+        Payload::CustomsDecided(body) if !body.decision.holds_goods() => (Releasing, Whole(&body.filing)),
+        Payload::InvoiceAnswered(body) if body.owed => (AcceptingInvoice, Whole(&body.invoice)),
+        Payload::FinanceAsked(body) => (Financing, Whole(&body.invoice)),
+        Payload::FinanceOffered(body) => (Financing, Whole(&body.finance)),
+        Payload::FinanceAccepted(body) => (Financing, Whole(&body.invoice)),
+        Payload::FinanceDrawn(body) => (Financing, Whole(&body.finance)),
+        _ => return None,
+    })
+}
+
+fn changed_lines(change: &Change) -> Option<&[Line]> {
+    match change {
+        Change::Lines(lines) => Some(lines.as_slice()),
+        _ => None,
+    }
+}
+
+/// The goods that the records of one review decide about.
+struct Reviewed<'a> {
+    scope: Scope<'a>,
+    pending: PendingView<'a>,
+    /// The product of each lot that the review makes.
+    new_lots: BTreeMap<Subject, Subject>,
+    /// The destination of each shipment that it plans.
+    new_shipments: BTreeMap<Subject, Option<String>>,
+}
+
+impl Reviewed<'_> {
+    fn note_creation(&mut self, payload: &Payload) {
+        let us = self.pending.workspace.party();
+        if let Payload::LotMade(made) = payload
+            && let Ok(lot) = Subject::owned("lot", &us, &made.number)
+        {
+            self.new_lots.insert(lot, made.product.clone());
+        }
+        if let Payload::ShipmentPlanned(plan) = payload
+            && let Ok(shipment) = Subject::owned("shipment", &us, &plan.number)
+        {
+            let country = plan.legs.last().and_then(|leg| country_of(&leg.to));
+            self.new_shipments.insert(shipment, country);
+        }
+    }
+
+    /// Whether the subject exists only once the review is signed, so that nothing about it is unknown.
+    fn is_new(&self, subject: &Subject) -> Result<bool> {
+        Ok(subject.owner() == Some(self.pending.workspace.party()) && self.pending.signed_state(subject)?.is_none())
+    }
+
+    fn add_goods(&mut self, goods: &Subject, country: Option<&str>, day: Option<NaiveDate>) -> Result<()> {
+        if !self.is_new(goods)? {
+            self.scope.add_goods(goods, country, day);
+        } else if let Some(product) = self.new_lots.get(goods).cloned()
+            && !self.is_new(&product)?
+        {
+            self.scope.add_goods(&product, country, day);
+        }
+        Ok(())
+    }
+
+    fn add_lines(&mut self, lines: &[Line], country: Option<&str>) -> Result<()> {
+        lines
+            .iter()
+            .try_for_each(|line| self.add_goods(&line.product, country, None))
+    }
+
+    fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
+        match *target {
+            Target::Whole(subject) | Target::Event(subject, _) if self.is_new(subject)? => Ok(()),
+            Target::Whole(subject) => self.scope.add(subject, None),
+            Target::Event(shipment, at) => self.scope.add(shipment, Some(booking_day(at))),
+            Target::Lines(lines, delivery) => self.add_lines(lines, country_of(&delivery.place).as_deref()),
+            Target::NewLines(lines, order) => {
+                let country = self.scope.destination(order)?;
+                self.add_lines(lines, country.as_deref())
+            }
+            Target::Taken(shipment, at) => {
+                let mut country = None;
+                if let Some(shipment) = shipment {
+                    self.scope.add_holds(shipment)?;
+                    country = match self.new_shipments.get(shipment) {
+                        Some(planned) => planned.clone(),
+                        None => self.scope.destination(shipment)?,
+                    };
+                }
+                for taken in uses(payload) {
+                    self.add_goods(taken.goods, country.as_deref(), Some(booking_day(at)))?;
+                    // A receipt does not end a hold.
+                    if let Some(source) = taken.received_in {
+                        self.scope.add_holds(source)?;
+                    }
+                }
+                Ok(())
+            }
+        }
+    }
+}
+
+fn find(workspace: &Workspace, payloads: &[&Payload], received_lots: &[Subject]) -> Result<Concerns> {
+    let finder = Finder::new(workspace);
+    let mut reviewed = Reviewed {
+        scope: finder.scope(),
+        pending: PendingView::new(workspace),
+        new_lots: BTreeMap::new(),
+        new_shipments: BTreeMap::new(),
+    };
+    let mut released = BTreeSet::new();
+    let mut receipt_day = None;
+    for payload in payloads {
+        reviewed.note_creation(payload);
+        let Some((decision, target)) = decision_of(payload) else {
+            continue;
+        };
+        reviewed.add(payload, &target)?;
+        match (decision, target) {
+            (Decision::Releasing, Target::Whole(filing)) => {
+                released.insert(filing.clone());
+            }
+            (Decision::Receiving, Target::Event(_, at)) => receipt_day = Some(booking_day(at)),
+            _ => {}
+        }
+    }
+    for lot in received_lots {
+        if reviewed.scope.lots.iter().all(|(known, _)| known != lot) {
+            reviewed.add_goods(lot, None, receipt_day)?;
+        }
+    }
+    let mut concerns = finder.check(reviewed.scope)?;
+    concerns.found.retain(|concern| !released.contains(&concern.subject));
+    Ok(concerns)
+}
+
+fn warning(concern: Concern) -> SigningEffect {
+    let code = format!("consequence.concern-{}", concern.kind.name());
+    let mut effect = effect_message(&code, [("what", concern.what)])
+        .with_value("subject", concern.subject)
+        .with_value("number", concern.number);
+    effect.names.extend(concern.by.map(|name| ("party".to_owned(), name)));
+    effect
+        .values
+        .extend(concern.since.map(|since| ("since".to_owned(), since)));
+    if concern.hazard == Some(Hazard::Serious) {
+        effect = effect.with_value("hazard", "serious");
+    }
+    effect
+}
+
+fn unknown_line(kinds: &[ConcernKind]) -> SigningEffect {
+    let names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
+    effect_message("consequence.concerns-unknown", []).with_value("kinds", names.join(","))
+}
+
+/// After a failed read everything is unknown, and the decision can still be signed.
+fn warnings(workspace: &Workspace, read: Result<Concerns>) -> Vec<SigningEffect> {
+    let concerns = match read {
+        Ok(concerns) => concerns,
+        Err(error) => {
+            warn_on_error("find the concerns of goods", Err::<(), _>(error));
+            return vec![unknown_line(&ConcernKind::ALL)];
+        }
+    };
+    let mut effects: Vec<SigningEffect> = concerns.found.into_iter().map(warning).collect();
+    // Nothing is withheld from a firm alone: it knows what it has not entered.
+    if workspace.is_alliance() && !concerns.unknown.is_empty() {
+        effects.push(unknown_line(&concerns.unknown));
+    }
+    effects
+}
+
+pub(super) fn of_records(workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
+    let payloads: Vec<&Payload> = records.iter().map(|record| &record.payload).collect();
+    let mut received_lots: Vec<Subject> = Vec::new();
+    for private in records.iter().filter_map(|record| record.private.as_ref()) {
+        received_lots.extend(receipts::received_lots(&private.fields));
+    }
+    warnings(workspace, find(workspace, &payloads, &received_lots))
+}
+
+/// The warnings of a review, for a batch that has a preview of its own.
+pub fn of_payloads(workspace: &Workspace, payloads: &[Payload]) -> Vec<SigningEffect> {
+    let payloads: Vec<&Payload> = payloads.iter().collect();
+    warnings(workspace, find(workspace, &payloads, &[]))
+}
+
+/// Like [`of_payloads`], before there are records: products, lots or items, each with the country that it goes to.
+pub fn of_goods(workspace: &Workspace, goods: &BTreeSet<(Subject, String)>) -> Vec<SigningEffect> {
+    let finder = Finder::new(workspace);
+    let mut scope = finder.scope();
+    for (subject, country) in goods {
+        scope.add_goods(subject, Some(country.as_str()), None);
+    }
+    warnings(workspace, finder.check(scope))
+}
+
+/// Like [`of_payloads`], for a decision about whole shipments that signs no record of its own.
+pub fn of_shipments(workspace: &Workspace, shipments: &[Subject]) -> Vec<SigningEffect> {
+    let finder = Finder::new(workspace);
+    let mut scope = finder.scope();
+    let added = shipments.iter().try_for_each(|shipment| scope.add(shipment, None));
+    warnings(workspace, added.and_then(|()| finder.check(scope)))
+}

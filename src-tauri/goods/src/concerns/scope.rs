@@ -1,0 +1,217 @@
+//! Follows a subject to its shipments and goods, as far as the reader holds them.
+
+use super::certificates::Use;
+use super::findings::Findings;
+use super::holds;
+use super::types::ConcernKind;
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use systems::State;
+use systems::logistics::state::{ShipmentState, Stage};
+use systems::shared::goods::Place;
+use systems::shared::reservation::expand;
+use systems::view::OrderView;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
+
+/// The state of a subject, unless the reader lacks it or has only the copy of a grant that has ended.
+pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Arc<State>>> {
+    let workspace = pending.workspace;
+    let state = pending.signed_state(subject)?;
+    let is_foreign = state.is_some() && subject.owner() != Some(workspace.party());
+    if is_foreign && workspace.node.is_withheld(subject)? {
+        return Ok(None);
+    }
+    Ok(state)
+}
+
+pub(super) fn country_of(place: &Place) -> Option<String> {
+    let by_code = place.locode.as_deref().and_then(|code| code.get(..2));
+    by_code.or(place.country.as_deref()).map(str::to_owned)
+}
+
+/// The goods that a question is about.
+pub(super) struct Scope<'a> {
+    pending: PendingView<'a>,
+    derivation: Option<&'a Derivation<'a>>,
+    visited: BTreeSet<Subject>,
+    /// Lots and items.
+    pub(super) lots: BTreeSet<(Subject, Use)>,
+    pub(super) products: BTreeSet<(Subject, Use)>,
+    /// The holds of its shipments, and what could not be followed.
+    pub(super) findings: Findings,
+}
+
+impl<'a> Scope<'a> {
+    pub(super) fn new(pending: PendingView<'a>, derivation: Option<&'a Derivation<'a>>) -> Self {
+        Self {
+            pending,
+            derivation,
+            visited: BTreeSet::new(),
+            lots: BTreeSet::new(),
+            products: BTreeSet::new(),
+            findings: Findings::default(),
+        }
+    }
+
+    /// Adds the goods of a subject. `day` is that of an event of a lot or shipment, which may be entered late.
+    pub(super) fn add(&mut self, subject: &Subject, day: Option<NaiveDate>) -> Result<()> {
+        match subject.type_name() {
+            "product" | "lot" | "item" => self.add_goods(subject, None, day),
+            "listing" | "order" | "shipment" | "filing" | "invoice" | "finance" => self.add_document(subject, day)?,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn add_goods(&mut self, goods: &Subject, country: Option<&str>, day: Option<NaiveDate>) {
+        let usage = Use {
+            country: country.map(str::to_owned),
+            day: day.unwrap_or_else(|| days::today(self.pending.workspace)),
+        };
+        if goods.type_name() == "product" {
+            self.products.insert((goods.clone(), usage));
+        } else {
+            self.lots.insert((goods.clone(), usage));
+        }
+    }
+
+    fn add_document(&mut self, subject: &Subject, day: Option<NaiveDate>) -> Result<()> {
+        if !self.visited.insert(subject.clone()) {
+            return Ok(());
+        }
+        let state = current_state(&self.pending, subject)?;
+        match state.as_deref() {
+            Some(State::Listing(listing)) => {
+                if let Some(product) = listing.offered_product() {
+                    self.add_goods(product, None, None);
+                }
+            }
+            Some(State::Order(_)) => self.add_order(subject)?,
+            Some(whole @ State::Shipment(shipment)) => self.add_shipment(subject, whole, shipment, day)?,
+            Some(State::Filing(filing)) => self.add_filing(subject, &filing.shipment)?,
+            Some(State::Invoice(invoice)) => {
+                for order in &invoice.links {
+                    self.add(order, None)?;
+                }
+            }
+            Some(State::Finance(finance)) => self.add(&finance.invoice, None)?,
+            _ => self.findings.unknown.extend(ConcernKind::ALL),
+        }
+        Ok(())
+    }
+
+    fn view(&self, subject: &Subject) -> Result<Option<View>> {
+        match self.derivation.filter(|derivation| derivation.subject == subject) {
+            Some(derivation) => Ok(derivation.view()?.cloned()),
+            None => self.pending.view_with_outbox(subject),
+        }
+    }
+
+    /// The country to which a shipment or an order goes.
+    pub(super) fn destination(&self, subject: &Subject) -> Result<Option<String>> {
+        if let Some(State::Shipment(shipment)) = self.pending.signed_state(subject)?.as_deref()
+            && let Some(code) = &shipment.destination.locode
+        {
+            return Ok(code.get(..2).map(str::to_owned));
+        }
+        Ok(match self.view(subject)? {
+            Some(View::Shipment(shipment)) => shipment.legs.last().and_then(|leg| country_of(&leg.to)),
+            Some(View::Order(order)) => order.delivery.and_then(|delivery| country_of(&delivery.place)),
+            _ => None,
+        })
+    }
+
+    fn add_order(&mut self, subject: &Subject) -> Result<()> {
+        let Some(View::Order(order)) = self.view(subject)? else {
+            self.findings.unknown.extend(ConcernKind::ALL);
+            return Ok(());
+        };
+        let mut lacks_shipment = false;
+        for tracked in &order.shipments {
+            let shipment = parse_subject(&tracked.subject)?;
+            lacks_shipment |= current_state(&self.pending, &shipment)?.is_none();
+            self.add(&shipment, None)?;
+        }
+        if lacks_shipment {
+            holds::check_history(&self.pending, subject, &mut self.findings)?;
+        }
+        self.add_ordered_products(&order)
+    }
+
+    pub(super) fn add_ordered_products(&mut self, order: &OrderView) -> Result<()> {
+        let country = order.delivery.as_ref().and_then(|delivery| country_of(&delivery.place));
+        for line in &order.lines {
+            self.add_goods(&parse_subject(&line.product)?, country.as_deref(), None);
+        }
+        Ok(())
+    }
+
+    fn add_filing(&mut self, subject: &Subject, shipment: &Subject) -> Result<()> {
+        self.add(shipment, None)?;
+        if let Some(View::Filing(filing)) = self.view(subject)? {
+            let country = self.destination(shipment)?;
+            for line in &filing.declaration.lines {
+                self.add_goods(&line.product, country.as_deref(), None);
+            }
+        }
+        if current_state(&self.pending, shipment)?.is_none() {
+            holds::check_history(&self.pending, subject, &mut self.findings)?;
+        }
+        Ok(())
+    }
+
+    /// Adds only what stops a shipment.
+    pub(super) fn add_holds(&mut self, subject: &Subject) -> Result<()> {
+        if let Some(State::Shipment(shipment)) = current_state(&self.pending, subject)?.as_deref() {
+            holds::check_shipment(&self.pending, shipment, &mut self.findings)?;
+        }
+        Ok(())
+    }
+
+    fn add_shipment(
+        &mut self,
+        subject: &Subject,
+        state: &State,
+        shipment: &ShipmentState,
+        day: Option<NaiveDate>,
+    ) -> Result<()> {
+        if shipment.stage == Stage::Cancelled {
+            return Ok(());
+        }
+        holds::check_shipment(&self.pending, shipment, &mut self.findings)?;
+        let expanded = expand(state, |part| self.pending.signed_state(part))?;
+        let mut contents = expanded.links;
+        contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
+        let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
+        if expanded.is_incomplete || lacks_lots {
+            self.findings.add_unseen_goods();
+        }
+        if contents.is_empty() {
+            return self.add_products_of_orders(shipment);
+        }
+        // What expires after its delivery was delivered in order.
+        let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
+        let day = day.or(delivered.map(days::day_of));
+        let country = self.destination(subject)?;
+        for goods in &contents {
+            self.add_goods(goods, country.as_deref(), day);
+        }
+        Ok(())
+    }
+
+    fn add_products_of_orders(&mut self, shipment: &ShipmentState) -> Result<()> {
+        for subject in shipment.tells.iter().filter(|one| one.type_name() == "order") {
+            if let Some(View::Order(order)) = self.view(subject)? {
+                self.add_ordered_products(&order)?;
+            }
+        }
+        Ok(())
+    }
+}
