@@ -4,4 +4,5 @@ mod account;
 mod credit;
 mod credit_proof;
 mod crowded;
+mod guarantees;
 mod lending;

@@ -61,6 +61,7 @@ fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<S
         Payload::FilingAmended(record) => vec![record.filing.clone()],
         Payload::GuaranteeOffered(record) => vec![Subject::party(&record.debtor), Subject::party(&record.creditor)],
         Payload::GuaranteeAccepted(record) => vec![record.guarantee.clone()],
+        Payload::GuaranteePayment(record) => vec![record.guarantee.clone()],
         Payload::FinanceAsked(record) => (record.lenders.iter().map(Subject::party))
             .chain([record.invoice.clone()])
             .collect(),

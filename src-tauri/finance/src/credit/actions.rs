@@ -5,7 +5,6 @@ use ledger::Party;
 use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
 use systems::marketplace::view::InvoiceStatus;
-use systems::shared::money::Bps;
 use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
 use systems::{KindId, RuleSet};
 use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
@@ -158,18 +157,6 @@ pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
     };
     let note = home_note(code, HomeColumn::Now, &view.about, view.answered.as_ref());
     note.into_iter().filter(|_| view.by == us.to_string()).collect()
-}
-
-/// Notes a called guarantee while part of it is unpaid.
-pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote> {
-    let us = us.to_string();
-    let called = view.calls.iter().any(|call| call.open > Bps(0));
-    let entry = match (view.guarantor == us, view.creditor == us) {
-        (true, _) => home_note("guarantee-owed", HomeColumn::Now, &view.creditor, None),
-        (_, true) => home_note("guarantee-unpaid", HomeColumn::Waiting, &view.guarantor, None),
-        _ => None,
-    };
-    entry.into_iter().filter(|_| called).collect()
 }
 
 /// Notes an overdue advance, and to the seller each lender that has declined its open request.

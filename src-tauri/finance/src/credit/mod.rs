@@ -67,7 +67,6 @@ impl BusinessSystem for Credit {
     fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
         match view {
             View::Inquiry(view) => actions::inquiry_notes(view, us),
-            View::Guarantee(view) => actions::guarantee_notes(view, us),
             View::Finance(view) => actions::finance_notes(view, us),
             _ => Vec::new(),
         }

@@ -1,13 +1,17 @@
 //! The calls of `lending`.
 
+use super::guarantees::types::{GuaranteePaymentInput, GuaranteeSheet};
+use super::guarantees::{self, sheet};
 use super::query::{self, schedule};
 use super::types::{LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput, LoanTerms};
+use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
 use workspace::call::Host;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListFormat;
+use workspace::query::pending::PendingView;
 use workspace::signing::correction::replacing;
 use workspace::signing::types::{Correcting, Review, SignResult};
 
@@ -51,6 +55,29 @@ calls!(
         subject: String,
     ) -> Result<LoanSheet> {
         query::loan_sheet(workspace, &subject)
+    }
+
+    /// A guarantee's calls in money, with their payments and the guarantor's recourse.
+    fn guarantee(
+        workspace: &Workspace,
+        /// The guarantee.
+        subject: String,
+    ) -> Result<GuaranteeSheet> {
+        Ok(sheet::read(&PendingView::new(workspace), &parse_subject(&subject)?)?.sheet)
+    }
+
+    /// Reviews the report or confirmation of a payment under a guarantee. It needs rule set 4.
+    fn guarantee_payment_review(
+        workspace: &Workspace,
+        /// The payment.
+        input: GuaranteePaymentInput,
+        /// The payment that this replaces.
+        #[ts(optional)]
+        corrects: Option<Correcting>,
+    ) -> Result<Review> {
+        replacing(workspace, corrects.as_ref(), || {
+            guarantees::review_payment(workspace, &input)
+        })
     }
 
     /// Payment history, exposure and limits behind a request to us.

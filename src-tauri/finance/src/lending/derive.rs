@@ -1,24 +1,28 @@
 //! Derives the list facts and tasks of financings, loans and guarantees, and our exposure and payment records from them.
 
-use super::loan_tasks;
 use super::query::figures::{self, Figures};
 use super::query::{alerts, book, firm};
 use super::roles::{ARREARS_OF, FINANCED, IN_BOOK, LENT, REPAID_BY, TYPES, UNREADABLE_POSITION};
 use super::types::LendingAlert;
+use super::{guarantees, loan_tasks};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use node::model::MoneyEntry;
+use systems::Payload;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::Row;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::{BusinessSystem, HomeColumn, SigningContext};
+use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::read_model::Derivation;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
 
 /// Financings, loans and guarantees in money. The credit system declares when their views change.
 pub struct Lending;
@@ -59,6 +63,9 @@ impl BusinessSystem for Lending {
         if let Some(loan) = &figures.loan {
             loan_tasks::add(derivation, loan)?;
         }
+        if let Some(guarantee) = &figures.guarantee {
+            guarantees::tasks::add(derivation, guarantee)?;
+        }
         let Some((_, borrower)) = obligors.first() else {
             return Ok(());
         };
@@ -73,6 +80,17 @@ impl BusinessSystem for Lending {
             derivation.relate(IN_BOOK, "");
         }
         Ok(())
+    }
+
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        match payload {
+            Payload::GuaranteeCalled(call) => guarantees::call_fields(workspace, call),
+            _ => Ok(PrivateValues::new()),
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        guarantees::sign_preview::signing_effects(signing)
     }
 
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
@@ -149,7 +167,7 @@ fn add_alerts(derivation: &Derivation<'_>, view: &View, borrower: &PartyRef) -> 
             LendingAlert::Return => "lending-return",
             LendingAlert::Dispute => "lending-dispute",
             LendingAlert::Recall => "lending-recall",
-            LendingAlert::Arrears | LendingAlert::Limit | LendingAlert::Called => continue,
+            LendingAlert::Arrears | LendingAlert::Limit | LendingAlert::Called | LendingAlert::Recourse => continue,
         };
         let name = firm(derivation.workspace, borrower)?.name;
         derivation.add_task(HomeColumn::Watch, entry_with_party(code, derivation.row, None, name));

@@ -4,6 +4,7 @@ pub mod calls;
 mod corrections;
 mod derive;
 pub(crate) mod export;
+pub(crate) mod guarantees;
 mod home;
 mod loan_tasks;
 pub mod query;
@@ -45,6 +46,16 @@ const MAX_LIMITS: usize = 2_000;
 fn note_field(note: Option<&str>) -> PrivateValues {
     let note = note.map(str::trim).filter(|note| !note.is_empty());
     note.map(|note| ("note".to_owned(), json!(note))).into_iter().collect()
+}
+
+/// The day of a payment: by default today, and never later.
+fn payment_day(workspace: &Workspace, day: Option<&str>) -> Result<chrono::NaiveDate> {
+    let today = days::today(workspace);
+    let day = day.map_or(Ok(today), |day| days::parse_day(day, "day"))?;
+    if day > today {
+        return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
+    }
+    Ok(day)
 }
 
 const fn plain_step(loan: Subject, step: LoanStep) -> LoanUpdated {
@@ -141,14 +152,7 @@ fn step_change(workspace: &Workspace, input: &LoanStepInput) -> Result<details::
         fields.insert(AMOUNT_FIELD.to_owned(), json!(money));
     }
     if is_repayment || matches!(input.step, PaidOut | Received) {
-        let today = days::today(workspace);
-        let day = input
-            .day
-            .as_deref()
-            .map_or(Ok(today), |day| days::parse_day(day, "day"))?;
-        if day > today {
-            return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
-        }
+        let day = payment_day(workspace, input.day.as_deref())?;
         if let Some(paid_out) = loan.paid_out.filter(|paid_out| is_repayment && day < *paid_out) {
             let error = ErrorCode::LendingBeforePayout.at("day").with("value", day);
             return Err(error.with("expected", paid_out));

@@ -141,6 +141,8 @@ pub enum LendingAlert {
     Recall,
     /// The guarantee is called and not paid.
     Called,
+    /// We have paid under the guarantee, and the debtor has not repaid us.
+    Recourse,
 }
 
 /// A firm in the book.
@@ -167,7 +169,8 @@ pub struct LendingPosition {
     pub borrower: LendingFirm,
     /// The buyer who pays a financed invoice.
     pub debtor: Option<LendingFirm>,
-    /// What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
+    /// What we have at risk: principal, advance, or what can be called, was called or is to be recovered.
+    /// Null if the amount is not known here.
     pub outstanding: Option<Money>,
     /// Whether it is a loan or an advance that is agreed and not yet paid out.
     pub awaits_payout: bool,

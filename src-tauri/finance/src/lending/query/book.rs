@@ -3,6 +3,7 @@
 
 use super::exposure::Exposures;
 use super::{alerts, figures, firm, under_correction};
+use crate::lending::guarantees::types::GuaranteeDebt;
 use crate::lending::roles::IN_BOOK;
 use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
 use base::convert::{parse_party, parse_subject};
@@ -88,6 +89,10 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
         }
         let mut alerts = Vec::from_iter((figures.days_late > 0).then_some(LendingAlert::Arrears));
         alerts.extend(alerts::find(pending, &figures.view)?);
+        let mut calls = figures.guarantee.iter().flat_map(|guarantee| &guarantee.sheet.calls);
+        if calls.any(|call| call.recourse.as_ref().is_some_and(GuaranteeDebt::is_open)) {
+            alerts.push(LendingAlert::Recourse);
+        }
         found.push(LendingPosition {
             borrower: firm(workspace, &borrower)?,
             debtor: debtor.map(|debtor| firm(workspace, &debtor)).transpose()?,

@@ -1,16 +1,16 @@
 //! The amount, balance and arrears of a financing, a loan or a guarantee, whichever side reads it.
 
 use super::{amount_of, days_after, loan};
+use crate::lending::guarantees::sheet::{self, Guarantee};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
+use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
 use systems::{Payload, State};
-use trade::sales;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
@@ -35,6 +35,7 @@ pub struct Figures {
     /// The due days of the payments that are owed, the earliest first.
     pub unpaid: Vec<NaiveDate>,
     pub loan: Option<loan::Loan>,
+    pub guarantee: Option<Guarantee>,
 }
 
 fn with_amount(money: Option<&Money>, amount: impl FnOnce(i64) -> i64) -> Option<Money> {
@@ -42,6 +43,14 @@ fn with_amount(money: Option<&Money>, amount: impl FnOnce(i64) -> i64) -> Option
         amount: amount(money.amount),
         currency: money.currency.clone(),
     })
+}
+
+/// `None` unless both are known in one currency.
+fn sum(one: Option<Money>, other: Option<Money>) -> Option<Money> {
+    let mut total = one?;
+    let other = other.filter(|other| other.currency == total.currency)?;
+    total.amount = total.amount.saturating_add(other.amount);
+    Some(total)
 }
 
 /// `None` for a subject that is not held.
@@ -73,10 +82,11 @@ pub(crate) fn build(
         repaid: Vec::new(),
         unpaid: Vec::new(),
         loan: None,
+        guarantee: None,
     };
     match view {
         View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
-        View::Guarantee(guarantee) => figures.add_guarantee(pending, guarantee)?,
+        View::Guarantee(guarantee) => figures.add_guarantee(guarantee, sheet::build(pending, subject, found)?),
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
     }
@@ -115,20 +125,21 @@ impl Figures {
         Ok(())
     }
 
-    /// A guarantor does not read the order's prices, and so goes by the value that it entered with its offer.
-    fn add_guarantee(&mut self, pending: &PendingView<'_>, view: &GuaranteeView) -> Result<()> {
-        let contract = pending.try_state(&parse_subject(&view.contract)?)?;
-        let order = contract
-            .as_deref()
-            .and_then(State::contract)
-            .map(|facts| facts.order.clone());
-        let total = order.map_or(Ok(None), |order| order_total(pending, &order))?;
-        let value = total.or(self.amount.take());
-        let at_risk = Bps(view.left.0 + view.calls.iter().map(|call| call.open.0).sum::<u32>());
-        self.is_open = view.stage == GuaranteeStage::Standing && at_risk > Bps(0);
-        self.amount = with_amount(value.as_ref(), |value| view.cap.of(value));
-        self.outstanding = with_amount(value.as_ref(), |value| at_risk.of(value));
-        Ok(())
+    /// At risk is what can be called, what is called and unpaid, and what is paid and not recovered.
+    fn add_guarantee(&mut self, view: &GuaranteeView, guarantee: Guarantee) {
+        let calls = &guarantee.sheet.calls;
+        let stated = calls.iter().rev().find_map(|call| call.value.as_ref());
+        let value = stated.or(guarantee.sheet.own_value.as_ref());
+        let claims = calls.iter().filter(|call| !call.is_closed).map(|call| &call.claim);
+        let debts = claims.chain(calls.iter().filter_map(|call| call.recourse.as_ref()));
+        let mut parts = Vec::from_iter(debts.filter(|debt| debt.is_open()).map(|debt| debt.open.clone()));
+        if view.left > Bps(0) {
+            parts.push(with_amount(value, |value| view.left.of(value)));
+        }
+        self.is_open = !parts.is_empty();
+        self.amount = with_amount(value, |value| view.cap.of(value));
+        self.outstanding = parts.into_iter().reduce(sum).flatten();
+        self.guarantee = Some(guarantee);
     }
 
     fn add_loan(&mut self, loan: loan::Loan) {
@@ -147,21 +158,6 @@ impl Figures {
         }
         self.loan = Some(loan);
     }
-}
-
-/// An order's sheet would read its products too, and make them inputs of the guarantee's derivation.
-fn order_total(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Money>> {
-    let Some(View::Order(order)) = pending.view(order)? else {
-        return Ok(None);
-    };
-    let Some(record) = order.prices.as_ref().and_then(|record| record.parse().ok()) else {
-        return Ok(None);
-    };
-    let (prices, _) = sales::query::prices_and_terms(pending.workspace, &record, order.lines.len())?;
-    Ok(prices.map(|prices| Money {
-        amount: prices.total(),
-        currency: prices.currency,
-    }))
 }
 
 /// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.

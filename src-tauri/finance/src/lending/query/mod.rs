@@ -41,9 +41,14 @@ pub(super) fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm>
     Ok(LendingFirm { id, name })
 }
 
-/// A record's private `amount`, if it is readable and within range; no validator has checked it.
-fn amount_of(workspace: &Workspace, record: &Hash) -> Result<Option<Money>> {
-    let money: Option<Money> = read_private_field(workspace, record, AMOUNT_FIELD)?;
+/// A record's private `amount`.
+pub(super) fn amount_of(workspace: &Workspace, record: &Hash) -> Result<Option<Money>> {
+    money_field(workspace, record, AMOUNT_FIELD)
+}
+
+/// A private amount, if it is readable and within range; no validator has checked it.
+pub(super) fn money_field(workspace: &Workspace, record: &Hash, name: &str) -> Result<Option<Money>> {
+    let money: Option<Money> = read_private_field(workspace, record, name)?;
     Ok(money.filter(|money| (-MAX_BILLED..=MAX_BILLED).contains(&money.amount) && is_currency(&money.currency)))
 }
 

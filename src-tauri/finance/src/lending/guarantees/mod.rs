@@ -1,0 +1,93 @@
+//! Records the payment of a called guarantee, and its repayment by the debtor.
+
+mod payments;
+pub(crate) mod sheet;
+pub(super) mod sign_preview;
+pub(super) mod tasks;
+pub(crate) mod types;
+
+use super::{export, note_field, payment_day};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use serde_json::json;
+use systems::Payload;
+use systems::credit::records::{GuaranteeCalled, GuaranteePayment, GuaranteeStep};
+use systems::shared::money::{Bps, Money};
+use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use trade::sales::query::is_currency;
+use types::{GuaranteeDebt, GuaranteePaymentInput};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::review::review_changes;
+use workspace::signing::types::Review;
+
+/// The private field in which the beneficiary states the contract's value, which the guarantor cannot read.
+const VALUE_FIELD: &str = "contract_value";
+
+pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Result<PrivateValues> {
+    let guarantee = if_here(sheet::read(&PendingView::new(workspace), &call.guarantee))?;
+    let value = guarantee.and_then(|guarantee| guarantee.sheet.own_value);
+    Ok(PrivateValues::from_iter(
+        value.map(|value| (VALUE_FIELD.to_owned(), json!(value))),
+    ))
+}
+
+/// Reviews the report or confirmation of a payment.
+pub(super) fn review_payment(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Review> {
+    let subject = parse_subject(&input.guarantee)?;
+    let guarantee = sheet::read(&PendingView::new(workspace), &subject)?;
+    let call = guarantee.sheet.calls.iter().find(|call| call.clause == input.clause);
+    let call = call.ok_or_else(|| ErrorCode::LendingNothingToPay.at("clause"))?;
+    let mut debts = std::iter::once(&call.claim).chain(&call.recourse);
+    let debt = debts.find(|debt| debt.step == Some(input.step));
+    let debt = debt.ok_or_else(|| ErrorCode::LendingNothingToPay.at("step"))?;
+    check_amount(debt, input)?;
+    let is_receipt = input.step == GuaranteeStep::Received;
+    let mut fields = note_field(input.note.as_deref());
+    fields.insert(AMOUNT_FIELD.to_owned(), json!(input.amount));
+    if is_receipt && let Some(value) = &call.value {
+        fields.insert(VALUE_FIELD.to_owned(), json!(value));
+    }
+    let payment = GuaranteePayment {
+        guarantee: subject,
+        contract: guarantee.state.contract.clone(),
+        clause: input.clause,
+        step: input.step,
+        share: share_of(debt, &input.amount),
+        already_met: is_receipt && call.already_met,
+        at: days::start_of(payment_day(workspace, input.day.as_deref())?)?,
+    };
+    review_changes(workspace, vec![(Payload::GuaranteePayment(payment), fields)])
+}
+
+fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<()> {
+    let paid = &input.amount;
+    if !(1..=MAX_BILLED).contains(&paid.amount) {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    if !is_currency(&paid.currency) {
+        return Err(ErrorCode::SalesCurrency.at("amount").with("value", &paid.currency));
+    }
+    let most = if input.step.is_confirmation() {
+        debt.open.clone()
+    } else {
+        debt.unreported()
+    };
+    match most {
+        Some(most) if paid.amount > most.amount || paid.currency != most.currency => {
+            let expected = format!("{} {}", most.currency, export::decimal(most.amount, &most.currency));
+            Err(ErrorCode::LendingTooMuch.at("amount").with("expected", expected))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Rounded down, so that only the last payment closes the debt. A debt of unknown amount is paid as a whole.
+fn share_of(debt: &GuaranteeDebt, paid: &Money) -> Bps {
+    let open = debt.open.as_ref().unwrap_or(paid).amount.max(1);
+    let share = i128::from(debt.share.0) * i128::from(paid.amount) / i128::from(open);
+    u32::try_from(share).map_or(debt.share, Bps)
+}
