@@ -183,6 +183,11 @@ impl Case {
         page(&self.buyer, &dispute, "the award", |page| {
             page["row"]["status"] == "awarded"
         });
+        let report = json!({ "call": "credit", "about": self.seller.party });
+        self.seller.wait_until(&report, "the unpaid award", |page| {
+            let role = &page["report"]["merchant"];
+            role["score"]["summary"]["open_awards"] == 1 && role["facts"]["made_good"] == 0
+        });
     }
 
     fn contest(&self) {

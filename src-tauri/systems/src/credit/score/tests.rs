@@ -1,6 +1,7 @@
 //! Tests of credit scores and profiles for honest and dishonest firms.
 
 mod attacks;
+mod awards;
 mod customs_holds;
 mod empty_receipts;
 
@@ -10,6 +11,7 @@ mod market;
 mod overdue;
 mod propagation;
 mod quorum;
+mod simulated_year;
 
 use super::{Model, Side};
 use market::{Market, day};

@@ -34,7 +34,7 @@ impl Order {
         self.shipment().replace("shipment:", "invoice:")
     }
 
-    fn contract(&self) -> String {
+    pub(super) fn contract(&self) -> String {
         self.shipment().replace("shipment:", "contract:")
     }
 }
@@ -71,7 +71,15 @@ impl Market {
     }
 
     /// Signs one record about an order, addressed to both sides' credit files.
-    fn submit(&mut self, who: &str, on: i64, kind: &str, about: &[&str], order: &Order, body: Value) -> Hash {
+    pub(super) fn submit(
+        &mut self,
+        who: &str,
+        on: i64,
+        kind: &str,
+        about: &[&str],
+        order: &Order,
+        body: Value,
+    ) -> Hash {
         let payload: Payload = serde_json::from_value(json!({"kind": format!("{kind}.1"), "body": body})).unwrap();
         let files = [&order.buyer, &order.seller].map(|name| format!("credit:{}:self", party(name)));
         let subjects = about.iter().map(|about| (*about).to_owned()).chain(files);
