@@ -28,6 +28,26 @@ pub(super) struct MemberVoteArgs {
     json: bool,
 }
 
+/// Arguments of `network vouch`.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("roles").required(true).multiple(true))]
+pub(super) struct VouchArgs {
+    /// Name or did:key of the party.
+    party: String,
+    /// As a real, independent firm: trade with it counts in its partners' credit scores.
+    #[arg(long, group = "roles")]
+    trader: bool,
+    /// As competent to inspect and certify goods.
+    #[arg(long, group = "roles")]
+    inspector: bool,
+    /// In neither role any longer.
+    #[arg(long, group = "roles", conflicts_with_all = ["trader", "inspector"])]
+    withdraw: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
 /// Arguments that propose a validator set change or vote on one.
 #[derive(Debug, Args)]
 #[command(group = clap::ArgGroup::new("what").required(true).multiple(true))]
@@ -244,6 +264,24 @@ pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, memb
     let party = applications::resolve_party(&client, &member.party)?;
     let receipt = submit_member_vote(&client, &party, membership, &member.reason)?;
     print_receipt(context, &receipt, member.json)
+}
+
+/// States in which roles we vouch for a party, and prints the record's status.
+pub(super) fn vouch(context: &CliContext, args: &VouchArgs) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    let party = applications::resolve_party(&client, &args.party)?;
+    let body = json!({ "party": party, "trader": args.trader, "inspector": args.inspector });
+    let receipt = submit(&client, json!({ "kind": "alliance.member-vouched.1", "body": body }))?;
+    let code = if receipt["status"] != "confirmed" {
+        "terminal.vouching-signed"
+    } else if args.withdraw {
+        "terminal.vouching-withdrawn"
+    } else {
+        "terminal.vouching-confirmed"
+    };
+    print_output(&receipt, args.json, |receipt| {
+        context.print_fields(code, receipt, &["record"])
+    })
 }
 
 pub(super) fn submit_member_vote(client: &Client, party: &str, standing: &str, reason: &str) -> Result<Value> {

@@ -97,6 +97,8 @@ pub(super) enum NetworkCommand {
     /// Vote for entries of `network pending`, or to admit a party given as did:key; admission takes more than a third of
     /// the validators' weight.
     Admit(AdmitArgs),
+    /// As an operator, vouch for a member in the roles given, in place of your earlier statement; from rule set 4 on.
+    Vouch(governance::VouchArgs),
     /// Decline applicants, or vote against proposals.
     Decline(EntryArgs),
     /// Vote to suspend a party; it takes more than two thirds of the validators' weight.
@@ -276,6 +278,7 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Apply { offer, json } => applications::apply(context, &offer, json),
         NetworkCommand::Pending(JsonFlag { json }) => applications::show_pending(context, json),
         NetworkCommand::Admit(args) => applications::admit(context, &args),
+        NetworkCommand::Vouch(args) => governance::vouch(context, &args),
         NetworkCommand::Decline(entries) => applications::decide(context, &entries, "no"),
         NetworkCommand::Suspend(member) => governance::vote_on_member(context, &member, "suspended"),
         NetworkCommand::Difficulty(args) => governance::difficulty(context, &args),

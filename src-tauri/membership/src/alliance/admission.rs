@@ -5,17 +5,31 @@ use super::joining_types::{DecisionAnswer, DecisionKind};
 use super::validators::validator_change;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
+use ledger::Subject;
 use node::{Network, ValidatorDescriptor};
-use systems::Payload;
-use systems::alliance::records::{MemberVoted, ValidatorsProposed, ValidatorsVoted};
+use systems::alliance::records::{MemberVote, MemberVoted, MemberVouched, ValidatorsProposed, ValidatorsVoted};
+use systems::alliance::vouching::{VouchedRole, Vouchers};
+use systems::{Payload, State};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
 use workspace::signing::sign;
 use workspace::signing::types::SignResult;
 
+/// The roles in which we vouch for the firms that we vote to admit.
+#[derive(Clone, Copy)]
+pub(crate) struct Vouching {
+    pub(crate) trader: bool,
+    pub(crate) inspector: bool,
+}
+
 /// Gives one answer to these pending decisions. Nothing is signed unless all of it can be.
-pub(crate) fn decide(workspace: &Workspace, ids: &[String], answer: DecisionAnswer) -> Result<SignResult> {
+pub(crate) fn decide(
+    workspace: &Workspace,
+    ids: &[String],
+    answer: DecisionAnswer,
+    vouching: Vouching,
+) -> Result<SignResult> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
@@ -25,11 +39,13 @@ pub(crate) fn decide(workspace: &Workspace, ids: &[String], answer: DecisionAnsw
     if let Some(id) = ids.iter().find(|id| chosen.iter().all(|one| one.line.id != **id)) {
         return Err(ErrorCode::ApplyGone.with("value", id));
     }
-    let payloads = match answer {
+    let mut payloads = match answer {
         DecisionAnswer::No => votes_on_proposals(&chosen, false),
         DecisionAnswer::Yes => votes_for(workspace, network, &chosen, true)?,
         DecisionAnswer::MemberOnly => votes_for(workspace, network, &chosen, false)?,
     };
+    let statements = vouch_for_admitted(workspace, &payloads, vouching)?;
+    payloads.extend(statements);
     let mut signed = SignResult { records: Vec::new() };
     if !payloads.is_empty() {
         let records = sign::sign_payloads(workspace, &payloads)?;
@@ -46,6 +62,36 @@ pub(crate) fn decide(workspace: &Workspace, ids: &[String], answer: DecisionAnsw
     }
     workspace.listeners.emit_session_changed();
     Ok(signed)
+}
+
+/// Our word for the firms that these votes admit. It adds to what we have stated before and withdraws nothing.
+fn vouch_for_admitted(workspace: &Workspace, votes: &[Payload], vouching: Vouching) -> Result<Vec<Payload>> {
+    let us = workspace.party();
+    let mut statements = Vec::new();
+    for vote in votes {
+        let party = match vote {
+            Payload::MemberVoted(vote) if vote.standing == MemberVote::Admitted => vote.party,
+            _ => continue,
+        };
+        let vouchers = match workspace.pending_state(&Subject::member(&party))?.as_deref() {
+            Some(State::Member(member)) => member.vouchers.clone(),
+            _ => Vouchers::default(),
+        };
+        let before = MemberVouched {
+            party,
+            trader: vouchers.of(VouchedRole::Trader).contains(&us),
+            inspector: vouchers.of(VouchedRole::Inspector).contains(&us),
+        };
+        let after = MemberVouched {
+            party,
+            trader: before.trader || vouching.trader,
+            inspector: before.inspector || vouching.inspector,
+        };
+        if after != before {
+            statements.push(Payload::MemberVouched(after));
+        }
+    }
+    Ok(statements)
 }
 
 fn votes_on_proposals(chosen: &[Decision], approve: bool) -> Vec<Payload> {

@@ -47,7 +47,17 @@ calls!(
         ids: Vec<String>,
         /// Our answer to all of them.
         answer: DecisionAnswer,
+        /// Also vouch for the firms that we vote to admit, as trading members; from rule set 4 on.
+        #[ts(optional)]
+        vouch_trader: Option<bool>,
+        /// Also vouch for them as inspectors.
+        #[ts(optional)]
+        vouch_inspector: Option<bool>,
     ) -> Result<SignResult> {
-        admission::decide(workspace, &ids, answer)
+        let vouching = admission::Vouching {
+            trader: vouch_trader == Some(true),
+            inspector: vouch_inspector == Some(true),
+        };
+        admission::decide(workspace, &ids, answer, vouching)
     }
 );

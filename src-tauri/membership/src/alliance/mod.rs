@@ -53,6 +53,7 @@ impl BusinessSystem for Alliance {
             | Payload::ValidatorsProposed(_)
             | Payload::ValidatorsVoted(_)
             | Payload::DifficultyVoted(_) => Some("consequence.voted"),
+            Payload::MemberVouched(_) => Some("consequence.vouching-changeable"),
             _ => None,
         }
     }

@@ -1,7 +1,9 @@
 //! Builds the network status page and invitations.
 
 use super::local_state::read_validator_file;
-use super::types::{InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine};
+use super::types::{
+    InvitationReply, LightNodeStatus, MemberLine, MemberVouchers, NetworkPage, PeerLine, Quorum, ValidatorLine,
+};
 use super::validators::{current_validators, is_reachable, quorum_weight};
 use super::{stamps, upgrade};
 use crate::colleagues::address;
@@ -17,6 +19,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use systems::alliance::state::is_operator;
 use systems::alliance::view;
+use systems::alliance::vouching::VouchedRole;
 use systems::shared::goods::LocalText;
 use systems::{Payload, RuleSet, State};
 use workspace::open_ledger::Workspace;
@@ -73,7 +76,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         quorum: certificate_quorum(&signing, certificate),
         pending: governed.pending,
         proposals: governed.proposals,
-        members: member_lines(workspace)?,
+        members: member_lines(workspace, &set)?,
         peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
         faults: faults
             .into_iter()
@@ -218,7 +221,24 @@ pub(super) fn member_subjects(workspace: &Workspace) -> Result<Vec<Subject>> {
     Ok(subjects)
 }
 
-fn member_lines(workspace: &Workspace) -> Result<Vec<MemberLine>> {
+fn member_vouchers(state: &State, set: &ValidatorSet) -> Option<MemberVouchers> {
+    let State::Member(member) = state else {
+        return None;
+    };
+    let operators = |role| -> Vec<String> {
+        let vouchers = member.vouchers.of(role).into_iter();
+        vouchers
+            .filter(|party| is_operator(party, set))
+            .map(|party| party.to_string())
+            .collect()
+    };
+    (!member.vouchers.is_empty()).then(|| MemberVouchers {
+        trader: operators(VouchedRole::Trader),
+        inspector: operators(VouchedRole::Inspector),
+    })
+}
+
+fn member_lines(workspace: &Workspace, set: &ValidatorSet) -> Result<Vec<MemberLine>> {
     let mut members = Vec::new();
     for subject in member_subjects(workspace)? {
         let Some(entry) = workspace.node.entry(&subject)? else {
@@ -235,6 +255,7 @@ fn member_lines(workspace: &Workspace) -> Result<Vec<MemberLine>> {
                 party: member.party,
                 standing: member.standing,
                 votes: member.votes,
+                vouchers: member_vouchers(&entry.state, set),
             });
         }
     }

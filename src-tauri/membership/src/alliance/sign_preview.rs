@@ -5,7 +5,7 @@ use super::validators::current_validators;
 use base::error::Result;
 use ledger::Validator;
 use systems::Payload;
-use systems::alliance::records::ValidatorChange;
+use systems::alliance::records::{MemberVouched, ValidatorChange};
 use systems::shared::goods::LocalText;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
@@ -22,8 +22,24 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             let millis = LocalText::in_all_languages(&millis_per_record(vote.difficulty).to_string());
             effect_message("consequence.difficulty", [("millis", millis)])
         }
+        Payload::MemberVouched(record) => return Ok(vouching_effects(record)),
         _ => return Ok(Vec::new()),
     }])
+}
+
+/// A statement replaces the one before it, so the review names both roles.
+fn vouching_effects(record: &MemberVouched) -> Vec<SigningEffect> {
+    let trader = if record.trader {
+        "consequence.vouched-trader"
+    } else {
+        "consequence.unvouched-trader"
+    };
+    let inspector = if record.inspector {
+        "consequence.vouched-inspector"
+    } else {
+        "consequence.unvouched-inspector"
+    };
+    vec![effect_message(trader, []), effect_message(inspector, [])]
 }
 
 /// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be

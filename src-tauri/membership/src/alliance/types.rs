@@ -173,6 +173,19 @@ pub struct MemberLine {
     pub standing: MemberStatus,
     /// Valid votes to change that status.
     pub votes: Vec<MemberVoteView>,
+    /// The current operators that vouch for it; absent if none has. Their word counts only while it is a member.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub vouchers: Option<MemberVouchers>,
+}
+
+/// The operators that vouch for a member, by did:key.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct MemberVouchers {
+    /// As a trading member.
+    pub trader: Vec<String>,
+    /// As an inspector.
+    pub inspector: Vec<String>,
 }
 
 /// A peer node.
