@@ -26,6 +26,8 @@ const STEP_PAUSE: Duration = Duration::from_millis(250);
 const SCAN_PAUSE: Duration = Duration::from_millis(500);
 /// Disclosures checked by one request.
 const POLL_BATCH: usize = 16;
+/// While more disclosures than this await their check, those of open customs cases are checked in between.
+const LONG_ROUND: usize = 64;
 /// Disclosures of goods that only a listing cites, checked in one round.
 const CITED_PER_ROUND: usize = 4;
 /// The pause after a request for each disclosure checked, which bounds the work of the validators.
@@ -71,6 +73,8 @@ struct Refresher {
     round: Option<(u64, Time)>,
     /// The disclosures of merely cited goods that await their turn.
     cited: Vec<Subject>,
+    /// The disclosures of open customs cases that await their extra turn.
+    urgent: Vec<Subject>,
     next_scan: Option<Instant>,
     next_poll: Option<Instant>,
     offline_until: Option<Instant>,
@@ -283,6 +287,23 @@ impl Refresher {
         Ok(())
     }
 
+    /// Gives half of the next batch to open cases. An authority's round over all that it has released takes hours.
+    fn advance_open_cases(&mut self, workspace: &Workspace) -> Result<()> {
+        if self.urgent.is_empty() {
+            let undecided = customs::cases::filings::undecided_goods(workspace)?;
+            for (subject, held) in &self.held {
+                if held.goods.iter().any(|one| undecided.contains(one)) {
+                    self.urgent.push(subject.clone());
+                }
+            }
+        }
+        let rest = self.urgent.len().saturating_sub(POLL_BATCH / 2);
+        let next = self.urgent.split_off(rest);
+        self.unchecked.retain(|subject| !next.contains(subject));
+        self.unchecked.extend(next);
+        Ok(())
+    }
+
     /// Checks the next held disclosures for changes. Nothing changes without a new block.
     fn poll(&mut self, workspace: &Workspace, audience: &Audience) -> Result<()> {
         if self.unchecked.is_empty() {
@@ -292,6 +313,9 @@ impl Refresher {
             }
             self.begin_round(workspace, head != self.round)?;
             self.round = head;
+        }
+        if self.unchecked.len() > LONG_ROUND {
+            warn_on_error("find the goods of open cases", self.advance_open_cases(workspace));
         }
         let batch = self
             .unchecked

@@ -4,6 +4,7 @@ use super::derive::{AWAITING_US, DECLARED_MRN};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
+use std::collections::BTreeSet;
 use systems::customs::view::FilingView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -26,6 +27,19 @@ pub(crate) fn load_filings(
 /// All filings that await our decision, or our answer to an appeal; the least recently changed first.
 pub(crate) fn undecided_filings(workspace: &Workspace) -> Result<Vec<FilingView>> {
     load_filings(workspace, AWAITING_US.subjects(workspace, "")?.into_iter().rev())
+}
+
+/// The lots and items on which we have yet to decide.
+pub fn undecided_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+    let pending = PendingView::new(workspace);
+    let mut goods = BTreeSet::new();
+    for filing in undecided_filings(workspace)? {
+        if let Some(View::Shipment(shipment)) = pending.signed_view(&parse_subject(&filing.shipment)?)? {
+            let contents = shipment.packages.iter().flat_map(|package| &package.contents);
+            goods.extend(contents.map(|content| content.subject.clone()));
+        }
+    }
+    Ok(goods)
 }
 
 /// Up to `limit` of our filings whose MRN contains `part`, those of the latest year first.
