@@ -1,5 +1,6 @@
 //! Tests `customs` through the application. `app` compiles this folder with its own tests.
 
+mod alliance;
 mod cases;
 mod crowded;
 mod filings;

@@ -1,7 +1,10 @@
 //! The calls of `cases`.
 
-use super::types::{AssumedGoods, CebExport, CertificateFiles, CustomsCase, FilingDocuments, FilingDraft, FilingInput};
-use super::{certificate_files, documents, outdated, receipts, rule_files};
+use super::types::{
+    AssumedGoods, CebExport, CertificateFiles, CustomsCase, FilingDocuments, FilingDraft, FilingInput,
+    UnsettledConcerns,
+};
+use super::{certificate_files, concerns, documents, outdated, receipts, rule_files};
 use crate::filings::types::{CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
 use crate::messages::ceb::Particulars;
 use base::convert::parse_subject;
@@ -46,6 +49,27 @@ calls!(
         filing: String,
     ) -> Result<SignResult> {
         outdated::settle(workspace, &filing)
+    }
+
+    /// Whether Home shows concerns about a filing's goods.
+    fn filing_concerns(
+        workspace: &Workspace,
+        /// The filing.
+        filing: String,
+    ) -> Result<UnsettledConcerns> {
+        concerns::count_alike(workspace, &filing).map(|filings| UnsettledConcerns { filings })
+    }
+
+    /// Note that these concerns are dealt with, which takes them off Home and closes a released case again.
+    fn filing_concerns_settle(
+        workspace: &Workspace,
+        /// The filing.
+        filing: String,
+        /// Also in all other filings that have just the same concerns.
+        #[ts(optional)]
+        alike: Option<bool>,
+    ) -> Result<Done> {
+        concerns::settle(workspace, &filing, alike == Some(true))
     }
 
     /// The files and answers of a customs case.

@@ -1,9 +1,10 @@
 //! Puts filings into the read model.
 //!
-//! Time alone changes only the points of a hold: a request stays open past its deadline, and waiting times are not stored.
+//! Time alone changes only the points of a hold and what has expired: a request stays open past its deadline, and
+//! waiting times are not stored.
 
 use super::trade_documents::declaration_document;
-use super::{actions, earlier, holds, list, outdated, precedents, receipts};
+use super::{actions, concerns, earlier, holds, list, outdated, precedents, receipts};
 use crate::worklist::{closed, numbers};
 use base::error::{Result, UserError};
 use node::model::Related;
@@ -25,12 +26,13 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if is_assigned && actions::is_open_case(view) {
         derivation.relate(AWAITING_US, "");
     }
+    let is_reopened = concerns::derive(derivation, view)?;
     holds::derive(derivation, view);
     derivation.or_mark(receipts::derive(derivation, view))?;
     let declared = declaration_document(derivation.workspace, view)?;
     list::derive(derivation, view, &declared)?;
     earlier::derive(derivation, view, &declared)?;
-    if is_assigned && !actions::is_open_case(view) {
+    if is_assigned && !actions::is_open_case(view) && !is_reopened {
         closed::derive(derivation, view, &declared)?;
     }
     if derivation.is_ours() {

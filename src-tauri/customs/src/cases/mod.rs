@@ -6,6 +6,7 @@ pub mod case;
 pub(crate) mod ceb;
 mod certificate_files;
 pub(crate) mod codes;
+pub(crate) mod concerns;
 pub(crate) mod derive;
 mod documents;
 pub(crate) mod draft;

@@ -233,6 +233,13 @@ pub struct CertificateFile {
     pub sent: bool,
 }
 
+/// Whether Home shows concerns about a filing's goods.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct UnsettledConcerns {
+    /// The filings that are on Home for the same concerns, this one included; 0 if it is not.
+    pub filings: u32,
+}
+
 /// What declarant and authority have sent each other.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct FilingDocuments {

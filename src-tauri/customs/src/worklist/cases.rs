@@ -3,9 +3,10 @@
 use super::numbers::recorded_mrn;
 use super::tables::{self, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
-use super::wording;
+use super::{concerns, wording};
 use crate::cases::actions::is_open_case;
 use crate::cases::case::filing_case;
+use crate::cases::concerns::on_desk;
 use crate::cases::filings::{find_filing, load_filings, undecided_filings};
 use crate::cases::trade_documents::declaration_document;
 use crate::risk::table::{Column, Declarations, Field};
@@ -15,6 +16,7 @@ use base::error::Result;
 use base::i18n::Language;
 use formats::decimal::Decimal;
 use ledger::Subject;
+use std::collections::BTreeSet;
 use systems::customs::records::Decision;
 use systems::customs::view::{FilingDecisionView, FilingView};
 use systems::shared::money::{Money, minor_digits};
@@ -31,6 +33,8 @@ pub(super) struct Case {
     pub(super) shown: OfficerCase,
     pub(super) lines: Declarations,
     pub(super) is_open: bool,
+    /// Whether it is open only for what has come up against its released goods.
+    is_reopened: bool,
     /// Whether it was found to be wrong; none while it is open, or if it was withdrawn.
     pub(super) offence: Option<bool>,
     /// The files that it came in.
@@ -73,6 +77,7 @@ impl Case {
             shown,
             lines,
             is_open: offence.is_none(),
+            is_reopened: false,
             offence,
             tables: Vec::new(),
         }
@@ -171,7 +176,7 @@ fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language)
 
 /// Checks a filing, which is costly. A declaration from a table was checked when it was opened.
 pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()> {
-    if case.shown.row.is_some() {
+    if case.shown.row.is_some() && !case.is_reopened {
         let checked = filing_case(workspace, &find_filing(workspace, &case.shown.id)?, false)?;
         let findings = checked.findings.into_iter().map(|found| RiskReason {
             source: RiskSource::Finding,
@@ -183,9 +188,9 @@ pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()>
             .iter()
             .map(|hold| hold.points)
             .filter(|points| *points > 0);
-        case.shown.reasons = findings
-            .chain(wording::history(holds.clone().count(), holds.sum()))
-            .collect();
+        case.shown
+            .reasons
+            .extend(findings.chain(wording::history(holds.clone().count(), holds.sum())));
         case.shown.appeals = checked.appeals;
     }
     Ok(())
@@ -203,14 +208,24 @@ pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
     case
 }
 
-/// Our open filings, those among `closed` that we have closed, and the declarations from tables.
+/// Our open and reopened filings, those among `closed` that we have closed, and the declarations from tables.
 pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subject>) -> Result<Vec<Case>> {
     let (pending, language) = (PendingView::new(workspace), settings::language(&workspace.local_store)?);
-    let mut closed = load_filings(workspace, closed)?;
+    let concerned = on_desk(workspace)?;
+    let reopened = concerned.iter().filter(|(_, found)| found.is_reopened);
+    let reopened = BTreeSet::from_iter(reopened.map(|(filing, _)| filing.clone()));
+    let closed = closed.into_iter().filter(|filing| !reopened.contains(filing));
+    let mut closed = load_filings(workspace, closed.chain(reopened.iter().cloned()))?;
     closed.retain(|view| view.declaration.authority == Some(workspace.party()) && !is_open_case(view));
     let mut cases = Vec::new();
     for view in undecided_filings(workspace)?.iter().chain(&closed) {
-        cases.push(from_filing(&pending, view, language)?);
+        let mut case = from_filing(&pending, view, language)?;
+        if let Some(found) = concerned.get(&parse_subject(&view.subject)?) {
+            case.shown.reasons = concerns::reasons(found);
+            case.is_reopened = found.is_reopened;
+            case.is_open |= found.is_reopened;
+        }
+        cases.push(case);
     }
     cases.extend(tables::all(workspace)?.into_iter().map(from_table));
     Ok(cases)

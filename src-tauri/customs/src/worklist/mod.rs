@@ -4,6 +4,7 @@ mod assess;
 pub mod calls;
 mod cases;
 pub(crate) mod closed;
+mod concerns;
 mod merge;
 mod model;
 pub mod numbers;
@@ -111,7 +112,12 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
     match query.closed {
         true => page.cases.sort_by_cached_key(|case| Reverse(changed(case))),
         false => (page.cases).sort_by_cached_key(|case| {
-            let rank = (sanctions::has_open_hit(case), case.points, case.waited);
+            let rank = (
+                concerns::is_recalled(case),
+                sanctions::has_open_hit(case),
+                case.points,
+                case.waited,
+            );
             (Reverse(rank), case.number.clone())
         }),
     }

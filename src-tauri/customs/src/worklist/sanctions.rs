@@ -11,7 +11,7 @@ use formats::spelling::spelling_key;
 use std::collections::BTreeSet;
 use workspace::open_ledger::Workspace;
 
-/// Such a case is listed first whatever the others have, since releasing such goods may be an offence itself.
+/// Such a case follows only recalled goods, since releasing such goods may be an offence itself.
 const POINTS: u32 = 100;
 
 /// Notes the parties that resemble a listed name, and gives a reason for the closest hit that is not cleared.

@@ -112,6 +112,8 @@ pub enum RiskSource {
     Sanctions,
     /// The trained model.
     Model,
+    /// What stands against the goods, such as a recall.
+    Concern,
 }
 
 /// A line's price against the median of the same goods.

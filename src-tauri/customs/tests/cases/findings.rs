@@ -132,6 +132,67 @@ fn customs_require_the_certificates_that_conformity_does() {
 }
 
 #[test]
+fn recalled_goods_head_the_desk_before_and_after_their_release() {
+    let trade = TradeFixture::new();
+    let goods = create_goods(&trade);
+    let authority = json!(party_with_role(&trade.app, "authority"));
+    let filings = ["OPEN", "GONE", "GONE-2"].map(|number| {
+        let mut lot = goods.clone();
+        if number == "OPEN" {
+            let made = json!({ "number": "TL-2", "product": goods.0, "quantity": pieces(20),
+                "place": place("Changchun", "CNCGC"), "at": trade.now(), "origin": "CN" });
+            trade.submit(&trade.seller, "supply-chain.lot-made", made, json!({}));
+            lot.1 = TradeFixture::subject("lot", &trade.seller, "TL-2");
+        }
+        let mut draft = ship_and_draft(&trade, number, &lot, Some("DAP"), "eu-h1");
+        draft["body"]["declaration"]["authority"] = authority.clone();
+        submit_filing(&trade, &draft)
+    });
+    for filing in &filings[1..] {
+        let version = trade.open(&authority, filing)["view"]["versions"][0].clone();
+        let released = json!({ "filing": filing, "declaration": version["record"], "decision": "release",
+            "basis": "Article 194", "reason": { "en": "Examined" }, "at_fault": false, "at": trade.now() });
+        trade.submit(&authority, "customs.decided", released, json!({}));
+    }
+    let call = |call: Value| call_ok(&trade.app, call);
+    let recall = |lot: &str, reason: &str| {
+        let body = json!({ "about": [TradeFixture::subject("lot", &trade.seller, lot)], "hazard": "serious",
+            "reason": { "en": reason }, "instruction": { "en": "Return it" } });
+        trade.submit(&trade.seller, "supply-chain.recalled", body, json!({}));
+        call(json!({ "call": "step-into", "party": authority }));
+    };
+    // The cases that head the desk for a recall, the closed ones, and the entries on Home.
+    let counts = || {
+        let desk = call(json!({ "call": "worklist", "query": {}, "limit": 10 }));
+        let cases = desk["cases"].as_array().unwrap().iter();
+        let first = cases.take_while(|case| case["reasons"][0]["text"]["en"].to_string().contains("Fire"));
+        let home = call(json!({ "call": "home" }));
+        let entries = home["now"].as_array().unwrap().iter();
+        let entries = entries.filter(|entry| entry["code"] == "concern-recall");
+        json!([first.count(), desk["closed"], entries.count()])
+    };
+    let settle =
+        |filing: &str, alike: bool| call(json!({ "call": "filing-concerns-settle", "filing": filing, "alike": alike }));
+    assert_eq!(counts(), json!([0, 2, 0]));
+    recall("TL-2", "Fire");
+    assert_eq!(counts(), json!([1, 2, 1]));
+    recall("TL-1", "Fire");
+    assert_eq!(counts(), json!([3, 0, 3]));
+    assert_eq!(
+        call(json!({ "call": "filing-concerns", "filing": filings[1] }))["filings"],
+        2
+    );
+    settle(&filings[1], true);
+    assert_eq!(counts(), json!([1, 2, 1]));
+    settle(&filings[0], false);
+    assert_eq!(counts(), json!([1, 2, 0]), "an undecided case keeps its reason");
+    recall("TL-1", "Fire, also when unplugged");
+    settle(&filings[1], false);
+    assert_eq!(counts(), json!([2, 1, 1]));
+    crate::testing::read_model::assert_equals_rebuilt(&trade.app);
+}
+
+#[test]
 fn hold_overturned_on_appeal_does_not_count_against_declarant() {
     let trade = TradeFixture::new();
     let authority = json!(party_with_role(&trade.app, "authority"));

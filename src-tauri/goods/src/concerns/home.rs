@@ -48,7 +48,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-fn add_entry(derivation: &Derivation<'_>, same_kind: &[Concern]) {
+/// Puts concerns of one kind on Home.
+pub fn add_entry(derivation: &Derivation<'_>, same_kind: &[Concern]) {
     let Some(first) = same_kind.first() else { return };
     let mut numbers: Vec<String> = same_kind.iter().map(|concern| concern.number.clone()).collect();
     numbers.dedup();

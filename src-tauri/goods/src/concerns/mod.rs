@@ -13,6 +13,7 @@ mod scope;
 pub mod types;
 
 pub use finder::Finder;
+pub use home::add_entry as add_home_entry;
 
 use base::error::Result;
 use ledger::Subject;

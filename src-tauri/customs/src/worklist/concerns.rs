@@ -1,0 +1,57 @@
+//! Turns what stands against a case's goods into reasons.
+
+use super::types::{OfficerCase, RiskReason, RiskSource};
+use super::wording::{reason, worded};
+use crate::cases::concerns::DeskConcerns;
+use base::convert::in_language;
+use base::i18n::translate;
+use goods::concerns::types::{Concern, ConcernKind};
+use std::collections::BTreeSet;
+
+/// More than any other reason has.
+const RECALL_POINTS: u32 = 200;
+/// As of a contradiction.
+const OTHER_POINTS: u32 = 20;
+/// Lots that a reason names.
+const NAMED_LOTS: usize = 3;
+
+/// One reason for all concerns of a kind, so that the number of lots does not decide the rank.
+fn reason_for(same: &[Concern], is_reopened: bool) -> Option<RiskReason> {
+    let first = same.first()?;
+    let points = match first.kind {
+        ConcernKind::Recall | ConcernKind::MaterialRecall => RECALL_POINTS,
+        // The findings of an open case count these.
+        ConcernKind::RevokedCertificate | ConcernKind::ExpiredCertificate if !is_reopened => 0,
+        _ => OTHER_POINTS,
+    };
+    let numbers = BTreeSet::from_iter(same.iter().map(|concern| concern.number.as_str()));
+    let mut named = Vec::from_iter(numbers.iter().copied().take(NAMED_LOTS));
+    named.extend((numbers.len() > NAMED_LOTS).then_some("…"));
+    let named = named.join(", ");
+    Some(worded(RiskSource::Concern, points, |language| {
+        let kind = translate(language, &format!("concerns.kinds.{}", first.kind.name()), &[]);
+        let values = [
+            ("kind", kind.as_str()),
+            ("number", named.as_str()),
+            ("what", in_language(&first.what, language)),
+        ];
+        translate(language, "risk.reasons.concern", &values)
+            .trim_end()
+            .to_owned()
+    }))
+}
+
+pub(super) fn reasons(concerns: &DeskConcerns) -> Vec<RiskReason> {
+    let by_kind = concerns.found.chunk_by(|one, next| one.kind == next.kind);
+    let mut reasons = Vec::from_iter(by_kind.filter_map(|same| reason_for(same, concerns.is_reopened)));
+    if concerns.is_recall_unknown {
+        reasons.push(reason(RiskSource::Concern, 0, "risk.reasons.recall-unknown", &[]));
+    }
+    reasons
+}
+
+/// Such a case is listed before all others, since its goods may harm people.
+pub(super) fn is_recalled(case: &OfficerCase) -> bool {
+    let mut reasons = case.reasons.iter();
+    reasons.any(|one| one.source == RiskSource::Concern && one.points == RECALL_POINTS)
+}
