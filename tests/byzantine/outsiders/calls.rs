@@ -231,6 +231,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "tickets", "subject": subject }),
         json!({ "call": "credit-proof", "inquiry": subject }),
         json!({ "call": "billing", "subject": subject }),
+        json!({ "call": "set-offs", "subject": subject }),
+        json!({ "call": "set-off-review", "subject": subject, "contract": subject, "clause": 0 }),
         json!({ "call": "customer-account", "subject": subject }),
         json!({ "call": "receipt-draft", "input": { "about": subject } }),
         json!({ "call": "receipt-review", "input": { "about": subject, "amount": 1 } }),

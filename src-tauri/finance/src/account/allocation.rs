@@ -17,7 +17,7 @@ impl Allocation {
     }
 
     fn report(&self) -> Option<String> {
-        let reports = self.item.reports.iter().filter(|_| self.amount > 0);
+        let reports = self.item.reported_transfers().filter(|_| self.amount > 0);
         let nearest = reports.min_by_key(|report| report.amount.abs_diff(self.amount));
         let chosen = self
             .input

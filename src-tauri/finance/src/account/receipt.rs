@@ -296,7 +296,7 @@ impl Basis<'_> {
             .about
             .item
             .iter()
-            .flat_map(|item| &item.reports)
+            .flat_map(PayableItem::reported_transfers)
             .map(|report| &report.transfer.reference);
         let reference = input.reference.iter().chain(reported).next();
         let mut draft = CashReceiptDraft {

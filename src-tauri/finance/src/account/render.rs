@@ -94,6 +94,7 @@ impl Tables<'_> {
         }
         let transfers = [
             EntryKind::Payment,
+            EntryKind::SetOff,
             EntryKind::Deposit,
             EntryKind::OnAccount,
             EntryKind::Refund,

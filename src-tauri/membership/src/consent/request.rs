@@ -12,6 +12,7 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::Bps;
 use systems::shared::void::voided_by;
 use systems::{Alliance, BlockContext, Payload, State};
+use workspace::hooks::effects::order_total_by_subject;
 use workspace::open_ledger::Workspace;
 use workspace::query::overwritten::void_with_figures;
 use workspace::query::pending::PendingView;
@@ -151,6 +152,9 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
         let (State::Contract(now), State::Contract(then)) = (&*now, &then) else {
             continue;
         };
+        let value = now
+            .order()
+            .map_or(Ok(None), |order| order_total_by_subject(workspace, order))?;
         changes.extend(
             (1..)
                 .zip(now.terms.iter().zip(&then.terms))
@@ -160,6 +164,7 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
                     we_owe: *now.party(old.clause.debtor()) == workspace.party(),
                     before: unmet(now, old),
                     after: unmet(then, new),
+                    value: value.clone(),
                 }),
         );
     }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use systems::shared::goods::LocalText;
-use systems::shared::money::Bps;
+use systems::shared::money::{Bps, Money};
 use systems::view::Row;
 use ts_rs::TS;
 use workspace::signing::types::TimelineEntry;
@@ -70,4 +70,8 @@ pub struct PenaltyChange {
     pub before: Bps,
     /// The same without the records.
     pub after: Bps,
+    /// The contract's value, if we know its prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub value: Option<Money>,
 }

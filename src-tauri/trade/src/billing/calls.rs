@@ -3,6 +3,7 @@
 use super::query;
 use super::query::customer::{AccountPages, customer_account};
 use super::query::order::billing_page;
+use super::set_off::{self, types::SetOff};
 use super::types::{
     BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
 };
@@ -58,6 +59,31 @@ calls!(
         replacing(workspace, corrects.as_ref(), || {
             super::review_payment(workspace, &input)
         })
+    }
+
+    /// The penalties and awards that the seller owes under a contract, and what is set off of them.
+    fn set_offs(
+        workspace: &Workspace,
+        /// The contract, its order or an invoice.
+        #[ts(type = "string")]
+        subject: ledger::Subject,
+    ) -> Result<Vec<SetOff>> {
+        set_off::list(workspace, &subject)
+    }
+
+    /// Review setting a penalty off against an invoice, or confirming that the other side has.
+    fn set_off_review(
+        workspace: &Workspace,
+        /// The invoice; or the contract or order, for its oldest open invoice.
+        #[ts(type = "string")]
+        subject: ledger::Subject,
+        /// The contract.
+        #[ts(type = "string")]
+        contract: ledger::Subject,
+        /// Index of the clause, from 0.
+        clause: u8,
+    ) -> Result<Review> {
+        set_off::review(workspace, &subject, &contract, clause)
     }
 
     /// A customer's orders and invoices, what it owes and how it has paid.

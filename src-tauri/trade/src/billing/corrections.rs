@@ -4,7 +4,7 @@ use super::lines::same_fee;
 use super::query::invoice::read_invoice;
 use super::replaced::Replaced;
 use super::types::BillingInput;
-use super::{credit_note, fee_name, repacked};
+use super::{credit_note, fee_name, repacked, set_off};
 use crate::papers::issued::is_issued;
 use base::error::{ErrorCode, Result, UserError};
 use print::values;
@@ -24,6 +24,7 @@ pub struct InvoiceCorrections;
 
 impl BusinessSystem for InvoiceCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+        set_off::reopen_penalty(workspace, correction, original)?;
         let Some(document) = Replaced::of(original).filter(|document| document.invoiced.is_some()) else {
             return Ok(());
         };
@@ -31,6 +32,7 @@ impl BusinessSystem for InvoiceCorrections {
         if read_invoice(&pending, &document.invoice)?.lender.is_some() {
             return Err(UserError::relayed("marketplace.invoice-pledged"));
         }
+        set_off::require_confirmed(&pending, &document.invoice)?;
         for decoded in pending.history(&document.invoice)?.iter().rev() {
             if matches!(decoded.payload, Payload::Credited(_)) {
                 correction.take_back(workspace, &decoded.stored.record.id())?;

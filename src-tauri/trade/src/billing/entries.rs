@@ -21,6 +21,7 @@ pub enum EntryKind {
     Invoice,
     CreditNote,
     Payment,
+    SetOff,
     BankCharge,
     Waiver,
     Refund,
@@ -38,6 +39,7 @@ impl EntryKind {
             Self::Invoice => "invoice",
             Self::CreditNote => "credit-note",
             Self::Payment => "payment",
+            Self::SetOff => "set-off",
             Self::BankCharge => "bank-charge",
             Self::Waiver => "waiver",
             Self::Refund => "refund",
@@ -84,6 +86,7 @@ pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
     let kind = match line.transfer.moved {
         Some(true) => EntryKind::Move,
         _ if line.amount < 0 => EntryKind::Refund,
+        _ if line.transfer.set_off.is_some() => EntryKind::SetOff,
         _ => kind,
     };
     let difference = line.transfer.difference.unwrap_or_default();

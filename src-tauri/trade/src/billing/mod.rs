@@ -18,6 +18,7 @@ mod repacked;
 mod repeated;
 mod replaced;
 pub mod roles;
+pub mod set_off;
 pub mod types;
 
 pub use corrections::InvoiceCorrections;
@@ -43,6 +44,7 @@ use systems::shared::money::minor_digits;
 use types::{Billed, BillingDraft, BillingInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
+use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::replacing;
@@ -62,7 +64,10 @@ fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correc
         .transpose()?;
     match &replaced {
         Some(note) if note.invoiced.is_none() => credit_note::prepare(workspace, &about, input, Some(note)),
-        None if type_of(&about) == "invoice" => credit_note::prepare(workspace, &about, input, None),
+        None if type_of(&about) == "invoice" => {
+            set_off::require_confirmed(&PendingView::new(workspace), &about)?;
+            credit_note::prepare(workspace, &about, input, None)
+        }
         Some(invoice) => {
             invoice.require_uncancelled(workspace)?;
             invoice::prepare(workspace, &about, input, Some(invoice))

@@ -3,6 +3,7 @@
 //! Amounts are in minor units of their currency. Days are `YYYY-MM-DD`.
 
 use super::entries::Entry;
+use super::set_off::types::SetOffClause;
 use crate::pricing::{Calculation, Discount, FeeKind, PricedLine, TaxGroup, Vat};
 use crate::sales::types::{NamedAddress, UnitPrice};
 use base::error::UserError;
@@ -205,6 +206,10 @@ pub struct BankTransfer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub difference: Option<i64>,
+    /// Set if it is no money, but a penalty or award that is set off.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub set_off: Option<SetOffClause>,
 }
 
 /// A payment in the currency in which it has arrived.
@@ -583,6 +588,9 @@ pub struct BillingInput {
     pub reduction: Option<i64>,
     /// Of an invoice: the deposit to set off.
     pub deposit: Option<i64>,
+    /// Of a new invoice: set off the penalties and awards that are due under its orders.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub set_off: Option<bool>,
     /// The reason for the reduction or the credit note.
     pub reason: Option<String>,
     /// Of an invoice: the id of our bank account.

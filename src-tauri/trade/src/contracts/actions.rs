@@ -1,17 +1,15 @@
 //! The available actions on contracts, the answers they await, and reminders of claims.
 
-use base::convert::parse_party;
 use ledger::Party;
 use systems::KindId;
 use systems::contracts::evaluate::Step;
 use systems::contracts::records::{ClauseAmount, Condition};
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
-use systems::contracts::wording;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
 use systems::view::{ContractView, OrderView};
-use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
+use workspace::hooks::system::{AvailableAction, HomeColumn, PendingAction};
 
 /// The action of offering a contract on an order, while one can still be concluded.
 pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
@@ -65,12 +63,12 @@ fn is_referable(clause: &ClauseView) -> bool {
     is_disputed && !is_referred(clause)
 }
 
-fn is_referred(clause: &ClauseView) -> bool {
+pub(super) fn is_referred(clause: &ClauseView) -> bool {
     clause.referral.as_ref().is_some_and(|referral| referral.pending)
 }
 
 /// The clauses of a contract that binds both, or did until its order was cancelled.
-fn binding_clauses(view: &ContractView) -> impl Iterator<Item = &ClauseView> {
+pub(super) fn binding_clauses(view: &ContractView) -> impl Iterator<Item = &ClauseView> {
     let binds = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
     view.clauses.iter().filter(move |_| binds)
 }
@@ -162,39 +160,12 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
     pending.into_iter().flatten().collect()
 }
 
-/// The home page entries about money owed under a contract.
-pub(crate) fn home_notes(view: &ContractView, us: &Party) -> Vec<HomeNote> {
-    let us = us.to_string();
-    let other = match us == view.buyer {
-        true => &view.seller,
-        false => &view.buyer,
-    };
-    let is_party = us == view.buyer || us == view.seller;
-    let Some(party) = parse_party(other).filter(|_| is_party) else {
-        return Vec::new();
-    };
-    let note = |clause: &ClauseView| {
-        let (code, column, share, until) = clause_note(clause, clause.debtor == us)?;
-        let share = wording::share_text(share);
-        Some(HomeNote {
-            code,
-            column,
-            party: party.clone(),
-            values: vec![("clause", clause.title.clone()), ("share", share)],
-            until,
-        })
-    };
-    // A referred claim has the entry of its dispute.
-    let clauses = binding_clauses(view).filter(|clause| !is_referred(clause));
-    clauses.filter_map(note).collect()
-}
-
 /// Message code, column, share and deadline.
-type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
+pub(super) type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
 
 /// The most urgent note about a clause. A growing amount is only watched, since each new claim has its own waiting
 /// period.
-fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
+pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
     // Never suggest a claim that would be disputed from the start.
     let more = Some(&clause.now).filter(|now| now.claim_as_of.is_some());
     let more = more.map(|now| &now.outcome);

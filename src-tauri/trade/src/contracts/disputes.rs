@@ -86,7 +86,7 @@ pub(super) fn forwarded_fields(workspace: &Workspace, payload: &Payload) -> Resu
 }
 
 /// The value of a dispute's order, from prices that are disclosed to us or were forwarded with the dispute.
-fn order_value(workspace: &Workspace, dispute: &Subject, order: &OrderView) -> Result<Option<Money>> {
+pub(super) fn order_value(workspace: &Workspace, dispute: &Subject, order: &OrderView) -> Result<Option<Money>> {
     if let Some(value) = order_total(workspace, order)? {
         return Ok(Some(value));
     }

@@ -7,6 +7,7 @@ mod clauses;
 mod derive;
 mod disputes;
 mod earlier;
+mod home;
 pub mod pdf;
 pub mod penalties;
 mod replay;
@@ -14,14 +15,15 @@ mod sign_preview;
 mod types;
 mod weights;
 
+use crate::billing::set_off;
 use crate::marketplace::unread_amount::unread_amount_error;
 use base::error::{Result, UserError};
 use clauses::{clause_templates, clause_text};
 use disputes::contestable_entries;
-use ledger::{Party, Record};
+use ledger::Record;
 use replay::replay;
 use systems::{Payload, RuleSet};
-use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -37,7 +39,8 @@ impl BusinessSystem for Contracts {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        derive::declare_moments(derivation)
+        derive::declare_moments(derivation)?;
+        home::derive(derivation)
     }
 
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
@@ -64,14 +67,6 @@ impl BusinessSystem for Contracts {
         }
     }
 
-    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
-        match view {
-            View::Contract(view) => actions::home_notes(view, us),
-            View::Dispute(view) => Vec::from_iter(disputes::home_note(view, us)),
-            _ => Vec::new(),
-        }
-    }
-
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         earlier::complete_payload(workspace, payload)
     }
@@ -94,6 +89,7 @@ impl BusinessSystem for Contracts {
         effects.extend(amendments::signing_effects(signing)?);
         effects.extend(earlier::signing_effects(signing)?);
         effects.extend(disputes::signing_effects(signing)?);
+        effects.extend(set_off::signing_effect(signing));
         Ok(effects)
     }
 }

@@ -7,8 +7,9 @@ use crate::papers::report_data::PdfData;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
-use systems::shared::money::{Bps, Money};
+use systems::shared::money::Bps;
 use systems::view::ContractView;
+use workspace::hooks::effects::order_total;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline;
@@ -24,6 +25,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
     let pending = PendingView::new(workspace);
     let order = OrderHistory::read(&pending, &parse_subject(&view.order)?)?;
     let deal = consignment::of_order(&pending, &order, order.issued())?;
+    let value = order_total(workspace, &order.view)?;
     let mut sources = deal.sources;
     for (_, fields) in &mut sources {
         fields.retain(|field| !PRINTED_NOTE_FIELDS.contains(field));
@@ -48,10 +50,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
             order: order.view.number,
             seller: deal.seller,
             buyer: deal.buyer,
-            value: deal.charges.map(|charges| Money {
-                amount: charges.total,
-                currency: charges.currency,
-            }),
+            value,
             claims,
         },
         record: None,

@@ -8,16 +8,16 @@ use trade::papers::render::TradeKind;
 use trade::papers::types::PdfKind;
 
 /// An order that is forty days late, with a planned shipment.
-struct Case {
-    buyer: Machine,
-    seller: Machine,
+pub(super) struct Case {
+    pub(super) buyer: Machine,
+    pub(super) seller: Machine,
     arbitrator: Machine,
     order: String,
-    contract: String,
+    pub(super) contract: String,
 }
 
 #[track_caller]
-fn page(machine: &Machine, subject: &str, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {
+pub(super) fn page(machine: &Machine, subject: &str, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {
     machine.wait_until(&json!({ "call": "open", "subject": subject }), what, predicate)
 }
 
@@ -46,7 +46,7 @@ fn sign_reviewed(machine: &Machine, kind: &str, body: Value, attached: Value) ->
 }
 
 impl Case {
-    fn conclude(network: &TestNetwork) -> Self {
+    pub(super) fn conclude(network: &TestNetwork) -> Self {
         let buyer = network.join("Rhine Home", "DE", "buyer");
         let seller = network.join("Jilin Textiles", "CN", "manufacturer");
         let arbitrator = network.join("Chamber", "HK", "inspector");
@@ -65,7 +65,8 @@ impl Case {
         let accepted = json!({ "order": order, "offer": offer, "prices": seen["timeline"][0]["committed"]["prices"] });
         seller.sign("marketplace.accepted.1", accepted, json!({}));
         let plan = json!({ "number": "S-1", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
-            "legs": [{ "from": { "name": "Xi'an" }, "to": to, "mode": "rail" }], "orders": [order] });
+            "legs": [{ "from": { "name": "Xi'an" }, "to": to, "mode": "rail" }], "orders": [order],
+            "cargo": { "description": "Mugs", "packages": 1 } });
         seller.sign("logistics.shipment-planned.1", plan, json!({}));
         page(&buyer, &order, "a contract can be offered after the plan", |page| {
             page["view"]["shipments"][0].is_object() && page["actions"].to_string().contains("contracts.offered")

@@ -1,6 +1,8 @@
 //! Tests a contract between two sample firms: offer, delay, claim, dispute, settlement, fulfilment, replay and PDFs.
 
 mod dispute;
+mod restatement;
+mod set_off;
 
 use crate::lifecycle::app::App;
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};

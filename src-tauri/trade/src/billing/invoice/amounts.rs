@@ -7,8 +7,8 @@ use super::basis::Basis;
 use super::edits::{Edited, charged};
 use crate::billing::lines::{EnteredLines, assign};
 use crate::billing::query::book::calculations;
-use crate::billing::query::order::contract_amounts;
 use crate::billing::query::pro_rata;
+use crate::billing::set_off::query::{Penalty, penalties};
 use crate::billing::types::{Billed, BilledPart, BillingDraft, BillingFee};
 use crate::billing::{check_amount, money_text};
 use crate::pricing::{Calculation, Discount, FeeKind, apportion};
@@ -125,13 +125,16 @@ impl Share<'_> {
         if let Some(former) = &basis.former {
             return Ok((-former.adjustment).clamp(0, part.calculation.total));
         }
-        let penalties = contract_amounts(&request.pending, &basis.book.view, basis.agreed.total)?.penalties;
+        let met: i64 = penalties(&request.pending, &basis.book)?
+            .iter()
+            .map(Penalty::met_otherwise)
+            .sum();
         let deducted: i64 = basis
             .earlier
             .iter()
             .map(|(sign, earlier)| sign * earlier.adjustment.min(0))
             .sum();
-        Ok((penalties + deducted).clamp(0, part.calculation.subtotal - part.calculation.discount))
+        Ok((met + deducted).clamp(0, part.calculation.subtotal - part.calculation.discount))
     }
 
     /// As it was while the goods are the same, or else in proportion to what is invoiced.

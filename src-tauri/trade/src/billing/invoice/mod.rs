@@ -11,7 +11,7 @@ use super::query::bank::{BANK_FIELD, bank_accounts, proposed_account};
 use super::query::invoice::{BILLED_FIELD, MAX_BILLED};
 use super::replaced::Replaced;
 use super::types::{Billed, BillingDraft, BillingInput};
-use super::{Prepared, billed_fields, check_text, day_or_today, money_text, numbers, settlement};
+use super::{Prepared, billed_fields, check_text, day_or_today, money_text, numbers, set_off, settlement};
 use crate::sales::terms::check_address;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
@@ -142,12 +142,20 @@ fn problem_of_sums(draft: &BillingDraft) -> Option<UserError> {
     }
 }
 
-fn changes(workspace: &Workspace, draft: &BillingDraft, record: Invoiced) -> Result<Vec<Change>> {
+fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Result<Vec<Change>> {
+    let workspace = request.workspace;
+    // A replacement takes over the set-offs of its original, like its other payments.
+    let set_offs = if request.input.set_off == Some(true) && request.replaced.is_none() {
+        set_off::with_invoice(&request.pending, &record, &draft.billed)?
+    } else {
+        Vec::new()
+    };
     let mut fields = billed_fields(BILLED_FIELD, &draft.billed);
     fields.extend(draft.bank.as_ref().map(|id| (BANK_FIELD.to_owned(), json!(id))));
     fields.extend(draft.note.as_ref().map(|note| (PARTNER_NOTE.to_owned(), json!(note))));
     let invoice = Subject::owned("invoice", &workspace.party(), &record.number).ok();
     let mut changes = vec![(Payload::Invoiced(record), fields)];
+    changes.extend(set_offs);
     if let Some(invoice) = invoice.filter(|_| draft.billed.payable() <= 0) {
         changes.push(settlement(workspace, &invoice)?);
     }
@@ -220,6 +228,6 @@ pub(super) fn prepare(
         after_departure: terms.after_departure,
         payment_period: terms.period,
     };
-    let changes = changes(workspace, &draft, record)?;
+    let changes = changes(&request, &draft, record)?;
     Ok((draft, changes))
 }

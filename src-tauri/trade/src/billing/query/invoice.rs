@@ -112,14 +112,14 @@ fn on_day(day: NaiveDate) -> BankTransfer {
 
 /// Payments with the times of their records, oldest first.
 #[derive(Default)]
-pub(super) struct AnnotatedPayments {
-    pub(super) lines: Vec<(ledger::Time, PaymentLine)>,
+pub(crate) struct AnnotatedPayments {
+    pub(crate) lines: Vec<(ledger::Time, PaymentLine)>,
     /// Whether there are others, whose amounts this device lacks.
     pub(super) is_incomplete: bool,
 }
 
 /// The payments that a seller has recorded in annotations: deposits on an order, and refunds.
-pub(super) fn annotated_payments(
+pub(crate) fn annotated_payments(
     pending: &PendingView<'_>,
     seller: &Party,
     about: &Subject,
@@ -346,16 +346,20 @@ fn confirm(
         .payments
         .iter()
         .position(|line| Some(&line.record) == report.as_ref());
-    let reported = reported.map(|index| sheet.payments.remove(index).amount);
-    let line = stated.unwrap_or_else(|| PaymentLine {
+    let reported = reported.map(|index| sheet.payments.remove(index));
+    let mut line = stated.unwrap_or_else(|| PaymentLine {
         record: id.to_string(),
         amount: match record.whole {
             true => balance.open.max(0),
-            false => reported.unwrap_or_default(),
+            false => reported.as_ref().map_or(0, |report| report.amount),
         },
         transfer: on_day(day_of_event(&record.at)),
         confirmed: true,
     });
+    // A script or an earlier release confirms a set-off like any payment.
+    if let Some(report) = reported.filter(|report| report.amount == line.amount && line.transfer.set_off.is_none()) {
+        line.transfer.set_off = report.transfer.set_off;
+    }
     let day = line.transfer.day.clone();
     add_payment(sheet, balance, line);
     if record.whole {

@@ -3,6 +3,7 @@
 use super::bank::{BANK_FIELD, Forwarded, Statements, names_account, offer_with_account, order_currency};
 use super::book::deposits_of;
 use super::customer::{firm_of, subjects_of_firm};
+use crate::billing::set_off::clause_in;
 use crate::billing::types::BankAccount;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
@@ -15,9 +16,10 @@ use systems::Payload;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::resolve;
+use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::read_model::{self, Derivation, Role};
-use workspace::records::private::read_private_field;
+use workspace::records::private::{read_private_field, readable_fields};
 
 /// The accounts on an order and its invoices, ranked by the time at which they were given. The target has three lines:
 /// the seller, the buyer and the [`Given`].
@@ -100,15 +102,28 @@ fn for_each_account(
         if let Some(invoice) = view.invoices.iter().find(|invoice| invoice.record == id)
             && let Some((given, time)) = named_in(&issuing.stored)?
         {
-            let payment = records.iter().find(|decoded| match &decoded.payload {
+            let payments = records.iter().filter(|decoded| match &decoded.payload {
                 Payload::InvoicePaid(paid) => paid.invoice.as_str() == invoice.subject,
                 Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice.as_str() == invoice.subject,
                 _ => false,
             });
-            visit(given, time, payment.map(|payment| payment.stored.time));
+            visit(given, time, first_transfer(derivation.workspace, payments)?);
         }
     }
     Ok(())
+}
+
+/// A set-off reaches no account, and so does not prove a new one.
+fn first_transfer<'a>(
+    workspace: &Workspace,
+    payments: impl Iterator<Item = &'a DecodedRecord>,
+) -> Result<Option<Time>> {
+    for payment in payments {
+        if clause_in(&readable_fields(workspace, &payment.stored.record.id())?).is_none() {
+            return Ok(Some(payment.stored.time));
+        }
+    }
+    Ok(None)
 }
 
 /// The targets of the accounts that a seller has given a buyer under any of its subjects.

@@ -15,7 +15,7 @@ use crate::sales::types::PaymentTrigger;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
-use systems::contracts::records::{ClauseAmount, Condition, Side};
+use systems::contracts::records::{Condition, Side};
 use systems::marketplace::state::OrderStage;
 use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
@@ -24,30 +24,15 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
-/// What was settled under an order's contract and comes off its invoices.
-#[derive(Default)]
-pub(crate) struct ContractAmounts {
-    /// The buyer's deposits.
-    pub(crate) deposits: i64,
-    /// The seller's penalties, except those for goods that are not billed anyway.
-    pub(crate) penalties: i64,
-}
-
-pub(crate) fn contract_amounts(pending: &PendingView<'_>, order: &OrderView, total: i64) -> Result<ContractAmounts> {
-    let mut amounts = ContractAmounts::default();
+/// The buyer's deposits that were settled under an order's contract.
+fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -> Result<i64> {
     let contract = order.contract.as_deref().map(parse_subject).transpose()?;
     let Some(Some(View::Contract(view))) = contract.map(|contract| pending.view(&contract)).transpose()? else {
-        return Ok(amounts);
+        return Ok(0);
     };
-    for one in &view.clauses {
-        let is_proportional = matches!(one.clause.owes, ClauseAmount::InProportion { .. });
-        match (matches!(one.clause.when, Condition::Due { .. }), one.clause.debtor()) {
-            (true, Side::Buyer) => amounts.deposits += one.met.of(total),
-            (false, Side::Seller) if !is_proportional => amounts.penalties += one.met.of(total),
-            _ => {}
-        }
-    }
-    Ok(amounts)
+    let of_buyer = view.clauses.iter().filter(|one| one.clause.debtor() == Side::Buyer);
+    let deposits = of_buyer.filter(|one| matches!(one.clause.when, Condition::Due { .. }));
+    Ok(deposits.map(|one| one.met.of(total)).sum())
 }
 
 /// What an invoice bills of an order, less what is credited; of one without lines, its amount less all credits.
@@ -148,7 +133,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let received: i64 = deposits.iter().map(|line| line.amount + line.transfer.charges).sum();
     let (parts, order) = (book.parts(), book.subject.as_str());
     let deposit_agreed = sum_of(|due| due == PaymentTrigger::Deposit);
-    let deposit_received = received + contract_amounts(pending, &book.view, total)?.deposits;
+    let deposit_received = received + contract_deposits(pending, &book.view, total)?;
     let invoiced: i64 = book.invoices.iter().map(|sheet| invoiced_by(sheet, order)).sum();
     let total = match parts.iter().any(|(_, part)| part.repriced) {
         true => invoiced + value_left(&calculation_of(&book.view, &prices, &terms)?, &parts)?,

@@ -16,6 +16,11 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 
 impl PayableItem {
+    /// The reports that a receipt at the bank can confirm.
+    pub fn reported_transfers(&self) -> impl Iterator<Item = &PaymentLine> {
+        self.reports.iter().filter(|report| report.transfer.set_off.is_none())
+    }
+
     /// `None` if its amount is not here.
     pub(crate) fn of_invoice(sheet: &InvoiceSheet) -> Option<Self> {
         let balance = sheet.balance.as_ref()?;
@@ -106,12 +111,13 @@ impl MoneyHolder {
         let (item, balance) = PayableItem::of_invoice(&sheet)
             .zip(sheet.balance.as_ref())
             .ok_or_else(no_amount)?;
+        let awaited = item
+            .reported_transfers()
+            .next()
+            .map_or(item.open - balance.reported, |report| report.amount);
         Ok(Self {
             customer: sheet.buyer.clone(),
-            awaited: item
-                .reports
-                .first()
-                .map_or(item.open, |report| report.amount.clamp(0, item.open)),
+            awaited: awaited.clamp(0, item.open),
             free: [(item.currency.clone(), (-balance.open).max(0))].into(),
             lines: confirmed_in(&item.currency, &sheet.payments),
             item: Some(item),

@@ -1,0 +1,238 @@
+//! Sets the seller's penalties off against the invoices of their order. Either side begins, and the other confirms.
+//!
+//! A set-off is a payment that names its clause, so balances, credit notes and corrections treat it like any other.
+
+pub(crate) mod query;
+pub mod types;
+
+use super::amount_field;
+use super::query::book::OrderBook;
+use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
+use super::types::{BankTransfer, Billed, InvoiceSheet};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject};
+use print::values;
+use query::{Next, Penalty, penalties};
+use serde_json::json;
+use systems::contracts::records::ObligationMet;
+use systems::marketplace::records::{Invoiced, Paid, PaymentConfirmed};
+use systems::shared::money::Money;
+use systems::{Payload, State};
+use types::{SetOff, SetOffClause};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::review::review_changes;
+use workspace::signing::types::{Review, SigningEffect};
+
+/// The orders behind an invoice, contract or order that have a contract.
+fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBook>> {
+    let orders = match pending.signed_state(subject)?.as_deref() {
+        Some(State::Invoice(invoice)) => invoice.links.clone(),
+        Some(State::Contract(contract)) => Vec::from_iter(contract.order().cloned()),
+        Some(State::Order(_)) => vec![subject.clone()],
+        _ => Vec::new(),
+    };
+    let mut books = Vec::new();
+    for order in &orders {
+        if matches!(pending.signed_state(order)?.as_deref(), Some(State::Order(state)) if state.contract.is_some()) {
+            books.extend(OrderBook::find(pending, order)?);
+        }
+    }
+    Ok(books)
+}
+
+fn as_invoice(subject: &Subject) -> Option<&str> {
+    (subject.type_name() == "invoice").then_some(subject.as_str())
+}
+
+pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
+    for book in books_of(&pending, subject)? {
+        for penalty in penalties(&pending, &book)? {
+            found.push(penalty.describe(as_invoice(subject)));
+        }
+    }
+    Ok(found)
+}
+
+/// Reviews the step that [`list`] names.
+pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
+    let pending = PendingView::new(workspace);
+    let nothing = || ErrorCode::BillingNoSetOff.with("value", names::number_of(subject));
+    let book = books_of(&pending, contract)?.pop().ok_or_else(nothing)?;
+    let mut all = penalties(&pending, &book)?.into_iter();
+    let penalty = all.find(|one| one.source.contract == *contract && one.source.clause == clause);
+    let penalty = penalty.ok_or_else(nothing)?;
+    let changes = changes_of(
+        workspace,
+        &penalty,
+        &penalty.next(as_invoice(subject)).ok_or_else(nothing)?,
+    )?;
+    if changes.len() == 1 {
+        return review_changes(workspace, changes);
+    }
+    // The rules accept the first record once, so two of the buyer's clerks cannot both set it off.
+    let mut steps = Correction::begin(None)?;
+    steps.add(workspace, changes)?;
+    let mut review = steps.review(workspace)?;
+    review.correction = None;
+    Ok(review)
+}
+
+fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> Result<Vec<Change>> {
+    let met = Payload::ObligationMet(ObligationMet {
+        contract: penalty.source.contract.clone(),
+        clause: penalty.source.clause,
+    });
+    let met = (met, PrivateValues::new());
+    let confirm = |invoice: &InvoiceSheet, payment: &Payment<'_>, report: Option<Hash>| -> Result<Vec<Change>> {
+        let whole = invoice
+            .balance
+            .as_ref()
+            .is_some_and(|balance| payment.amount >= balance.open);
+        Ok(vec![payment.confirmed(
+            parse_subject(&invoice.subject)?,
+            report,
+            whole,
+        )?])
+    };
+    match *next {
+        Next::Acknowledge => Ok(vec![met]),
+        Next::Confirm { invoice, report } => {
+            let mut payment = Payment::today(workspace, penalty, report.amount);
+            payment.transfer.day.clone_from(&report.transfer.day);
+            payment.transfer.set_off.clone_from(&report.transfer.set_off);
+            let id = report.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+            confirm(invoice, &payment, Some(id))
+        }
+        Next::Declare { invoice, amount } => {
+            let payment = Payment::today(workspace, penalty, amount);
+            if penalty.is_seller {
+                return confirm(invoice, &payment, None);
+            }
+            let report = Payload::InvoicePaid(Paid {
+                invoice: parse_subject(&invoice.subject)?,
+                at: days::start_of(days::today(workspace))?,
+            });
+            let mut changes = Vec::from_iter((amount == penalty.open()).then_some(met));
+            changes.push((report, payment.fields()));
+            Ok(changes)
+        }
+    }
+}
+
+/// A set-off on its way into a record.
+struct Payment<'a> {
+    amount: i64,
+    currency: &'a str,
+    transfer: BankTransfer,
+}
+
+impl<'a> Payment<'a> {
+    fn today(workspace: &Workspace, penalty: &'a Penalty<'_>, amount: i64) -> Self {
+        Self {
+            amount,
+            currency: &penalty.value.currency,
+            transfer: BankTransfer {
+                day: days::today(workspace).to_string(),
+                reference: names::number_of(&penalty.source.contract),
+                set_off: Some(penalty.source.clone()),
+                ..BankTransfer::default()
+            },
+        }
+    }
+
+    fn fields(&self) -> PrivateValues {
+        let mut fields = amount_field(self.amount, self.currency);
+        fields.insert(TRANSFER_FIELD.to_owned(), json!(self.transfer));
+        fields
+    }
+
+    fn confirmed(&self, invoice: Subject, payment: Option<Hash>, whole: bool) -> Result<Change> {
+        let confirmed = PaymentConfirmed {
+            invoice,
+            payment,
+            whole,
+            at: days::start_of(days::parse_day(&self.transfer.day, "day")?)?,
+        };
+        Ok((Payload::PaymentConfirmed(confirmed), self.fields()))
+    }
+}
+
+/// The records that follow a new invoice to set off all that is due under its orders.
+pub(super) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed: &Billed) -> Result<Vec<Change>> {
+    let workspace = pending.workspace;
+    let mut changes = Vec::new();
+    // The rules refuse such a number at its field.
+    let Ok(invoice) = Subject::owned("invoice", &workspace.party(), &record.number) else {
+        return Ok(changes);
+    };
+    let mut left = billed.payable();
+    for order in record.orders() {
+        let book = OrderBook::read(pending, order)?;
+        for penalty in penalties(pending, &book)? {
+            let amount = penalty.available(left, &billed.currency);
+            if amount > 0 {
+                left -= amount;
+                changes.push(Payment::today(workspace, &penalty, amount).confirmed(
+                    invoice.clone(),
+                    None,
+                    left == 0,
+                )?);
+            }
+        }
+    }
+    Ok(changes)
+}
+
+/// The buyer has given up its penalty for a set-off, so that must not vanish with a void or credited invoice.
+pub(super) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) -> Result<()> {
+    for book in books_of(pending, invoice)? {
+        for penalty in penalties(pending, &book)? {
+            if matches!(penalty.next(Some(invoice.as_str())), Some(Next::Confirm { .. })) {
+                return Err(ErrorCode::BillingSetOffUnconfirmed.with("value", names::number_of(invoice)));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The clause that a payment's private fields set off.
+pub(crate) fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
+    serde_json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
+}
+
+/// A buyer that takes back its set-off is owed the penalty again, unless other set-offs cover it.
+pub(super) fn reopen_penalty(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    let Some(source) = clause_in(&original.private).filter(|_| matches!(original.payload, Payload::InvoicePaid(_)))
+    else {
+        return Ok(());
+    };
+    let all = list(workspace, &source.contract)?;
+    if all.iter().any(|one| one.clause == source.clause && one.excess > 0) {
+        return Ok(());
+    }
+    for id in original.record.refers() {
+        if matches!(Step::read(workspace, id)?.payload, Payload::ObligationMet(_)) {
+            correction.take_back(workspace, id)?;
+        }
+    }
+    Ok(())
+}
+
+/// Says in a review that a payment is a set-off.
+pub(crate) fn signing_effect(signing: &SigningContext<'_>) -> Option<SigningEffect> {
+    let fields = signing.private?;
+    let source = clause_in(fields)?;
+    let amount: Money = serde_json::from_value(fields.get(AMOUNT_FIELD)?.clone()).ok()?;
+    let effect = effect_message("consequence.set-off", [("amount", values::money(&amount))]);
+    Some(effect.with_value("number", names::number_of(&source.contract)))
+}

@@ -1,0 +1,221 @@
+//! What is due, set off and left of each of the seller's penalties under an order's contract.
+
+use super::types::{SetOff, SetOffClause, SetOffStep};
+use crate::billing::query::book::OrderBook;
+use crate::billing::query::invoice::annotated_payments;
+use crate::billing::types::{InvoiceSheet, PaymentLine};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use systems::State;
+use systems::contracts::records::{ClauseAmount, Condition, Side};
+use systems::contracts::state::Term;
+use systems::contracts::wording;
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::money::{Bps, Money};
+use workspace::hooks::effects::order_total;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+
+/// A clause under which the seller owes or has owed money, as one of the two sides sees it.
+pub(crate) struct Penalty<'a> {
+    /// What a new set-off names.
+    pub(crate) source: SetOffClause,
+    pub(crate) value: Money,
+    pub(super) is_seller: bool,
+    book: &'a OrderBook,
+    term: Term,
+    /// The share that is due and not confirmed as met.
+    due: Bps,
+    /// Its set-offs, including those that only the buyer has declared.
+    lines: Vec<PaymentLine>,
+    /// Whether this device lacks an amount, which may be a set-off.
+    is_incomplete: bool,
+}
+
+/// None for a firm that is no side of the contract or does not know its value.
+pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> Result<Vec<Penalty<'a>>> {
+    let workspace = pending.workspace;
+    let Some(subject) = book.view.contract.as_deref().map(parse_subject).transpose()? else {
+        return Ok(Vec::new());
+    };
+    let Some(state) = pending.signed_state(&subject)? else {
+        return Ok(Vec::new());
+    };
+    let State::Contract(contract) = &*state else {
+        return Ok(Vec::new());
+    };
+    let Some((side, value)) = contract
+        .side_of(&workspace.party())
+        .zip(order_total(workspace, &book.view)?)
+    else {
+        return Ok(Vec::new());
+    };
+    // The void of an invoice leaves its set-offs on the customer's account.
+    let on_account = annotated_payments(
+        pending,
+        &contract.seller,
+        &Subject::party(&contract.buyer),
+        &value.currency,
+    )?;
+    let on_invoices = book.invoices.iter().flat_map(|sheet| &sheet.payments);
+    let payments = Vec::from_iter(on_invoices.chain(on_account.lines.iter().map(|(_, line)| line)));
+    let facts = state.contract();
+    let mut found = Vec::new();
+    for (clause, term) in (0_u8..).zip(&contract.terms) {
+        if term.clause.debtor() != Side::Seller || term.claim.is_none() {
+            continue;
+        }
+        let source = SetOffClause {
+            contract: subject.clone(),
+            clause,
+            met: term.met_by_debtor(),
+        };
+        let due = facts
+            .as_ref()
+            .and_then(|facts| facts.due(clause, workspace.clock.now()));
+        found.push(Penalty {
+            lines: payments
+                .iter()
+                .copied()
+                .filter(|line| source.is_set_off_by(line))
+                .cloned()
+                .collect(),
+            source,
+            value: value.clone(),
+            is_seller: side == Side::Seller,
+            book,
+            term: term.clone(),
+            due: due.map_or(Bps(0), |due| due.share),
+            is_incomplete: book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some()),
+        });
+    }
+    Ok(found)
+}
+
+impl SetOffClause {
+    fn is_set_off_by(&self, line: &PaymentLine) -> bool {
+        let named = line.transfer.set_off.as_ref();
+        line.amount > 0 && named.is_some_and(|named| named.contract == self.contract && named.clause == self.clause)
+    }
+}
+
+/// What we can sign next.
+pub(super) enum Next<'a> {
+    Declare {
+        invoice: &'a InvoiceSheet,
+        amount: i64,
+    },
+    Confirm {
+        invoice: &'a InvoiceSheet,
+        report: &'a PaymentLine,
+    },
+    Acknowledge,
+}
+
+impl<'a> Penalty<'a> {
+    fn total_set_off(&self) -> i64 {
+        self.lines.iter().map(|line| line.amount).sum()
+    }
+
+    /// What is set off, while the ledger still counts it as owed.
+    pub(crate) fn covered(&self) -> i64 {
+        let is_current = |line: &&PaymentLine| {
+            let named = line.transfer.set_off.as_ref();
+            named.is_some_and(|named| named.met >= self.source.met)
+        };
+        self.lines.iter().filter(is_current).map(|line| line.amount).sum()
+    }
+
+    /// What is due and not set off.
+    pub(super) fn open(&self) -> i64 {
+        (self.due.of(self.value.amount) - self.covered()).max(0)
+    }
+
+    /// How much of it can be set off against an amount in this currency.
+    pub(super) fn available(&self, most: i64, currency: &str) -> i64 {
+        if self.is_incomplete || currency != self.value.currency {
+            return 0;
+        }
+        self.open().min(most)
+    }
+
+    /// What is set off beyond all that was ever due, as when both sides did it at once.
+    fn excess(&self) -> i64 {
+        let owed = Bps(self.source.met.0 + self.due.0).of(self.value.amount);
+        let excess = self.total_set_off() - owed;
+        // Each claim is rounded by itself.
+        let is_rounding = usize::try_from(excess).is_ok_and(|excess| excess < self.lines.len());
+        if is_rounding { 0 } else { excess.max(0) }
+    }
+
+    const fn is_for_goods(&self) -> bool {
+        matches!(self.term.clause.owes, ClauseAmount::InProportion { .. })
+    }
+
+    /// What the buyer has confirmed as met without a set-off, and a new invoice therefore proposes as a reduction.
+    /// Missing and rejected goods are not billed anyway.
+    pub(crate) fn met_otherwise(&self) -> i64 {
+        if self.is_for_goods() || matches!(self.term.clause.when, Condition::Due { .. }) {
+            return 0;
+        }
+        (self.source.met.of(self.value.amount) - (self.total_set_off() - self.covered())).max(0)
+    }
+
+    /// Our step on this invoice, or else on the oldest that allows one.
+    pub(super) fn next(&self, only: Option<&str>) -> Option<Next<'a>> {
+        let book: &'a OrderBook = self.book;
+        let invoices = Vec::from_iter(book.invoices.iter().filter(|sheet| {
+            // The lender of a pledged invoice owes no penalty.
+            let is_open = !sheet.void && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none();
+            is_open && only.is_none_or(|only| only == sheet.subject)
+        }));
+        for &invoice in invoices.iter().filter(|_| self.is_seller && self.excess() == 0) {
+            let mut lines = invoice.payments.iter();
+            if let Some(report) = lines.find(|line| !line.confirmed && self.source.is_set_off_by(line)) {
+                return Some(Next::Confirm { invoice, report });
+            }
+        }
+        if !self.is_seller && self.is_covered() {
+            return Some(Next::Acknowledge);
+        }
+        invoices.into_iter().find_map(|invoice| {
+            let balance = invoice.balance.as_ref()?;
+            let amount = self.available(balance.open - balance.reported, &balance.currency);
+            (amount > 0).then_some(Next::Declare { invoice, amount })
+        })
+    }
+
+    /// Whether all that is due is set off, and only the buyer's confirmation is missing.
+    pub(crate) fn is_covered(&self) -> bool {
+        self.due > Bps(0) && self.covered() > 0 && self.open() == 0
+    }
+
+    pub(crate) fn describe(&self, only: Option<&str>) -> SetOff {
+        let (step, invoice, amount) = match self.next(only) {
+            Some(Next::Declare { invoice, amount }) => (Some(SetOffStep::Declare), Some(invoice), amount),
+            Some(Next::Confirm { invoice, report }) => (Some(SetOffStep::Confirm), Some(invoice), report.amount),
+            Some(Next::Acknowledge) => (Some(SetOffStep::Confirm), None, self.covered()),
+            None => (None, None, 0),
+        };
+        let is_reduced = |sheet: &InvoiceSheet| {
+            let has_reduction = sheet.billed.as_ref().is_some_and(|billed| billed.adjustment < 0);
+            !sheet.cancelled && (has_reduction || !sheet.credit_notes.is_empty())
+        };
+        SetOff {
+            contract: self.source.contract.to_string(),
+            number: names::number_of(&self.source.contract),
+            clause: self.source.clause,
+            title: wording::clause_title(&self.term.clause.when),
+            currency: self.value.currency.clone(),
+            open: self.open(),
+            set_off: self.total_set_off(),
+            excess: self.excess(),
+            met_otherwise: self.met_otherwise(),
+            may_be_deducted: self.is_for_goods() || self.book.invoices.iter().any(is_reduced),
+            step,
+            invoice: invoice.map(|invoice| invoice.number.clone()),
+            amount,
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! Types of set-offs. Amounts are in minor units.
+
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::LocalText;
+use systems::shared::money::Bps;
+use ts_rs::TS;
+
+/// The penalty or award that a payment sets off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct SetOffClause {
+    /// The contract.
+    #[ts(type = "string")]
+    pub contract: Subject,
+    /// Index of the clause, from 0.
+    pub clause: u8,
+    /// The share that the seller itself had met before. Once that is higher, the ledger counts this set-off.
+    pub met: Bps,
+}
+
+/// What a side can do about a penalty.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum SetOffStep {
+    /// Set it off.
+    Declare,
+    /// Confirm the other side's set-off.
+    Confirm,
+}
+
+/// A penalty or award that was claimed from the seller, with its set-offs.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SetOff {
+    /// The contract.
+    pub contract: String,
+    /// Its number.
+    pub number: String,
+    /// Index of the clause, from 0.
+    pub clause: u8,
+    /// The clause's title.
+    pub title: LocalText,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// What is due and not set off.
+    pub open: i64,
+    /// What either side has set off.
+    pub set_off: i64,
+    /// How much of that is more than was due.
+    pub excess: i64,
+    /// What is met without a set-off, which invoices propose as a reduction.
+    pub met_otherwise: i64,
+    /// Whether a reduction, a credit note or goods that are not billed may have made up for it.
+    pub may_be_deducted: bool,
+    /// What `set-off-review` would do.
+    pub step: Option<SetOffStep>,
+    /// The number of the invoice that this step changes.
+    pub invoice: Option<String>,
+    /// The amount of that step.
+    pub amount: i64,
+}
