@@ -6,3 +6,4 @@ mod credit_proof;
 mod crowded;
 mod guarantees;
 mod lending;
+mod light_lender;

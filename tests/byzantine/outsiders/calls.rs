@@ -26,7 +26,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-extend recall-exclude recall-progress recall-end recall-allow \
     sighting-record serials-mark \
-    loan-preview loan-review lending-limit-save \
+    loan-preview loan-review lending-limit-save finance-request-review \
     status-resolve \
     count-scan count-change count-sign count-correct \
     temperature-save \
@@ -189,6 +189,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "void-request", "request": subject }),
         json!({ "call": "review-void-answer", "request": subject, "agreed": true }),
         json!({ "call": "loan", "subject": subject }),
+        json!({ "call": "finance-checks", "subject": subject }),
+        json!({ "call": "finance-share-review", "finance": subject }),
         json!({ "call": "guarantee", "subject": subject }),
         json!({ "call": "guarantee-payment-review", "input": { "guarantee": subject, "clause": 0, "step": "paid",
             "amount": { "amount": 1, "currency": "EUR" } } }),

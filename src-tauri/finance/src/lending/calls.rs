@@ -3,10 +3,14 @@
 use super::guarantees::types::{GuaranteePaymentInput, GuaranteeSheet};
 use super::guarantees::{self, sheet};
 use super::query::{self, schedule};
-use super::types::{LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput, LoanTerms};
+use super::sharing;
+use super::types::{
+    FinanceChecks, LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput, LoanTerms,
+};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
+use systems::credit::records::FinanceRequested;
 use workspace::call::Host;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -78,6 +82,37 @@ calls!(
         replacing(workspace, corrects.as_ref(), || {
             guarantees::review_payment(workspace, &input)
         })
+    }
+
+    /// Reviews a request for finance together with grants of the invoice's shipments and of our filings to its
+    /// lenders. They expire 30 days after the invoice is due.
+    fn finance_request_review(
+        workspace: &Workspace,
+        /// The request.
+        request: FinanceRequested,
+        /// If given, the lenders may also read our credit score until then.
+        #[ts(optional, type = "string")]
+        score_until: Option<ledger::Time>,
+    ) -> Result<Review> {
+        sharing::review_request(workspace, &request, score_until)
+    }
+
+    /// Reviews the grants of shipments and filings that the lenders of an open request or financing lack.
+    fn finance_share_review(
+        workspace: &Workspace,
+        /// The request.
+        finance: String,
+    ) -> Result<Review> {
+        sharing::review_grants(workspace, &parse_subject(&finance)?)
+    }
+
+    /// Who has signed what about the invoice of a request for finance, and what is not shared with its lenders.
+    fn finance_checks(
+        workspace: &Workspace,
+        /// The request.
+        subject: String,
+    ) -> Result<FinanceChecks> {
+        query::checks::read(workspace, &parse_subject(&subject)?)
     }
 
     /// Payment history, exposure and limits behind a request to us.

@@ -4,10 +4,11 @@ use super::query::figures::{self, Figures};
 use super::query::{alerts, book, firm};
 use super::roles::{ARREARS_OF, FINANCED, IN_BOOK, LENT, REPAID_BY, TYPES, UNREADABLE_POSITION};
 use super::types::LendingAlert;
-use super::{guarantees, loan_tasks};
+use super::{finance_tasks, guarantees, loan_tasks};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
+use goods::concerns::Finder;
 use node::model::MoneyEntry;
 use systems::Payload;
 use systems::shared::goods::PartyRef;
@@ -65,6 +66,9 @@ impl BusinessSystem for Lending {
         }
         if let Some(guarantee) = &figures.guarantee {
             guarantees::tasks::add(derivation, guarantee)?;
+        }
+        if let View::Finance(finance) = view {
+            derivation.or_mark(finance_tasks::add(derivation, finance))?;
         }
         let Some((_, borrower)) = obligors.first() else {
             return Ok(());
@@ -157,17 +161,21 @@ fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, repaid: &[u3
     }
 }
 
-/// Arrears, calls and contests have tasks of their own.
+/// Arrears, calls, concerns and contests have tasks of their own.
 fn add_alerts(derivation: &Derivation<'_>, view: &View, borrower: &PartyRef) -> Result<()> {
     if matches!(view, View::Loan(_)) {
         return Ok(());
     }
-    for alert in alerts::find(derivation.pending, view)? {
+    for alert in alerts::find(derivation.pending, &mut Finder::deriving(derivation), view)? {
         let code = match alert {
             LendingAlert::Return => "lending-return",
             LendingAlert::Dispute => "lending-dispute",
             LendingAlert::Recall => "lending-recall",
-            LendingAlert::Arrears | LendingAlert::Limit | LendingAlert::Called | LendingAlert::Recourse => continue,
+            LendingAlert::Arrears
+            | LendingAlert::Limit
+            | LendingAlert::Called
+            | LendingAlert::Recourse
+            | LendingAlert::Goods => continue,
         };
         let name = firm(derivation.workspace, borrower)?.name;
         derivation.add_task(HomeColumn::Watch, entry_with_party(code, derivation.row, None, name));

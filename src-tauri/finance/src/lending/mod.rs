@@ -4,11 +4,13 @@ pub mod calls;
 mod corrections;
 mod derive;
 pub(crate) mod export;
+mod finance_tasks;
 pub(crate) mod guarantees;
 mod home;
 mod loan_tasks;
 pub mod query;
 mod roles;
+mod sharing;
 pub(crate) mod types;
 
 pub use corrections::LendingCorrections;

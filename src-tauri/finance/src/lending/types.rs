@@ -137,8 +137,10 @@ pub enum LendingAlert {
     Return,
     /// The invoice, a claim under the contract or a default is disputed.
     Dispute,
-    /// A product of the order is under recall, wholly or in some lots.
+    /// The goods are recalled, or lots of their product are and the shipped lots are unknown.
     Recall,
+    /// Another concern stands against the goods.
+    Goods,
     /// The guarantee is called and not paid.
     Called,
     /// We have paid under the guarantee, and the debtor has not repaid us.
@@ -301,4 +303,67 @@ pub struct LendingAssessment {
     pub asked: Option<Money>,
     /// Returns, disputes and recalls that concern the invoice.
     pub alerts: Vec<LendingAlert>,
+}
+
+/// What the records say about the invoice of a request for finance.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct FinanceChecks {
+    /// Its acceptance, the receipt of its goods and its pledge; or only that it is unknown.
+    pub checks: Vec<InvoiceCheck>,
+    /// For the seller what any of its lenders may not read, and for a lender what it may not.
+    pub unshared: Vec<UnsharedSubject>,
+}
+
+/// One check of an invoice.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct InvoiceCheck {
+    /// Its result.
+    pub finding: InvoiceFinding,
+    /// Whether a lender can rely on it. A receipt passes only without a concern, and if a hold would be known.
+    pub passed: bool,
+    /// The firm that signed the record behind it.
+    pub by: Option<LocalText>,
+    /// When the ledger recorded that.
+    pub at: Option<String>,
+}
+
+/// The result of a check of an invoice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum InvoiceFinding {
+    /// The invoice is not held here, or is no longer served to us.
+    InvoiceUnknown,
+    /// The buyer has signed that it owes it.
+    Accepted,
+    /// It has not.
+    NotAccepted,
+    /// The buyer has signed for all goods of its orders.
+    Received,
+    /// It has signed a receipt, but goods are missing, rejected or returned.
+    PartlyReceived,
+    /// It has signed none.
+    NotReceived,
+    /// An order is not held here.
+    ReceiptUnknown,
+    /// This ledger has no pledge of it.
+    NotPledged,
+    /// It is pledged under this request.
+    PledgedHere,
+    /// It is pledged under another.
+    PledgedElsewhere,
+}
+
+/// A shipment, or a filing of the seller, for which a lender has no grant in force.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct UnsharedSubject {
+    /// Subject.
+    pub subject: String,
+    /// `shipment` or `filing`.
+    pub r#type: String,
+    /// Its number.
+    pub number: String,
+    /// The lender.
+    pub lender: LendingFirm,
+    /// Whether we are a party to it.
+    pub can_grant: bool,
 }

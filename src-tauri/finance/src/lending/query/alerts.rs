@@ -1,22 +1,28 @@
 //! Finds what threatens the trade behind a financing or a guarantee, from the records that its lender reads.
 
+use super::invoiced_orders;
 use crate::lending::types::LendingAlert;
 use base::convert::parse_subject;
 use base::error::Result;
+use goods::concerns::Finder;
+use goods::concerns::types::{ConcernKind, Concerns};
 use ledger::Subject;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
 use systems::shared::money::Bps;
-use systems::{Payload, State};
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{names, views};
 
 /// The alerts of a position other than arrears and limits.
-pub(crate) fn find(pending: &PendingView<'_>, view: &View) -> Result<Vec<LendingAlert>> {
+pub(crate) fn find(pending: &PendingView<'_>, finder: &mut Finder<'_>, view: &View) -> Result<Vec<LendingAlert>> {
     let flags = match view {
-        View::Finance(finance) => return of_invoice(pending, &parse_subject(&finance.invoice)?),
+        View::Finance(finance) => {
+            let concerns = finder.of(&parse_subject(&finance.subject)?)?;
+            return of_invoice(pending, &parse_subject(&finance.invoice)?, &concerns);
+        }
         View::Loan(loan) => vec![(LendingAlert::Dispute, loan.contested)],
         View::Guarantee(guarantee) => {
             let contract = names::row(pending.workspace, &parse_subject(&guarantee.contract)?)?;
@@ -41,13 +47,24 @@ fn raised(flags: Vec<(LendingAlert, bool)>) -> Vec<LendingAlert> {
         .collect()
 }
 
-fn of_invoice(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<LendingAlert>> {
-    let state = pending.try_state(invoice)?;
+fn of_invoice(pending: &PendingView<'_>, invoice: &Subject, concerns: &Concerns) -> Result<Vec<LendingAlert>> {
     let mut alerts = Vec::new();
-    for order in state.as_deref().map(State::links).unwrap_or_default() {
+    for order in invoiced_orders(pending, invoice)? {
         let mut more = of_invoiced_order(pending, invoice, &order)?;
         more.retain(|alert| !alerts.contains(alert));
         alerts.extend(more);
+    }
+    // A recall of some of the product's lots counts only while the shipped lots are unknown.
+    alerts.retain(|alert| *alert != LendingAlert::Recall || concerns.unknown.contains(&ConcernKind::Recall));
+    for concern in &concerns.found {
+        let alert = if concern.kind == ConcernKind::Recall {
+            LendingAlert::Recall
+        } else {
+            LendingAlert::Goods
+        };
+        if !alerts.contains(&alert) {
+            alerts.push(alert);
+        }
     }
     Ok(alerts)
 }

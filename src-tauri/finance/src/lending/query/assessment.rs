@@ -8,6 +8,7 @@ use crate::lending::types::{AssessedFirm, LendingAssessment, PaymentRecord};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use chrono::Datelike as _;
+use goods::concerns::Finder;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::goods::PartyRef;
 use trade::billing::query::customer::subjects_of_firm;
@@ -57,7 +58,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
     Ok(LendingAssessment {
         lacks_limits: (!all.has_limits).then_some(true),
         firms,
-        alerts: alerts::find(&pending, &found.view)?,
+        alerts: alerts::find(&pending, &mut Finder::new(workspace), &found.view)?,
         asked: found.amount.filter(|_| is_undecided),
     })
 }

@@ -8,6 +8,7 @@ use crate::lending::roles::IN_BOOK;
 use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
 use base::convert::{parse_party, parse_subject};
 use base::error::Result;
+use goods::concerns::Finder;
 use ledger::{Party, Time};
 use std::collections::BTreeMap;
 use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
@@ -67,6 +68,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
     workspace
         .node
         .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
+    let mut finder = Finder::new(workspace);
     for row in rows {
         let Some(figures) = figures::read(pending, &parse_subject(&row.subject)?)? else {
             continue;
@@ -88,7 +90,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
             continue;
         }
         let mut alerts = Vec::from_iter((figures.days_late > 0).then_some(LendingAlert::Arrears));
-        alerts.extend(alerts::find(pending, &figures.view)?);
+        alerts.extend(alerts::find(pending, &mut finder, &figures.view)?);
         let mut calls = figures.guarantee.iter().flat_map(|guarantee| &guarantee.sheet.calls);
         if calls.any(|call| call.recourse.as_ref().is_some_and(GuaranteeDebt::is_open)) {
             alerts.push(LendingAlert::Recourse);

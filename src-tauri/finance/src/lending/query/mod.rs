@@ -3,6 +3,7 @@
 pub(super) mod alerts;
 mod assessment;
 pub(crate) mod book;
+pub(super) mod checks;
 pub(crate) mod exposure;
 pub mod figures;
 pub mod loan;
@@ -15,7 +16,7 @@ use super::types::{LendingBook, LendingFirm, LoanSheet};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
-use ledger::Hash;
+use ledger::{Hash, Subject};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
@@ -33,6 +34,16 @@ pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanShe
 /// Our book.
 pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
     book::read(&PendingView::new(workspace))
+}
+
+/// The orders that an invoice bills; none if it is not held here.
+pub(super) fn invoiced_orders(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<Subject>> {
+    let mut orders = pending
+        .try_state(invoice)?
+        .map(|state| state.links())
+        .unwrap_or_default();
+    orders.retain(|link| link.type_name() == "order");
+    Ok(orders)
 }
 
 pub(super) fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
