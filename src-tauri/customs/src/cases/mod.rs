@@ -45,6 +45,7 @@ use base::i18n::translate;
 use case::check;
 use ceb::export as messages;
 use draft::draft_declaration;
+use ledger::{Subject, Time};
 use systems::Payload;
 use systems::customs::records::FilingWithdrawn;
 use systems::view::Row;
@@ -100,6 +101,10 @@ impl BusinessSystem for Customs {
 
     fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         enclosed::derived_private_fields(workspace, payload)
+    }
+
+    fn hold_by_receipt(&self, workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
+        receipts::open_hold(workspace, filing)
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {

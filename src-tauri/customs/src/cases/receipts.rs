@@ -11,7 +11,7 @@ use crate::filings::types::{
 };
 use base::convert::decode_base64;
 use base::error::Result;
-use ledger::Subject;
+use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::customs::view::{FilingStatus, FilingView};
@@ -66,6 +66,17 @@ pub(crate) fn of_filing(
         receipts: load(workspace, ALL, key)?,
         open: load(workspace, OPEN, key)?,
     })
+}
+
+/// The text and time of the newest receipt that holds the goods of a filing, until it is ended or marked as handled.
+pub(super) fn open_hold(workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
+    if filing.owner() != Some(workspace.party()) {
+        return Ok(None);
+    }
+    let mut open = load(workspace, OPEN, filing.as_str())?;
+    open.retain(|receipt| matches!(receipt.outcome, CustomsOutcome::Held));
+    let newest = open.into_iter().max_by_key(|receipt| receipt.at);
+    Ok(newest.map(|receipt| (receipt.info, receipt.at)))
 }
 
 fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<Vec<Subject>> {

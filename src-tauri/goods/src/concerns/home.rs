@@ -40,8 +40,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         _ => return Ok(()),
     }
     let mut found = finder.check(scope)?.found;
-    // A reported hold has the entry of its report.
-    found.retain(|concern| concern.subject != *subject);
+    // A reported hold has the entry of its exception or receipt.
+    let us = Some(derivation.workspace.party());
+    let is_receipt = |one: &Concern| one.kind == ConcernKind::Hold && one.by.is_none() && one.subject.owner() == us;
+    found.retain(|concern| concern.subject != *subject && !is_receipt(concern));
     for same_kind in found.chunk_by(|one, next| one.kind == next.kind) {
         add_entry(derivation, same_kind);
     }
