@@ -7,10 +7,11 @@ use super::types::ConcernKind;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
-use ledger::Subject;
+use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use systems::State;
+use systems::grants::grant_subject;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::goods::Place;
 use systems::shared::reservation::expand;
@@ -186,6 +187,9 @@ impl<'a> Scope<'a> {
             return Ok(());
         }
         holds::check_shipment(&self.pending, shipment, &mut self.findings)?;
+        if self.has_expired_grant(subject, shipment)? {
+            self.findings.unknown.extend(ConcernKind::ALL);
+        }
         let expanded = expand(state, |part| self.pending.signed_state(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
@@ -204,6 +208,31 @@ impl<'a> Scope<'a> {
             self.add_goods(goods, country.as_deref(), day);
         }
         Ok(())
+    }
+
+    /// Validators stop serving a shipment when its grant expires, which a light node learns only later.
+    fn has_expired_grant(&self, subject: &Subject, shipment: &ShipmentState) -> Result<bool> {
+        let workspace = self.pending.workspace;
+        let us = workspace.party();
+        let linked = shipment.links.iter().filter(|link| link.type_name() == "party");
+        let parties: BTreeSet<Party> = linked.chain([subject]).filter_map(Subject::owner).collect();
+        if parties.contains(&us) {
+            return Ok(false);
+        }
+        let mut has_expired = false;
+        for party in &parties {
+            if let Some(State::Grant(grants)) = workspace.try_state(&grant_subject(party, &us))?.as_deref() {
+                let expiry = grants.expiry(subject);
+                if let Some((derivation, expiry)) = self.derivation.zip(expiry) {
+                    derivation.expire_after(expiry);
+                }
+                if grants.covers(subject, workspace.clock.now()) {
+                    return Ok(false);
+                }
+                has_expired |= expiry.is_some();
+            }
+        }
+        Ok(has_expired)
     }
 
     fn add_products_of_orders(&mut self, shipment: &ShipmentState) -> Result<()> {
