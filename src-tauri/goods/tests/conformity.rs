@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 const OUTLINE: &str = r#"{"type":"Feature","properties":{"ProductionPlace":"勐腊 \"7\"","Area":12.5},"geometry":
     {"type":"Polygon","coordinates":[[[101.5,-0.25],[101.6,-0.25],[101.6,0.1234567],[101.5,-0.25]]]}}"#;
 
-fn solo() -> Machine {
+pub(super) fn solo() -> Machine {
     let folder = TestFolder::new();
     Machine::new(app_with_firm(&folder), folder)
 }
@@ -27,26 +27,26 @@ fn time(firm: &Machine, days: i64) -> ledger::Time {
         .plus_millis(days * DAY_MILLIS)
 }
 
-fn day(firm: &Machine, days: i64) -> String {
+pub(super) fn day(firm: &Machine, days: i64) -> String {
     node::calendar::day_of(time(firm, days)).to_string()
 }
 
-fn at(firm: &Machine, days: i64) -> Value {
+pub(super) fn at(firm: &Machine, days: i64) -> Value {
     json!({ "time": time(firm, days), "zone": "+00:00" })
 }
 
-fn sign(firm: &Machine, kind: &str, body: Value) {
+pub(super) fn sign(firm: &Machine, kind: &str, body: Value) {
     firm.sign(&format!("{kind}.1"), body, json!({}));
     firm.wait_until_sent();
 }
 
-fn product(firm: &Machine, number: &str, hs: Option<&str>) {
+pub(super) fn product(firm: &Machine, number: &str, hs: Option<&str>) {
     let body = json!({ "number": number, "name": { "en": number }, "unit": "H87", "hs": hs });
     sign(firm, "supply-chain.product-defined", body);
 }
 
 /// A lot of 100 pieces, made from one piece of each input.
-fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) -> String {
+pub(super) fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) -> String {
     let mut made = json!({ "number": number, "product": firm.subject("product", product), "quantity": pieces(100) });
     let (place, at) = (place("Ningbo", "CNNBO"), at(firm, -20));
     if inputs.is_empty() {
@@ -63,7 +63,7 @@ fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) -> String {
     firm.subject("lot", number)
 }
 
-fn ship(firm: &Machine, number: &str, lot: &str, consignee: Value) -> String {
+pub(super) fn ship(firm: &Machine, number: &str, lot: &str, consignee: Value) -> String {
     let (from, shipment) = (place("Ningbo", "CNNBO"), firm.subject("shipment", number));
     let legs = json!([{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel", "arrives": time(firm, 40) }]);
     let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": legs });
@@ -78,7 +78,7 @@ fn change(input: Value) -> Value {
     json!({ "call": "conformity-change", "input": input })
 }
 
-fn certify(firm: &Machine, standard: &str, from: Option<i64>, until: Option<i64>) {
+pub(super) fn certify(firm: &Machine, standard: &str, from: Option<i64>, until: Option<i64>) {
     let [from, until] = [from, until].map(|days| days.map(|days| day(firm, days)));
     let terms =
         json!({ "standard": standard, "number": "R 50", "issuer": "TÜV", "valid_from": from, "valid_until": until });

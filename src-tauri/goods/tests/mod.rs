@@ -1,6 +1,7 @@
 //! Tests `goods` through the application. `app` compiles this folder with its own tests.
 
 mod badges;
+mod concerns;
 mod conformity;
 mod crowded;
 mod dates;

@@ -57,6 +57,26 @@ fn oldest_orders_get_oldest_lots_and_no_lot_is_made_unasked() {
 }
 
 #[test]
+fn a_batch_warns_once_of_a_concern_that_its_parcels_share() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#2", "#3"].map(|number| firm.order(number, &[("LAMP", 1)]));
+    let preview = json!({ "call": "parcels-ship-preview", "orders": orders });
+    assert_eq!(firm.call(preview.clone())["concerns"], Value::Null);
+    let lot = firm.subject("lot", "LAMP-1");
+    let warning = json!({ "about": lot, "topic": "serial-warnings", "value": { "copied": ["7"] }, "travels": false });
+    sign(
+        &firm.app,
+        json!({ "kind": "supply-chain.published.1", "body": warning }),
+    );
+
+    let concerns = firm.call(preview)["concerns"].take();
+    assert_eq!(concerns.as_array().map(Vec::len), Some(1));
+    assert_eq!(concerns[0]["code"], "consequence.concern-counterfeit");
+    assert_eq!(concerns[0]["values"], json!({ "subject": lot, "number": "LAMP-1" }));
+    assert_eq!(ship(&firm, &orders, false)["shipped"], json!(orders));
+}
+
+#[test]
 fn blocked_lots_are_neither_packed_nor_replaced_by_a_new_one() {
     let firm = ShopFixture::new();
     let [recalled, failed, expired] = ["RECALLED", "FAILED", "EXPIRED"].map(|number| firm.lot(number, "LAMP", 5, 30));

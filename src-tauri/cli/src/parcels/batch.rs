@@ -168,6 +168,12 @@ pub(super) fn report(
             }
         }
         list_field(reply, "shortages").for_each(|shortage| errln!("{}", text_field(shortage, "text")));
+        for concern in list_field(reply, "concerns") {
+            let key = text_field(concern, "code").replacen("consequence.", "consequences.", 1);
+            if let Some(number) = concern["values"]["number"].as_str() {
+                context.eprint(&key, &[("number", number)]);
+            }
+        }
         if let Some(hint) = hint {
             context.eprint(hint, &[]);
         }

@@ -91,7 +91,16 @@ struct Reviewed<'a> {
     new_shipments: BTreeMap<Subject, Option<String>>,
 }
 
-impl Reviewed<'_> {
+impl<'a> Reviewed<'a> {
+    fn new(workspace: &'a Workspace, finder: &Finder<'a>) -> Self {
+        Self {
+            scope: finder.scope(),
+            pending: PendingView::new(workspace),
+            new_lots: BTreeMap::new(),
+            new_shipments: BTreeMap::new(),
+        }
+    }
+
     fn note_creation(&mut self, payload: &Payload) {
         let us = self.pending.workspace.party();
         if let Payload::LotMade(made) = payload
@@ -163,12 +172,7 @@ impl Reviewed<'_> {
 
 fn find(workspace: &Workspace, payloads: &[&Payload], received_lots: &[Subject]) -> Result<Concerns> {
     let finder = Finder::new(workspace);
-    let mut reviewed = Reviewed {
-        scope: finder.scope(),
-        pending: PendingView::new(workspace),
-        new_lots: BTreeMap::new(),
-        new_shipments: BTreeMap::new(),
-    };
+    let mut reviewed = Reviewed::new(workspace, &finder);
     let mut released = BTreeSet::new();
     let mut receipt_day = None;
     for payload in payloads {
@@ -250,11 +254,11 @@ pub fn of_payloads(workspace: &Workspace, payloads: &[Payload]) -> Vec<SigningEf
 /// Like [`of_payloads`], before there are records: products, lots or items, each with the country that it goes to.
 pub fn of_goods(workspace: &Workspace, goods: &BTreeSet<(Subject, String)>) -> Vec<SigningEffect> {
     let finder = Finder::new(workspace);
-    let mut scope = finder.scope();
-    for (subject, country) in goods {
-        scope.add_goods(subject, Some(country.as_str()), None);
-    }
-    warnings(workspace, finder.check(scope))
+    let mut reviewed = Reviewed::new(workspace, &finder);
+    let added = goods
+        .iter()
+        .try_for_each(|(subject, country)| reviewed.add_goods(subject, Some(country.as_str()), None));
+    warnings(workspace, added.and_then(|()| finder.check(reviewed.scope)))
 }
 
 /// Like [`of_payloads`], for a decision about whole shipments that signs no record of its own.

@@ -203,7 +203,20 @@ impl Plan {
         }
         plan.make_lots(run, &origins)?;
         plan.warn_of_stock(run, on_shelf)?;
+        plan.report.concerns = goods::concerns::review::of_goods(workspace, &plan.goods_by_country());
         Ok(plan)
+    }
+
+    /// The lots and products of all parcels, each once for every country that it goes to.
+    fn goods_by_country(&self) -> BTreeSet<(Subject, String)> {
+        let mut packed = BTreeSet::new();
+        for (order, contents) in &self.parcels {
+            let lots = contents.iter().map(|content| &content.subject);
+            for subject in lots.chain(demand([order]).into_keys()) {
+                packed.insert((subject.clone(), order.sale.country.clone()));
+            }
+        }
+        packed
     }
 
     /// Names the parcels that take a doubtful lot, or more than is `on_shelf` without the goods of unknown lot.

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use systems::shared::goods::Quantity;
 use trade::consumers::types::ParcelProblem;
 use ts_rs::TS;
+use workspace::signing::types::SigningEffect;
 
 /// What a parcel holds of one lot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +50,10 @@ pub struct ShippedParcels {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub refunds: Option<Vec<RefundQuestion>>,
+    /// What stands against the goods, as a review warns of it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SigningEffect>>", optional)]
+    pub concerns: Vec<SigningEffect>,
 }
 
 /// What a parcel is among several of one sale.

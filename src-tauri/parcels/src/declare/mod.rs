@@ -32,7 +32,11 @@ use workspace::records::private;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
 
 fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
-    Ok(run::run(workspace, orders, mode)?.summary)
+    let output = run::run(workspace, orders, mode)?;
+    Ok(ParcelDeclarations {
+        concerns: goods::concerns::review::of_shipments(workspace, &output.shipments),
+        ..output.summary
+    })
 }
 
 fn declare(

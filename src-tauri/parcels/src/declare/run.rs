@@ -42,6 +42,8 @@ const ALL_MESSAGES: [AnsweredMessage; 3] = [
 pub(super) struct Output {
     pub(super) summary: ParcelDeclarations,
     pub(super) written: Vec<ParcelWritten>,
+    /// The shipments of the parcels that are due.
+    pub(super) shipments: Vec<Subject>,
     /// Orders, waybills and lists.
     pub(super) messages: [Vec<Part>; 3],
     pub(super) files: Vec<(String, Vec<u8>)>,
@@ -158,6 +160,7 @@ impl Run<'_> {
             self.exceptions.add(order, cause, None, "");
             return Ok(());
         }
+        self.output.shipments.extend(order.shipment.clone());
         self.form.is_faulty = false;
         let parcel = self.parcels.read(&mut self.form, order)?;
         let lacks_common_details = self.form.is_faulty;

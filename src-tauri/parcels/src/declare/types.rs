@@ -6,6 +6,7 @@ use customs::messages::ceb::KnownUnit;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
+use workspace::signing::types::SigningEffect;
 
 /// What becomes of parcels that are declared already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
@@ -128,6 +129,10 @@ pub struct ParcelDeclarations {
     pub files: Vec<GeneratedFile>,
     /// For `parcels-declare-saved`. Empty in a preview.
     pub written: Vec<ParcelWritten>,
+    /// Of a preview: what stands against the goods, as a review warns of it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SigningEffect>>", optional)]
+    pub concerns: Vec<SigningEffect>,
 }
 
 /// A declaration that the files hold.

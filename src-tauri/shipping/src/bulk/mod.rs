@@ -214,8 +214,16 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
 
 /// What an action would do to each shipment. Nothing is stored.
 pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
-    let Prepared { lines, fingerprint, .. } = prepare(workspace, input)?;
-    Ok(BulkPreview { lines, fingerprint })
+    let prepared = prepare(workspace, input)?;
+    let mut payloads = Vec::new();
+    for (_, (record, _)) in &prepared.records {
+        payloads.push(Payload::parse(record.kind(), record.body_json())?);
+    }
+    Ok(BulkPreview {
+        lines: prepared.lines,
+        fingerprint: prepared.fingerprint,
+        concerns: goods::concerns::review::of_payloads(workspace, &payloads),
+    })
 }
 
 /// Signs the action for the shipments that allow it. With the fingerprint of a preview, it signs only what that showed.

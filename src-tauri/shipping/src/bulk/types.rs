@@ -8,6 +8,7 @@ use systems::logistics::view::Stage;
 use systems::shared::goods::{EventTime, LocalText, Mode, Place};
 use systems::shared::money::Money;
 use ts_rs::TS;
+use workspace::signing::types::SigningEffect;
 
 /// One action for several shipments.
 #[derive(Clone, Debug, Deserialize, TS)]
@@ -180,6 +181,10 @@ pub struct BulkPreview {
     pub lines: Vec<BulkLine>,
     /// Identifies these changes to these versions of the shipments.
     pub fingerprint: String,
+    /// What stands against the goods, as a review warns of it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SigningEffect>>", optional)]
+    pub concerns: Vec<SigningEffect>,
 }
 
 /// What an action does to one shipment.

@@ -1,0 +1,145 @@
+//! Tests how concerns begin and end for a firm alone: on pages, in reviews and on Home.
+
+use super::conformity::{at, certify, day, lot, product, ship, sign, solo};
+use crate::testing::network::Machine;
+use crate::testing::read_model::assert_equals_rebuilt;
+use crate::testing::test_profile;
+use crate::testing::trade::place;
+use serde_json::{Value, json};
+
+/// A firm with the shipments `S1` and `S2` of lot `L`, which is made from lot `W`.
+fn exporter() -> Machine {
+    let firm = solo();
+    product(&firm, "Wire", None);
+    product(&firm, "Lamp", Some("940519"));
+    let wire = lot(&firm, "W", "Wire", &[]);
+    let lamps = lot(&firm, "L", "Lamp", &[wire.as_str()]);
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "C", "profile": test_profile() }),
+    );
+    for number in ["S1", "S2"] {
+        ship(
+            &firm,
+            number,
+            &lamps,
+            json!({ "partner": firm.subject("partner", "C") }),
+        );
+    }
+    firm
+}
+
+fn concerns(firm: &Machine) -> Value {
+    firm.call(json!({ "call": "concerns", "subject": firm.subject("shipment", "S1") }))
+}
+
+/// Two members of each element of a list.
+fn lines(list: &Value, first: &str, second: &str) -> Vec<String> {
+    let mut lines = Vec::new();
+    for element in list.as_array().into_iter().flatten() {
+        let texts = [first, second].map(|path| element.pointer(path).and_then(Value::as_str).unwrap_or_default());
+        lines.push(texts.join(" "));
+    }
+    lines
+}
+
+fn found(firm: &Machine) -> Vec<String> {
+    lines(&concerns(firm)["found"], "/kind", "/number")
+}
+
+fn on_home(firm: &Machine) -> Vec<String> {
+    let mut entries = lines(&firm.call(json!({ "call": "home" }))["now"], "/code", "/row/number");
+    entries.retain(|entry| entry.starts_with("concern-"));
+    entries.sort();
+    entries
+}
+
+/// The warnings before `S1` departs on a day, which must be those of a bulk departure of both shipments.
+fn before_departure(firm: &Machine, days: i64) -> Vec<String> {
+    let shipments = ["S1", "S2"].map(|number| firm.subject("shipment", number));
+    let body = json!({ "shipment": shipments[0], "place": place("Ningbo", "CNNBO"), "at": at(firm, days),
+        "mode": "vessel", "seals": [] });
+    let review = firm.call(json!({ "call": "review", "payloads": [{ "kind": "logistics.departed.1", "body": body }] }));
+    assert_eq!(review["problems"], json!([]));
+    let mut warnings = lines(&review["records"][0]["consequences"], "/code", "/values/number");
+    warnings.retain(|warning| warning.starts_with("consequence.concern"));
+    let input = json!({ "shipments": shipments, "action": { "depart": { "at": at(firm, days) } } });
+    let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
+    assert_eq!(lines(&preview["concerns"], "/code", "/values/number"), warnings);
+    warnings
+}
+
+#[test]
+fn the_recall_of_a_material_reaches_each_open_shipment_until_it_ends() {
+    let firm = exporter();
+    assert_eq!(on_home(&firm), [""; 0]);
+    let about = json!([firm.subject("lot", "W")]);
+    let body =
+        json!({ "about": about, "hazard": "serious", "reason": { "en": "Burns" }, "instruction": { "en": "Stop" } });
+    let recall = firm.sign("supply-chain.recalled.1", body, json!({}));
+    assert_eq!(
+        on_home(&firm),
+        ["concern-material-recall S1", "concern-material-recall S2"]
+    );
+    assert_eq!(before_departure(&firm, -5), ["consequence.concern-material-recall L"]);
+    assert_eq!(
+        lines(&concerns(&firm)["found"], "/hazard", "/what/en"),
+        ["serious Burns"]
+    );
+    assert_equals_rebuilt(firm.app());
+
+    sign(
+        &firm,
+        "supply-chain.recall-ended",
+        json!({ "about": about, "recall": recall, "reason": "Unfounded" }),
+    );
+    assert_eq!(on_home(&firm), [""; 0]);
+    assert_eq!(found(&firm), [""; 0]);
+}
+
+#[test]
+fn inspections_and_expiry_count_by_their_days_and_not_by_their_entry() {
+    let firm = exporter();
+    let lamps = firm.subject("lot", "L");
+    let inspect = |outcome: &str, days: i64| {
+        let body = json!({ "about": lamps, "outcome": outcome, "at": at(&firm, days) });
+        firm.sign("supply-chain.inspected.1", body, json!({}))
+    };
+    let void = |record: &str| {
+        let review = firm.call(json!({ "call": "review-void", "record": record }));
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    };
+    let failure = inspect("failed", -10);
+    inspect("passed", -12);
+    assert_eq!(before_departure(&firm, -1), ["consequence.concern-failed-inspection L"]);
+    let repetition = inspect("passed", -8);
+    assert_eq!(found(&firm), [""; 0]);
+    void(&repetition);
+    assert_eq!(found(&firm), ["failed-inspection L"]);
+    void(&failure);
+
+    let expiry = json!({ "about": lamps, "topic": "expiry", "value": { "day": day(&firm, -4) }, "travels": false });
+    sign(&firm, "supply-chain.published", expiry);
+    assert_eq!(found(&firm), ["expiry L"]);
+    assert_eq!(before_departure(&firm, -6), [""; 0]);
+    assert_eq!(before_departure(&firm, -1), ["consequence.concern-expiry L"]);
+}
+
+#[test]
+fn a_firm_alone_misses_certificates_only_once_it_has_entered_one() {
+    let firm = exporter();
+    assert_eq!(before_departure(&firm, -1), [""; 0]);
+    assert_eq!(concerns(&firm)["unknown"], json!(["missing-certificate"]));
+
+    certify(&firm, "EN 60598", None, Some(-3));
+    assert_eq!(
+        lines(&concerns(&firm)["found"], "/kind", "/what/en"),
+        [
+            "expired-certificate EN 60598 (R 50)",
+            "missing-certificate EMC 2014/30/EU, RoHS 2011/65/EU"
+        ]
+    );
+    certify(&firm, "LVD, EMC, RoHS", Some(-2), None);
+    assert_eq!(concerns(&firm)["clear"].as_array().map(Vec::len), Some(11));
+}
