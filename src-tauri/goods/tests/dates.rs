@@ -27,8 +27,9 @@ fn warned(review: &Value, code: &str) -> Vec<String> {
     let records = review["records"].as_array().unwrap().iter();
     let effects = records.flat_map(|record| record["consequences"].as_array().unwrap());
     let effects = effects.filter(|effect| effect["code"] == format!("consequence.{code}"));
+    let member = if code.starts_with("concern-") { "number" } else { "lot" };
     effects
-        .map(|effect| effect["values"]["lot"].as_str().unwrap().to_owned())
+        .map(|effect| effect["values"][member].as_str().unwrap().to_owned())
         .collect()
 }
 
@@ -267,7 +268,7 @@ fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     );
     let mut named = firm.packing(5, 0);
     named["input"]["rows"][0]["lot"] = json!("GONE");
-    assert_eq!(warned(&firm.call(named)["review"], "stock-expired"), ["GONE"]);
+    assert_eq!(warned(&firm.call(named)["review"], "concern-expiry"), ["GONE"]);
 
     assert_eq!(warned(&firm.sign(firm.packing(12, 0)), "stock-expired-left"), ["GONE"]);
     assert_eq!(firm.stock(0), "A 10, GONE 10, LATE 8");

@@ -526,7 +526,7 @@ fn a_suppliers_notice_blocks_picking_until_the_goods_are_released() {
         buyer
             .call(bought.packing(1))
             .to_string()
-            .contains("consequence.supplier-recalled")
+            .contains("consequence.concern-recall")
     );
     for released in [true, false] {
         buyer.call(json!({ "call": "recall-release", "notice": notice, "released": released }));

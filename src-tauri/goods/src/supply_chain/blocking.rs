@@ -14,7 +14,6 @@ use systems::shared::goods::PartyRef;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Processed;
 use systems::{Payload, RuleSet, State};
-use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -23,7 +22,6 @@ use workspace::query::recalls;
 use workspace::query::view_types::View;
 use workspace::records::details::{self, Details};
 use workspace::records::subjects::parse_payload;
-use workspace::signing::types::SigningEffect;
 
 /// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
 const HISTORY_MILLIS: i64 = 24 * 60 * 60 * 1000;
@@ -217,22 +215,6 @@ pub fn taken_goods(signing: &SigningContext<'_>) -> Result<Option<(BTreeSet<Subj
         _ => return Ok(None),
     };
     Ok(Some(taken))
-}
-
-/// Whoever enters a record by hand with goods under a supplier's notice decides for these goods, and is told so.
-pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let workspace = signing.workspace;
-    let Some((goods, at)) = taken_goods(signing)? else {
-        return Ok(Vec::new());
-    };
-    let pending = PendingView::new(workspace);
-    let mut warnings = Vec::new();
-    for lot in stemming_from(&pending, &goods, &under_notice(workspace, at)?)? {
-        warnings.push(
-            effect_message("consequence.supplier-recalled", []).with_value("number", carton_number(&pending, &lot)?),
-        );
-    }
-    Ok(warnings)
 }
 
 /// Those of these goods that are recalled on the ledger or by us, unless `at` is well before their recall.

@@ -1,6 +1,5 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
 
-use super::booking::booking_day;
 use super::lot_identity::carton_number;
 use super::suppliers::foreign_key;
 use crate::history;
@@ -12,12 +11,10 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
-use systems::shared::stock::uses;
 use systems::{KindId, Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::query::names;
@@ -130,23 +127,6 @@ pub fn effect(pending: &PendingView<'_>, code: &str, lot: &Subject, day: NaiveDa
     Ok(effect_message(code, [])
         .with_value("lot", carton_number(pending, lot)?)
         .with_value("date", day))
-}
-
-/// Expired goods may be sent back or sold as such, so using them is not refused.
-pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let used_on = match signing.payload {
-        Payload::Packed(packed) => booking_day(&packed.at),
-        Payload::Processed(step) => booking_day(&step.at),
-        _ => return Ok(Vec::new()),
-    };
-    let pending = PendingView::new(signing.workspace);
-    let mut warnings = Vec::new();
-    for lot in BTreeSet::from_iter(uses(signing.payload).iter().map(|taken| taken.goods)) {
-        if let Some(day) = of(&pending, lot)?.filter(|day| *day < used_on) {
-            warnings.push(effect(&pending, "consequence.stock-expired", lot, day)?);
-        }
-    }
-    Ok(warnings)
 }
 
 /// Notes the expired lots among the stocks that a subject has opened.

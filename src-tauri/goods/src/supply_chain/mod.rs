@@ -108,10 +108,7 @@ impl BusinessSystem for SupplyChain {
     }
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        let mut warnings = blocking::warnings(signing)?;
-        warnings.extend(inbound::warnings(signing)?);
-        warnings.extend(expiry::warnings(signing)?);
-        Ok(warnings)
+        inbound::warnings(signing)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {

@@ -13,7 +13,7 @@ use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use goods::serials::query::product_of;
 use goods::supply_chain::articles::PackedAs;
-use goods::supply_chain::blocking::{CarriesRecalled, recalled_at};
+use goods::supply_chain::blocking::CarriesRecalled;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use goods::supply_chain::lot_identity::carton_number;
@@ -225,16 +225,6 @@ fn lot_warnings<'a>(
     Ok(numbers.into_iter().map(warning).collect())
 }
 
-fn recall_warnings(workspace: &Workspace, packages: &[Package]) -> Result<Vec<SigningEffect>> {
-    let contents = packages.iter().flat_map(|package| &package.contents);
-    let lots = recalled_at(
-        workspace,
-        contents.map(|content| &content.subject),
-        workspace.clock.now(),
-    )?;
-    lot_warnings(&PendingView::new(workspace), "consequence.packed-recalled", &lots)
-}
-
 /// Lets rows name recalled lots if the shipment has left or is allowed to carry them.
 fn check_recalled(workspace: &Workspace, target: &Target, cartons: &[Cartons], stock: &mut Stock) -> Result<()> {
     if let Some(existing) = &target.existing {
@@ -416,7 +406,6 @@ pub(super) fn plan(
     let mut packages = target.packages().to_vec();
     if !added.is_empty() {
         packages.extend(pack(workspace, target, (input, &start.from), &added, &mut planned)?);
-        planned.left_out.extend(recall_warnings(workspace, &packages)?);
         planned
             .changes
             .extend(packed_as_record(workspace, target, &planned.shipment, &packages)?);

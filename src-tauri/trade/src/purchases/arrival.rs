@@ -7,7 +7,7 @@ use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
 use goods::supply_chain::suppliers::own_subject;
 use ledger::{Subject, Time};
-use systems::logistics::records::{Arrived, Cargo, Delivered, ExceptionCode, Leg, ShipmentPlanned, ShipmentReceived};
+use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::shared::order_terms::Incoterm;
@@ -235,10 +235,6 @@ pub(super) fn open_stock(workspace: &Workspace, plan: &mut Correction, shipment:
     if let Some(code) = obstacle(workspace, shipment, &state).or(refusal) {
         explain(plan, code, shipment);
         return Ok(());
-    }
-    let view = shipment_view(&PendingView::new(workspace), shipment)?;
-    if state.held.iter().any(Option::is_some) || view.exceptions.iter().any(|open| open.code == ExceptionCode::Held) {
-        explain(plan, "consequence.purchase-held", shipment);
     }
     let shipment = shipment.clone();
     add(

@@ -189,9 +189,6 @@ pub(super) fn set_expiry_dates(
         };
         let day = trimmed(typed.expires.as_ref()).map(|text| parse_day(text, &format!("lines.{row}.expires")));
         let day = day.transpose()?;
-        if day.is_some_and(|day| day < today(workspace)) && line.amounts().accepted() > 0 {
-            plan.explain(effect_message("consequence.purchase-expired", []).with_value("lot", &first.number));
-        }
         let same = (delivery.lots.iter()).filter(|lot| lot.product == first.product && lot.number == first.number);
         for lot in same.filter_map(DeliveredLot::subject) {
             if expiry::of(&pending, lot)? == day {

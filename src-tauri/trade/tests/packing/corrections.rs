@@ -322,7 +322,7 @@ fn a_departed_packing_is_corrected_to_the_recalled_lot_that_left() {
     factory.sign(json!([departure]), json!([]));
 
     let review = factory.repack(|input| input["rows"][0]["lot"] = json!("BAD"));
-    assert!(review.to_string().contains("consequence.packed-recalled"));
+    assert!(review.to_string().contains("consequence.concern-recall"));
     assert_eq!([factory.left("BAD"), factory.left("GOOD")], [0, 70]);
     assert_eq!(factory.recalled_from_customers("BAD"), json!([20]));
 }
@@ -339,6 +339,6 @@ fn a_packing_before_the_recall_takes_the_lot_only_by_name() {
     let mut input = factory.order("SO-2", &[20]);
     input["rows"][0]["lot"] = json!("BAD");
     let review = factory.ship_as("S2", input);
-    assert!(review.to_string().contains("consequence.packed-recalled"));
+    assert!(review.to_string().contains("consequence.concern-recall"));
     assert_eq!(factory.recalled_from_customers("BAD"), json!([20]));
 }
