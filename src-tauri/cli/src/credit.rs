@@ -6,6 +6,7 @@ use crate::output::outln;
 use app::{ErrorCode, Result};
 use base::convert::in_language;
 use clap::Subcommand;
+use finance::credit::summary::summary_lines;
 use finance::credit::types::{CreditPage, CreditReport, CreditRole};
 use ledger::Party;
 use serde_json::{Value, json};
@@ -55,11 +56,15 @@ fn print_score(context: &CliContext, party: &Party, as_json: bool) -> Result<u8>
         let count = page.missing.to_string();
         context.eprint("terminal.credit-missing", &[("count", &count)]);
     }
+    let shown = page.report.clone().reworded();
     if as_json {
+        for line in summary_of(context, overall_role(&shown)) {
+            context.eprint("terminal.credit-note", &[("text", &line)]);
+        }
         return print_json(&stable_json(context, &page.report)).map(|()| 0);
     }
-    print_role(context, "terminal.credit-merchant", &page.report.merchant);
-    print_role(context, "terminal.credit-buyer", &page.report.buyer);
+    print_role(context, "terminal.credit-merchant", &shown.merchant);
+    print_role(context, "terminal.credit-buyer", &shown.buyer);
     let height = page.report.height.to_string();
     let values = [("height", height.as_str()), ("time", page.report.time.as_str())];
     context.print("terminal.credit-as-of", &values);
@@ -82,12 +87,20 @@ fn fetch_page(context: &CliContext, client: &Client, party: &Party) -> Result<Cr
     }
 }
 
-/// The stable JSON format that scripts rely on.
-fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
-    let role = match report.overall {
+const fn overall_role(report: &CreditReport) -> &CreditRole {
+    match report.overall {
         Side::Seller => &report.merchant,
         Side::Buyer => &report.buyer,
-    };
+    }
+}
+
+fn summary_of(context: &CliContext, role: &CreditRole) -> Vec<String> {
+    summary_lines(&role.score.summary.unwrap_or_default(), context.language)
+}
+
+/// The stable JSON format that scripts rely on.
+fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
+    let role = overall_role(report);
     let parts = role.score.parts.iter().map(|part| {
         let reason = in_language(&part.reason, context.language);
         json!({ "points": part.points, "reason": reason, "records": part.records })
@@ -98,6 +111,9 @@ fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
 
 fn print_role(context: &CliContext, code: &str, role: &CreditRole) {
     context.print(code, &[("points", &role.score.score.to_string())]);
+    for line in summary_of(context, role) {
+        context.print("terminal.credit-note", &[("text", &line)]);
+    }
     for part in &role.score.parts {
         let reason = in_language(&part.reason, context.language);
         outln!("  {:>5}  {reason}", part.points);

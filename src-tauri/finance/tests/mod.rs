@@ -7,3 +7,4 @@ mod crowded;
 mod guarantees;
 mod lending;
 mod light_lender;
+mod vouching;

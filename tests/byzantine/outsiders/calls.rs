@@ -51,6 +51,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
+    credit-reworded \
     found-network apply decide erase proxy set-proxy test-connection mailbox-quota message-send messages-read \
     parcel-return parcel-return-correct parcels-erase parcels-retention parcels-retention-set \
     updates set-automatic-updates check-update download-update install-update \
@@ -350,6 +351,7 @@ fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
             let subject = Subject::party(party);
             vec![
                 json!({ "call": "credit", "about": party }),
+                json!({ "call": "vouchers", "party": party }),
                 json!({ "call": "supplier-articles", "seller": party, "numbers": ["A"] }),
                 json!({ "call": "customer-terms", "customer": { "party": party } }),
                 json!({ "call": "paper", "paper": "credit-report", "subject": subject, "language": "en" }),

@@ -1,6 +1,6 @@
 //! The calls of `credit`.
 
-use super::types::{CreditPage, DepositModelPage};
+use super::types::{CreditPage, CreditReport, DepositModelPage};
 use base::error::Result;
 use systems::credit::deposit_model::{CurveParameter, Trade};
 use workspace::call::Host;
@@ -16,6 +16,15 @@ calls!(
         about: String,
     ) -> Result<CreditPage> {
         super::credit_page(workspace, &about)
+    }
+
+    /// A report as it is displayed. One of the model `score-1` gets summaries and corrected reasons; its points stay.
+    fn credit_reworded(
+        _host: &dyn Host,
+        /// From `credit`, or from the answer to an inquiry.
+        report: Box<CreditReport>,
+    ) -> Result<CreditReport> {
+        Ok(report.reworded())
     }
 
     /// The deposit model: whether a party will perform, and which deposit makes performing pay.

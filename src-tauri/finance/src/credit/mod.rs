@@ -11,6 +11,7 @@ pub(crate) mod proof_field;
 pub mod render;
 pub mod report;
 mod sign_preview;
+pub mod summary;
 pub mod types;
 
 use base::error::{Result, UserError};

@@ -52,7 +52,7 @@ fn build_report_pdf(
     report: CreditReport,
     inquirer: Option<(LocalText, Purpose)>,
 ) -> Result<PdfData<render::CreditReport>> {
-    let report = report.citing_at_most(MAX_CITED_RECORDS);
+    let report = report.citing_at_most(MAX_CITED_RECORDS).reworded();
     let about = parse_party(&report.party).ok_or(ErrorCode::PaperTooEarly)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
@@ -101,6 +101,7 @@ fn printed_score(scored_role: ScoredRole, role: CreditRole) -> Score {
         points: role.score.score,
         model: role.score.model,
         faults: role.score.faults,
+        summary: role.score.summary.unwrap_or_default(),
         facts: role.facts,
         reasons: role.score.parts.into_iter().map(reason).collect(),
     }

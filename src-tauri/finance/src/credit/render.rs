@@ -1,5 +1,6 @@
 //! Lays out the PDF of a credit report, with the reason and records behind every point.
 
+use super::summary::summary_lines;
 use ledger::{Hash, Time};
 use print::format::LocaleFormat;
 use print::letterhead::Letterhead;
@@ -7,7 +8,7 @@ use print::page::{Cell, Section, Sheet, Style};
 use print::report::DocumentSource;
 use serde::Serialize;
 use systems::credit::records::Purpose;
-use systems::credit::score::CreditFacts;
+use systems::credit::score::{CreditFacts, ScoreSummary};
 use systems::shared::goods::LocalText;
 
 /// A credit report.
@@ -36,6 +37,8 @@ pub struct Score {
     pub model: String,
     /// Number of orders and invoices that count against the firm.
     pub faults: u32,
+    /// Why it is not rated, and what it has left unpaid.
+    pub summary: ScoreSummary,
     /// Statistics of its credit file.
     pub facts: CreditFacts,
     /// The components, which add up to the points.
@@ -85,11 +88,16 @@ impl CreditReport {
             let points = f.count(score.points);
             sheet.add_heading(f.translate(
                 match score.role {
+                    ScoredRole::Merchant if score.summary.unrated.is_some() => "score-merchant-unrated",
+                    ScoredRole::Buyer if score.summary.unrated.is_some() => "score-buyer-unrated",
                     ScoredRole::Merchant => "score-merchant",
                     ScoredRole::Buyer => "score-buyer",
                 },
                 &[("points", &points)],
             ));
+            for line in summary_lines(&score.summary, f.language) {
+                sheet.add_text(line);
+            }
             let faults = f.count(score.faults);
             let version = score.model.trim_start_matches("score-").to_owned();
             sheet.add_text(f.translate("score-model", &[("model", &version), ("faults", &faults)]));

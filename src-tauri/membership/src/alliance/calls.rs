@@ -2,6 +2,7 @@
 
 use super::joining_types::{ApplicationsPage, DecisionAnswer};
 use super::types::{InvitationReply, NetworkPage};
+use super::vouching::{PartyVouching, party_vouching};
 use super::{admission, decisions, page, upgrade};
 use base::error::Result;
 use workspace::calls;
@@ -18,6 +19,15 @@ calls!(
     fn approve_rules(workspace: &Workspace) -> Result<NetworkPage> {
         upgrade::approve(workspace)?;
         page::network_page(workspace)
+    }
+
+    /// The operators that vouch for a member.
+    fn vouchers(
+        workspace: &Workspace,
+        /// did:key of the member.
+        party: String,
+    ) -> Result<PartyVouching> {
+        party_vouching(workspace, &party)
     }
 
     /// Create an invitation to our network.

@@ -16,6 +16,7 @@ pub mod types;
 pub mod upgrade;
 pub mod validator_watch;
 pub mod validators;
+pub mod vouching;
 
 use base::error::{ErrorCode, Result};
 use systems::Payload;

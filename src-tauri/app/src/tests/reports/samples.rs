@@ -8,7 +8,7 @@ use print::letterhead::Letterhead;
 use print::report::{DocumentSource, SourceRecord};
 use systems::contracts::records::Side;
 use systems::credit::records::Purpose;
-use systems::credit::score::CreditFacts;
+use systems::credit::score::{CreditFacts, ScoreSummary};
 use systems::parties::records::{Identifier, IdentifierScheme};
 use systems::shared::goods::{LocalText, Place, Quantity, Unit};
 use systems::shared::money::{Bps, Money};
@@ -139,6 +139,7 @@ fn credit_report() -> CreditReport {
         points: 612,
         model: "score-1".to_owned(),
         faults: 2,
+        summary: ScoreSummary::default(),
         facts: CreditFacts {
             orders: 34,
             open: 1,
