@@ -72,6 +72,7 @@ const LEDGER_CALLS = [
   "pinned",
   "network",
   "applications",
+  "vouchers",
   "keys",
   "desks",
   "sign-again",

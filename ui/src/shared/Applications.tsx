@@ -103,14 +103,25 @@ function EntryCard(props: EntryProps & { selected: boolean | null; select(select
 }
 
 /** The pending decisions, each with its buttons. Several can be answered together, as validators are best added. */
-export function PendingDecisions({ entries }: { entries: PendingDecision[] }) {
+export function PendingDecisions({
+  entries,
+  offersVouching,
+}: {
+  entries: PendingDecision[];
+  offersVouching?: boolean;
+}) {
   const { t } = useLocale();
   const [chosen, setChosen] = useState<string[]>([]);
+  const [roles, setRoles] = useState<string[]>([]);
   const mutation = useRefreshingMutation<"decide">();
   if (!entries.length) return null;
   const open = entries.filter((entry) => !entry.voted && entry.kind !== "device").map((entry) => entry.id);
   const selected = chosen.filter((id) => open.includes(id));
-  const decide = (ids: string[], answer: DecisionAnswer) => mutation.mutate({ call: "decide", ids, answer });
+  const admits = entries.some((entry) => open.includes(entry.id) && !entry.member);
+  const vouching = { vouch_trader: roles.includes("trader"), vouch_inspector: roles.includes("inspector") };
+  // Our word for one applicant must not carry over to the next.
+  const decide = (ids: string[], answer: DecisionAnswer) =>
+    mutation.mutate({ call: "decide", ids, answer, ...vouching }, { onSuccess: () => setRoles([]) });
   const together = open.length > 1 && (
     <ButtonRow>
       <SecondaryButton onClick={() => setChosen(open)} data-testid="decide-select-all">
@@ -131,6 +142,25 @@ export function PendingDecisions({ entries }: { entries: PendingDecision[] }) {
   return (
     <Section title={t("joining.pending")} id="decisions" actions={together}>
       {entries.some((entry) => entry.code) && <Hint>{t("joining.compare")}</Hint>}
+      {offersVouching && admits && (
+        <Checkbox.Group
+          label={t("vouching.at-admission")}
+          description={t("vouching.why")}
+          value={roles}
+          onChange={setRoles}
+          my="sm"
+        >
+          {["trader", "inspector"].map((role) => (
+            <Checkbox
+              key={role}
+              value={role}
+              label={t(`fields.alliance.member-vouched.${role}`)}
+              mt="xs"
+              data-testid={`vouch-${role}`}
+            />
+          ))}
+        </Checkbox.Group>
+      )}
       <ErrorBanner error={mutation.error} />
       {entries.map((entry) => (
         <EntryCard

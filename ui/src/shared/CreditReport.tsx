@@ -4,13 +4,13 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CreditFacts, CreditPart, CreditReport, CreditRole, RecordDetail } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Facts, Link, Mono, Paragraph, PlainList, Soft, SoftParagraph, UnfoldButton } from "../components/Blocks";
+import { Facts, Link, Mono, Paragraph, PlainList, SoftParagraph, UnfoldButton } from "../components/Blocks";
+import { MAX_SCORE, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "./CreditScore";
 import { recordTime } from "./clock";
 import { joinParts, useLocale } from "./format";
 import { kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
 
-const MAX_SCORE = 1_000;
 /** The number of records shown initially. */
 const INITIAL_RECORDS = 10;
 
@@ -137,8 +137,10 @@ function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: Cred
     <section className="sr-score" aria-label={t(`report.${name}`)} data-testid={`score-${name}`}>
       <Paragraph>{t(`report.${name}`)}</Paragraph>
       <p className="sr-score-points">
-        <strong>{f.number(score.score)}</strong> <Soft>{t("report.of", { most: f.number(MAX_SCORE) })}</Soft>
+        <ScorePoints score={score} />
       </p>
+      <UnpaidDebts score={score} />
+      <UnratedReason score={score} />
       <ol className="sr-plain">{parts}</ol>
       <CreditStatistics facts={facts} />
       {score.faults > 0 && score.score === score.parts[0]?.points && (
@@ -149,8 +151,10 @@ function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: Cred
 }
 
 /** With `own`, the report is ours and its records can be disputed. */
-export function CreditReportView({ report, own = false }: { report: CreditReport; own?: boolean }) {
+export function CreditReportView({ report: signed, own = false }: { report: CreditReport; own?: boolean }) {
   const { t, f } = useLocale();
+  const report = useShownReport(signed);
+  if (!report) return null;
   return (
     <div className="sr-report" data-testid="credit-report">
       <div className="sr-scores">

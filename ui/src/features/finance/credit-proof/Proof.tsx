@@ -10,6 +10,7 @@ import { ButtonRow, Hint, SecondaryButton, Section, SoftParagraph, SubmitForm } 
 import { Autocomplete, Select } from "../../../components/Select";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { ProofOutcome } from "../../../shared/CreditProof";
+import { useShownReport } from "../../../shared/CreditScore";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, shortId, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
@@ -26,9 +27,12 @@ const PURPOSES: Purpose[] = ["trade", "finance", "guarantee"];
 export function ThresholdFields(props: { value: ThresholdInput; set(value: ThresholdInput): void; error?: string }) {
   const { t, f } = useLocale();
   const { value, set } = props;
-  const report = useCall({ call: "credit", about: useSession().party ?? "" }, { keepPrevious: true }).data?.report;
+  const credit = useCall({ call: "credit", about: useSession().party ?? "" }, { keepPrevious: true });
+  const report = useShownReport(credit.data?.report);
   const side = value.role === "overall" ? report?.overall : value.role;
-  const score = (side === "buyer" ? report?.buyer : report?.merchant)?.score.score;
+  const score = (side === "buyer" ? report?.buyer : report?.merchant)?.score;
+  const unrated = score?.summary?.unrated;
+  const hint = unrated ? `report.unrated.${unrated}` : "credit-proof.at-least-why";
   return (
     <>
       <Select
@@ -42,7 +46,7 @@ export function ThresholdFields(props: { value: ThresholdInput; set(value: Thres
       />
       <TextInput
         label={t("credit-proof.at-least")}
-        description={score !== undefined && t("credit-proof.at-least-why", { points: f.number(score) })}
+        description={score && t(hint, { points: f.number(score.score) })}
         withAsterisk
         inputMode="numeric"
         value={value.points}

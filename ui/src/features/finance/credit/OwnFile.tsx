@@ -1,11 +1,11 @@
 // The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
-import type { CreditFileView, CreditPage, CreditReport, Detail } from "../../../api/generated";
+import type { CreditFileView, CreditPage, CreditReport, Detail, ScoreSummary } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Link, Section, SoftParagraph, Warning } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { CreditReportView } from "../../../shared/CreditReport";
-import { Attestation } from "../../../shared/CreditScore";
+import { Attestation, useShownReport } from "../../../shared/CreditScore";
 import { useLocale } from "../../../shared/format";
 import { PdfMenu } from "../../../shared/PdfMenu";
 import { viewOf } from "../../../shared/payload";
@@ -24,22 +24,30 @@ const RECOMMENDED_PARTNERS = 5;
 function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
   const { facts: sells } = merchant;
   const { facts: buys } = buyer;
+  const summaries = [merchant, buyer].flatMap((role) => role.score.summary ?? []);
+  const total = (count: (summary: ScoreSummary) => number) => summaries.reduce((sum, one) => sum + count(one), 0);
+  const unvouched = summaries.filter(({ unrated }) => unrated && unrated !== "no-trade").length;
+  // Overdue debts do not age.
+  const overdue = total((one) => one.overdue_awards + one.overdue_invoices);
   const all: Array<[string, number]> = [
+    ["awards", total((one) => one.open_awards + one.overdue_awards)],
+    ["vouching", unvouched],
     ["settle", sells.disputed + buys.disputed],
     ["deliver", sells.open],
     ["pay", buys.open],
-    ["wait", merchant.score.faults + buyer.score.faults],
+    ["wait", merchant.score.faults + buyer.score.faults - overdue],
   ];
   const partners = Math.max(sells.partners, buys.partners);
   return [
     ...all.filter(([, count]) => count > 0),
-    ...(partners < RECOMMENDED_PARTNERS ? [["trade", partners] as [string, number]] : []),
+    ...(partners < RECOMMENDED_PARTNERS && !unvouched ? [["trade", partners] as [string, number]] : []),
   ];
 }
 
 function Advice(props: { report: CreditReport }) {
   const { t } = useLocale();
-  const advice = adviceOf(props.report);
+  const report = useShownReport(props.report);
+  const advice = report ? adviceOf(report) : [];
   if (!advice.length) return null;
   return (
     <Section title={t("credit.raise")} id="advice">

@@ -29,7 +29,7 @@ const formUrl = (kind: string, about: string) => `#/form/${kind}?about=${encodeU
 function creditRole(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
   const score = parts.reduce((sum, part) => sum + part.points, 0);
   return {
-    score: { score, model: "score-1", as_of: 7, side, faults: 0, parts },
+    score: { score, model: "score-2", as_of: 7, side, faults: 0, parts },
     facts: {
       orders: 12,
       open: 2,
@@ -122,6 +122,29 @@ describe("own credit file", () => {
     since: ENTRY.claimed,
     inquiries: [inquiryView(BANK, ME, null)].flatMap((view) => (view.type === "inquiry" ? [view] : [])),
   };
+
+  it("rewords an earlier report: not rated, why, and a default beside it", async () => {
+    const role = creditRole("buyer", [BASE_SCORE]);
+    const stored = { ...role, score: { ...role.score, model: "score-1" } };
+    const report = { ...CREDIT_PAGE.report, merchant: stored, buyer: stored };
+    const summary = {
+      unrated: "no-operator-trade",
+      defaults: 1,
+      overdue_invoices: 0,
+      overdue_awards: 0,
+      open_awards: 0,
+    } as const;
+    renderApp(freshSession, "#/credit", {
+      credit: () => ({ ...CREDIT_PAGE, report }),
+      "credit-reworded": () => ({ ...report, buyer: { ...stored, score: { ...stored.score, summary } } }),
+      open: () => creditDetail(file.subject, file),
+    });
+    const buyer = await screen.findByTestId("score-buyer");
+    expect(buyer).toHaveTextContent(/Not ratedLoan defaults: 1.*no chain of trade/);
+    expect(buyer).not.toHaveTextContent("of 1,000");
+    expect(screen.getByTestId("advice")).toHaveTextContent("vouch for your partners");
+    expect(screen.getByTestId("advice")).not.toHaveTextContent("Trade with more");
+  });
 
   it("shows both scores, their reasons, inquiries and dispute links", async () => {
     const user = userEvent.setup();

@@ -4,7 +4,7 @@ import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord }
 import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline, Warning } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { NoScore } from "../../../shared/CreditScore";
+import { NoScore, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/CreditScore";
 import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
@@ -29,7 +29,7 @@ function ProvedScore({ inquiry }: { inquiry: string }) {
 /** A score has a floor and a contest has no points, so the number alone shows neither a default nor its contest. */
 function Faults({ score }: { score: CreditScore }) {
   const { f } = useLocale();
-  const reasons = score.faults > 0 ? score.parts.filter((part) => part.points <= 0) : [];
+  const reasons = score.faults > 0 || score.summary?.open_awards ? score.parts.filter((part) => part.points <= 0) : [];
   return reasons.map(({ reason }) => (
     <small key={reason.en} className="sr-lending-late sr-block" data-testid="fault">
       {f.local(reason)}
@@ -45,6 +45,7 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
   const answered = useCall({ call: "credit", about: inquiry ?? "" }, { enabled: refusal !== null && inquiry !== null });
   const hasNoAnswer = useLastError(answered) !== null || inquiry === null;
   const page = refusal ? answered.data : current.data;
+  const report = useShownReport(page?.report);
   if (!page && refusal && hasNoAnswer)
     return (
       <>
@@ -52,29 +53,29 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
         <NoScore party={party} error={refusal} />
       </>
     );
-  if (!page) return <LoadingSkeleton lines={2} />;
-  const { merchant, buyer, time } = page.report;
+  if (!page || !report) return <LoadingSkeleton lines={2} />;
+  const { merchant, buyer, time } = report;
   const isDated = refusal !== null || page.attested?.current === false;
-  const scoreOf = (role: string, score: number): [string, React.ReactNode] => [
+  const scoreOf = (role: string, score: CreditScore): [string, React.ReactNode] => [
     t("lending.score-as", { role }),
-    <span key={role}>
-      <strong className="sr-lending-score">{f.number(score)}</strong>{" "}
-      <Soft>{t("report.of", { most: f.number(1_000) })}</Soft>
-    </span>,
+    <div key={role}>
+      <ScorePoints score={score} className="sr-lending-score" />
+      <Faults score={score} />
+      <UnratedReason score={score} />
+    </div>,
   ];
   const { settled: paid, late, disputed } = buyer.facts;
   return (
     <div data-testid="assessed-score">
       <Facts
         items={[
-          ...(sells ? [scoreOf(t("lending.as-seller"), merchant.score.score)] : []),
-          scoreOf(t("lending.as-buyer"), buyer.score.score),
+          ...(sells ? [scoreOf(t("lending.as-seller"), merchant.score)] : []),
+          scoreOf(t("lending.as-buyer"), buyer.score),
           [t("lending.pays-all"), t("lending.pays-all-is", { paid, late, disputed })],
         ]}
       />
+      {!sells && <UnpaidDebts score={merchant.score} />}
       <Subline className="sr-block">{t("lending.loans-left-out")}</Subline>
-      {sells && <Faults score={merchant.score} />}
-      <Faults score={buyer.score} />
       {isDated && (
         <Subline>
           {t("lending.report-of", { day: f.day(time) })} ·{" "}

@@ -1,8 +1,8 @@
-// Lists the alliance's members and candidates, with the votes to admit or suspend them.
+// Lists the alliance's members and candidates, with the votes to admit or suspend them, and who vouches for them.
 
 import { Button } from "@mantine/core";
 import type { MemberLine, NetworkPage } from "../../../api/generated";
-import { Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
+import { Hint, Link, PlainList, SecondaryButton, Section, Soft, Subline } from "../../../components/Blocks";
 import { openForm, openPrefilled } from "../../../shared/form/open";
 import { shortId, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
@@ -10,6 +10,48 @@ import { StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 import { NetworkTable } from "./NetworkTable";
 import { usePartyName } from "./names";
+
+const VOUCHING_RULE_SET = 4;
+
+export const hasVouching = (page: NetworkPage) => page.rules.current >= VOUCHING_RULE_SET;
+
+function MemberVouchers({
+  member,
+  page,
+  showActions,
+}: {
+  member: MemberLine;
+  page: NetworkPage;
+  showActions: boolean;
+}) {
+  const { t, f } = useLocale();
+  const vouchers = member.vouchers ?? { trader: [], inspector: [] };
+  const roles = (["trader", "inspector"] as const).filter((role) => vouchers[role].length > 0);
+  const operator = (party: string) => page.validators.find((one) => one.party === party);
+  const names = (parties: string[]) => f.list(parties.map((party) => f.local(operator(party)?.name) || shortId(party)));
+  const includesUs = (parties: string[]) => parties.includes(page.party);
+  const ours = { party: member.party, trader: includesUs(vouchers.trader), inspector: includesUs(vouchers.inspector) };
+  const awaitsAdmission = member.standing === "proposed" && page.profile !== "open" && !operator(member.party);
+  const isDormant = roles.length > 0 && (member.standing === "suspended" || awaitsAdmission);
+  return (
+    <td>
+      {roles.map((role) => (
+        <div key={role}>{t(`vouching.by.${role}`, { names: names(vouchers[role]) })}</div>
+      ))}
+      {isDormant && <Subline>{t("vouching.dormant")}</Subline>}
+      {showActions && member.party !== page.party ? (
+        <SecondaryButton
+          onClick={() => openPrefilled("alliance.member-vouched", ours)}
+          data-testid={`vouch-${member.party}`}
+        >
+          {t(ours.trader || ours.inspector ? "vouching.change" : "vouching.give")}
+        </SecondaryButton>
+      ) : (
+        !roles.length && <Soft>{t("vouching.nobody")}</Soft>
+      )}
+    </td>
+  );
+}
 
 function MemberVotes(props: { member: MemberLine }) {
   const { t } = useLocale();
@@ -77,6 +119,7 @@ function MemberRow({ member, page, showActions }: { member: MemberLine; page: Ne
       <td>
         <MemberVotes member={member} />
       </td>
+      {hasVouching(page) && <MemberVouchers member={member} page={page} showActions={showActions} />}
       {showActions && (
         <td>
           <MemberActions member={member} party={page.party} name={registeredName || shortId(member.party)} />
@@ -107,6 +150,7 @@ export function MembersSection({ page }: { page: NetworkPage }) {
       }
     >
       <Hint>{t(isOpen ? "open.members-why" : "network.members-why")}</Hint>
+      {page.operator && <Hint>{t(hasVouching(page) ? "vouching.why" : "vouching.needs-rules")}</Hint>}
       {members.length > 0 && (
         <NetworkTable>
           <thead>
@@ -114,6 +158,7 @@ export function MembersSection({ page }: { page: NetworkPage }) {
               <th scope="col">{t("network.member")}</th>
               <th scope="col">{t("network.stands")}</th>
               <th scope="col">{t("network.votes")}</th>
+              {hasVouching(page) && <th scope="col">{t("vouching.title")}</th>}
               {showActions && (
                 <th scope="col">
                   <span className="sr-visually-hidden">{t("network.steps")}</span>

@@ -18,7 +18,7 @@ import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/rout
 import { useSession } from "../../../shared/session";
 import { MailboxSection } from "../mailbox/Mailbox";
 import { InviteDialog } from "./Invite";
-import { MembersSection } from "./Members";
+import { hasVouching, MembersSection } from "./Members";
 import { PeersSection } from "./Peers";
 import { ProposalsSection } from "./Proposals";
 import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
@@ -221,7 +221,10 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       )}
       {isAlliance && <FaultMargin page={page} />}
       <RulesUpgradeBanner page={page} />
-      <PendingDecisions entries={pending.filter((entry) => entry.kind !== "proposal")} />
+      <PendingDecisions
+        entries={pending.filter((entry) => entry.kind !== "proposal")}
+        offersVouching={hasVouching(page)}
+      />
       {isAlliance && <ProposalsSection page={page} pending={pending} />}
       <SyncFacts page={page} />
       {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}

@@ -130,6 +130,37 @@ describe("founding", () => {
 describe("deciding", () => {
   const pending = [applicant(1, "Wien", "validator"), applicant(2, "Graz", "member"), applicant(3, "Gate", "device")];
 
+  const page = { ...ALLIANCE_PAGE, rules: { ...ALLIANCE_PAGE.rules, current: 4, newest: 4 } };
+
+  it("vouches at admission only if asked to, and only once", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(READY_SESSION, "#/network", {
+      network: () => page,
+      applications: () => ({ own: null, pending }),
+      decide: () => ({ records: [] }),
+    });
+    const trader = await screen.findByRole("checkbox", { name: "As a trading member" });
+    expect(trader).not.toBeChecked();
+    await user.click(trader);
+    await user.click(screen.getByTestId("decide-yes-2"));
+    expect(requestsOf(transport, "decide")).toMatchObject([{ vouch_trader: true, vouch_inspector: false }]);
+    await waitFor(() => expect(trader).not.toBeChecked());
+  });
+
+  it("changes our word from the list of members, starting from what it is", async () => {
+    const user = userEvent.setup();
+    const members = page.members.map((member) => ({ ...member, vouchers: { trader: [], inspector: [page.party] } }));
+    const transport = renderApp(READY_SESSION, "#/network", { network: () => ({ ...page, members }) });
+    expect(await screen.findByTestId(`member-${NEWCOMER}`)).toHaveTextContent(/as an inspector.*only while/);
+    await user.click(screen.getByTestId(`vouch-${NEWCOMER}`));
+    await user.click(await screen.findByTestId("field-trader"));
+    await user.click(await screen.findByRole("option", { name: "We vouch for it" }));
+    await user.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    const body = { party: NEWCOMER, trader: true, inspector: true };
+    expect(requestsOf(transport, "review").at(-1)?.payloads).toEqual([{ kind: "alliance.member-vouched.1", body }]);
+  });
+
   it("answers one applicant with a click, several together, and a computer by its form", async () => {
     const user = userEvent.setup();
     const transport = renderApp(READY_SESSION, "#/network", {

@@ -91,6 +91,16 @@ export const forms: Form[] = [
     Extra: MemberVoteHint,
   },
   {
+    kind: "alliance.member-vouched",
+    home: ["network"],
+    fields: [
+      { path: "party", type: "text", wide: true },
+      { path: "trader", type: "yes-no", options: ["vouched", "unvouched"] },
+      { path: "inspector", type: "yes-no", options: ["vouched", "unvouched"] },
+    ],
+    Extra: MemberVoteHint,
+  },
+  {
     kind: "alliance.validators-proposed",
     standalone: "operators",
     home: ["network"],

@@ -113,7 +113,7 @@ describe("another firm's score", () => {
   ] as const)("says whether it is current: %s", async (current, id, text) => {
     const counts = { orders: 1, open: 0, settled: 1, late: 0, made_good: 0, held: 0, disputed: 0, partners: 1 };
     const role: CreditRole = {
-      score: { score: 272, model: "score-1", as_of: 7, side: "buyer", faults: 0, parts: [] },
+      score: { score: 272, model: "score-2", as_of: 7, side: "buyer", faults: 0, parts: [] },
       facts: { ...counts, in_time: null },
     };
     const report = { party: BANK, height: 7, time: ENTRY.claimed, merchant: role, buyer: role, overall: "buyer" };

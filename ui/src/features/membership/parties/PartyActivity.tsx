@@ -13,6 +13,7 @@ import { viewOf } from "../../../shared/payload";
 import { subjectUrl } from "../../../shared/route";
 import { RowStates } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
+import { Vouchers } from "./Vouchers";
 
 const PAGE_ROWS = 10;
 const NEWEST_FIRST = { text: "", chip: "all", sort: "at", descending: true, limit: PAGE_ROWS };
@@ -91,6 +92,7 @@ function CreditSection({ party }: { party: string }) {
 export function PartyActivity({ party }: { party: string }) {
   return (
     <>
+      <Vouchers party={party} />
       <Opinions about={`party:${party}:self`} />
       <ShortList id="offered" table="listings" by={party} chip="on-offer" />
       {/* Searching by key finds certificates that the party issued and those that cover its goods. */}

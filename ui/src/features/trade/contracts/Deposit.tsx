@@ -1,10 +1,10 @@
 // Proposes the deposit that makes performing a contract more profitable than breaching it, from four adjustable inputs.
 
 import { useState } from "react";
-import type { Detail, PartyRef } from "../../../api/generated";
+import type { CreditScore, Detail, PartyRef } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, Paragraph, SecondaryButton, UnfoldButton } from "../../../components/Blocks";
-import { Attestation, NoScore } from "../../../shared/CreditScore";
+import { Attestation, NoScore, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/CreditScore";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import { toFormValues } from "../../../shared/form/fill";
@@ -38,8 +38,21 @@ const defaultInputs = (score: number) => ({
 function useCreditScore(who: PartyRef, side: "buyer" | "seller") {
   const party = "party" in who ? who.party : "";
   const credit = useCall({ call: "credit", about: party }, { enabled: party !== "" });
-  const role = credit.isSuccess ? credit.data.report[side === "buyer" ? "buyer" : "merchant"] : undefined;
-  return { party, credit, score: role?.score.score };
+  const report = useShownReport(credit.isSuccess ? credit.data.report : undefined);
+  const role = report?.[side === "buyer" ? "buyer" : "merchant"];
+  return { party, credit, score: role?.score };
+}
+
+function ScoreBasis({ score, name }: { score: CreditScore; name: string }) {
+  const { t, f } = useLocale();
+  const key = score.summary?.unrated ? "credit.deposit-no-score" : "contracts.deposit-score";
+  return (
+    <>
+      <Hint>{t(key, { name, score: f.number(score.score) })}</Hint>
+      <UnpaidDebts score={score} />
+      <UnratedReason score={score} />
+    </>
+  );
 }
 
 function useDepositProposal(values: FormValues, known: boolean) {
@@ -74,7 +87,7 @@ export function DepositProposer({
   const view = viewOf(order, "order");
   const who = view?.[side] ?? { party: "" };
   const { party, credit, score } = useCreditScore(who, side);
-  const values = { ...toFormValues(INPUT_FIELDS, defaultInputs(score ?? BASE_SCORE)), ...typed };
+  const values = { ...toFormValues(INPUT_FIELDS, defaultInputs(score?.score ?? BASE_SCORE)), ...typed };
   const { problems, proposal } = useDepositProposal(values, !credit.isPending);
   const value = orderValue(order);
   const share = Math.min(proposal?.deposit ?? 0, FULL_VALUE);
@@ -111,7 +124,7 @@ export function DepositProposer({
       </UnfoldButton>
       {open && (
         <>
-          {score !== undefined && <Hint>{t("contracts.deposit-score", { name, score: f.number(score) })}</Hint>}
+          {score && <ScoreBasis score={score} name={name} />}
           <Fields
             kind="contracts.deposit"
             fields={INPUT_FIELDS}
