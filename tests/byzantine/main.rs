@@ -2,6 +2,7 @@
 //! converges on the honest validators' state.
 
 mod byzantine_peer;
+mod concerns;
 mod direct_sync;
 mod double_vote;
 mod evidence;

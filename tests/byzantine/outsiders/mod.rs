@@ -6,11 +6,11 @@
 
 mod calls;
 mod intrusions;
-mod lane;
-mod marks;
+pub mod lane;
+pub mod marks;
 mod routes;
 mod target;
-mod trade;
+pub mod trade;
 
 use lane::{Lane, VALIDATORS, profile};
 use ledger::{Party, Subject};
