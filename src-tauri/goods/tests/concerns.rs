@@ -143,3 +143,23 @@ fn a_firm_alone_misses_certificates_only_once_it_has_entered_one() {
     certify(&firm, "LVD, EMC, RoHS", Some(-2), None);
     assert_eq!(concerns(&firm)["clear"].as_array().map(Vec::len), Some(11));
 }
+
+#[test]
+fn a_reported_hold_ends_with_the_delivery() {
+    let firm = exporter();
+    let shipments = [firm.subject("shipment", "S1")];
+    let record = |action: &str, days: i64| {
+        let input = json!({ "shipments": shipments, "action": { action: { "at": at(&firm, days) } } });
+        let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
+        firm.call(json!({ "call": "bulk-sign", "input": input, "fingerprint": preview["fingerprint"] }));
+        lines(&preview["concerns"], "/code", "/names/what/en")
+    };
+    record("depart", -9);
+    record("arrive", -5);
+    let hold = json!({ "shipment": shipments[0], "code": "held", "packages": [], "place": place("Hamburg", "DEHAM"),
+        "at": at(&firm, -4), "note": "X-ray" });
+    sign(&firm, "logistics.exception-raised", hold);
+    assert_eq!(found(&firm), ["hold S1"]);
+    assert_eq!(record("deliver", -1), ["consequence.concern-hold X-ray"]);
+    assert_eq!(found(&firm), [""; 0]);
+}

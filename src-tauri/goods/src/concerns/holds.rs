@@ -3,12 +3,12 @@
 use super::findings::{Findings, concern};
 use super::types::{Concern, ConcernKind};
 use base::error::Result;
-use ledger::{Record, Subject};
+use ledger::{Hash, Record, Subject};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::customs::records::Decision;
 use systems::logistics::records::ExceptionCode;
-use systems::logistics::state::ShipmentState;
+use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::goods::LocalText;
 use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
@@ -21,12 +21,10 @@ pub(super) fn check_shipment(
     findings: &mut Findings,
 ) -> Result<()> {
     findings.checked.extend(KINDS);
-    let exceptions = shipment.exceptions.iter().map(|open| &open.record);
-    for id in shipment.held.iter().flatten().chain(exceptions) {
-        match find_record(pending.workspace, id)? {
-            Some(record) => add_record(pending, &record, findings)?,
-            None => findings.unknown.extend(KINDS),
-        }
+    add_records(pending, shipment.held.iter().flatten(), findings)?;
+    // Few carriers report the end of a hold, which the delivery implies.
+    if shipment.stage != Stage::Delivered {
+        check_exceptions(pending, shipment, findings)?;
     }
     for (filing, _) in shipment.filings() {
         for system in pending.workspace.systems {
@@ -37,6 +35,28 @@ pub(super) fn check_shipment(
                     ..concern(pending, ConcernKind::Hold, filing, None)?
                 });
             }
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn check_exceptions(
+    pending: &PendingView<'_>,
+    shipment: &ShipmentState,
+    findings: &mut Findings,
+) -> Result<()> {
+    add_records(pending, shipment.exceptions.iter().map(|open| &open.record), findings)
+}
+
+fn add_records<'a>(
+    pending: &PendingView<'_>,
+    ids: impl Iterator<Item = &'a Hash>,
+    findings: &mut Findings,
+) -> Result<()> {
+    for id in ids {
+        match find_record(pending.workspace, id)? {
+            Some(record) => add_record(pending, &record, findings)?,
+            None => findings.unknown.extend(KINDS),
         }
     }
     Ok(())

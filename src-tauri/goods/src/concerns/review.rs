@@ -1,8 +1,8 @@
 //! Warns of concerns before a decision is signed. A warning refuses nothing.
 
-use super::Finder;
 use super::scope::{Scope, country_of};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
+use super::{Finder, holds};
 use crate::supply_chain::booking::booking_day;
 use crate::supply_chain::receipts;
 use base::error::Result;
@@ -10,12 +10,12 @@ use base::logging::warn_on_error;
 use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::marketplace::records::{Change, Delivery};
 use systems::shared::goods::EventTime;
 use systems::shared::order_terms::Line;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Hazard;
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -139,6 +139,12 @@ impl<'a> Reviewed<'a> {
     }
 
     fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
+        // In a correction the delivery has ended reported holds already.
+        if let Payload::Delivered(delivery) = payload
+            && let Some(State::Shipment(shipment)) = self.pending.signed_state(&delivery.shipment)?.as_deref()
+        {
+            holds::check_exceptions(&self.pending, shipment, &mut self.scope.findings)?;
+        }
         match *target {
             Target::Whole(subject) | Target::Event(subject, _) if self.is_new(subject)? => Ok(()),
             Target::Whole(subject) => self.scope.add(subject, None),
