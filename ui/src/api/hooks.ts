@@ -225,6 +225,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "keys",
           "desks",
           "billing",
+          "set-offs",
           "supplier-invoices",
           "customer-account",
           "sales-report",

@@ -14,7 +14,7 @@ export type CoreEvent =
 
 /** A connection to the core: Tauri IPC, or HTTP to `sealroad serve`. */
 export interface Transport {
-  send(request: G.Call): Promise<unknown>;
+  send(request: G.Call & { guarded?: boolean }): Promise<unknown>;
   listen(listener: (event: CoreEvent) => void): () => void;
   /** Saves base64 content in the download folder and returns the path. Only the window can. */
   save?(name: string, content: string): Promise<string>;
@@ -26,9 +26,17 @@ export function isTauri(): boolean {
   return typeof window !== "undefined" && "__TAURI_INTERNALS__" in window;
 }
 
+/** Under rule set 3 the core asks for consent on every way to correct only if the caller opts in. */
+const guarded = (core: Transport): Transport => ({
+  ...core,
+  send: (request) => core.send({ ...request, guarded: true }),
+});
+
 function getTransport(): Promise<Transport> {
   // Load the Tauri transport lazily, so that a browser never fetches it.
-  transport ??= isTauri() ? import("./tauri").then((m) => m.tauriTransport) : Promise.resolve(httpTransport());
+  transport ??= isTauri()
+    ? import("./tauri").then((m) => guarded(m.tauriTransport))
+    : Promise.resolve(guarded(httpTransport()));
   return transport;
 }
 

@@ -4,6 +4,7 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import { Banner, Link, SecondaryButton } from "../components/Blocks";
+import { RestatedLink } from "./correction/RestatedLink";
 import { RepairButton } from "./Repair";
 import { recordUrl } from "./route";
 
@@ -19,6 +20,7 @@ export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
   return (
     <Banner tone="refused" title={errorMessage(t, error)} id="problem">
       {error.code === "node.damaged" && <RepairButton />}
+      <RestatedLink problem={error} />
       {error.values.blocker && (
         <Link href={recordUrl(error.values.blocker)} data-testid="blocker">
           {t("correct.blocker", { kind: t(`kinds.${error.values.blocker_kind}`), number: error.values.blocker_number })}

@@ -19,6 +19,7 @@ import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { withCartonNumbers } from "./cartonNumbers";
+import { RestatedLink } from "./correction/RestatedLink";
 import { AttachmentPreview } from "./Documents";
 import { displayNumber, useLocale } from "./format";
 import { membersShownPrivately, PrivateFieldList, useAdoptedFields } from "./PrivateFields";
@@ -300,7 +301,9 @@ export function ReviewScreen(props: ReviewProps) {
         subtitle={t("review.lead", { name: f.local(session.party_view?.profile.name) })}
       />
       {review.problems.map((p) => (
-        <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
+        <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`}>
+          <RestatedLink problem={p} />
+        </Banner>
       ))}
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />

@@ -2,6 +2,8 @@
 
 import type { Clause, Detail, Line, Money, Prices } from "../api/generated";
 import { useSubject } from "../api/hooks";
+import { type Formats, useLocale } from "./format";
+import { applyBasisPoints } from "./money";
 import { totalPrice } from "./PrivateFields";
 
 /** The order's prices, if disclosed to us. */
@@ -43,4 +45,14 @@ export function withValueShares(lines: Line[], prices: Prices | undefined): Line
 /** Loads an order's value; null while it is unknown. */
 export function useOrderValue(order: string): Money | null {
   return orderValue(useSubject(order || null).data);
+}
+
+/** A share, with its amount if the contract's value is known. */
+export function shareText(f: Formats, share: number, value: Money | null | undefined): string {
+  return f.share(share) + (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
+}
+
+export function useShareFormatter(value: Money | null): (share: number) => string {
+  const { f } = useLocale();
+  return (share) => shareText(f, share, value);
 }

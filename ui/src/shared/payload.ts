@@ -28,6 +28,7 @@ export function viewOf<T extends View["type"]>(detail: Detail | null | undefined
 /** The i18n keys of a record's name, best first. A publication is named by its topic, and a loan's record by its step. */
 export function kindKeys(record: Payload, privateFields: object = {}): string[] {
   const key = `kinds.${kindOf(record)}`;
+  if ((privateFields as { transfer?: { set_off?: unknown } }).transfer?.set_off) return ["kinds.billing.set-off"];
   if (record.kind === "marketplace.annotated.1" && "transfer" in privateFields) return [`${key}.transfer`];
   // It also closes an invoice that was credited or written off.
   if (record.kind === "marketplace.payment-confirmed.1" && record.body.whole && !record.body.payment)

@@ -346,6 +346,7 @@ function cannedKeysReply(request: Call): unknown {
     case "badges":
       return { badges: [], claims: [] };
     case "recall-cases":
+    case "set-offs":
       return [];
     default:
       throw UNMOCKED_CALL_ERROR;

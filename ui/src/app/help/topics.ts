@@ -55,7 +55,7 @@ const SCREENS: Record<string, Screens> = {
     forms: ["billing.", "marketplace.invoice", "marketplace.paid", "marketplace.payment", "marketplace.credited"],
   },
   disputes: {
-    routes: ["orders/contracts", "orders/disputes"],
+    routes: ["orders/contracts", "orders/disputes", "orders/set-off"],
     subjects: ["contract", "dispute"],
     forms: ["contracts."],
   },

@@ -30,6 +30,7 @@ export function PaymentNotes({ line: { amount, transfer }, currency }: { line: P
   const { t, f } = useLocale();
   const { moved, foreign, difference } = transfer;
   const notes = joinParts(
+    transfer.set_off && t("kinds.billing.set-off"),
     moved ? t(amount < 0 ? "account.moved-out" : "account.moved-in") : amount < 0 && t("kinds.billing.refund"),
     foreign && /^[A-Z]{3}$/.test(foreign.currency) && f.money(foreign),
     difference && f.pair(t("account.difference"), f.money({ amount: difference, currency })),

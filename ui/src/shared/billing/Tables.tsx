@@ -220,7 +220,9 @@ export function PaymentTable(props: {
             <th scope="row">
               {joinParts(f.date(line.transfer.day), line.transfer.reference)}
               <PaymentNotes line={line} currency={currency} />
-              {!line.confirmed && <Subline>{t("orders.not-come")}</Subline>}
+              {!line.confirmed && (
+                <Subline>{t(line.transfer.set_off ? "billing.set-off.unconfirmed" : "orders.not-come")}</Subline>
+              )}
             </th>
             <td>{line.transfer.charges !== 0 && amountText(f, line.transfer.charges, currency)}</td>
             <td>{f.money({ amount: line.amount, currency })}</td>

@@ -31,6 +31,7 @@ export function ReasonField(props: { reason: string; onChange(reason: string): v
 }
 
 export function Obstacle({ problem, record, reason }: { problem: UserError | null; record: string; reason: string }) {
-  if (problem?.code === "shared.void-consent") return <AskConsent record={record} reason={reason || undefined} />;
+  if (problem?.code === "shared.void-consent" && !problem.values.restated)
+    return <AskConsent record={record} reason={reason || undefined} />;
   return <ErrorBanner error={problem} />;
 }

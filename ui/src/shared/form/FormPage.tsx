@@ -13,6 +13,7 @@ import { useShortcuts } from "../../components/shortcuts";
 import { useActionLabel } from "../actionLabel";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../CallStatus";
 import { useReplaced } from "../correction/context";
+import { RestatedLink } from "../correction/RestatedLink";
 import { shortId, useLocale } from "../format";
 import { type Body, buildPayload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
@@ -350,7 +351,7 @@ function AllFields({ form, start, values, problems, body, privateBody, checked, 
           <PrivateFieldInputs {...shared} fields={form.private} readers={checked.private?.readers ?? []} />
         )}
       </Layout>
-      {form.Extra && <form.Extra values={values} from={start} />}
+      {form.Extra && <form.Extra values={values} from={start} set={set} />}
     </>
   );
 }
@@ -426,7 +427,9 @@ function FormErrors({
       <ErrorBanner error={failed} />
       <ErrorBanner error={draftFailed} />
       {[...formLevel, ...unshownNested].map((p) => (
-        <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
+        <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`}>
+          <RestatedLink problem={p} />
+        </Banner>
       ))}
     </>
   );

@@ -162,6 +162,12 @@ export interface FormLayoutProps {
   children: ReactNode;
 }
 
+export interface FormExtraProps {
+  values: FormValues;
+  from: FormContext;
+  set(values: FormValues): void;
+}
+
 /** Non-blocking hints about fields, by path. */
 export interface FieldHints {
   /** Renders the hint shown beside a field. */
@@ -202,7 +208,7 @@ export interface Form {
   /** Wraps the fields and may provide hints for them (`FieldHintsContext`). */
   Layout?: ComponentType<FormLayoutProps>;
   /** Shown below the fields and updated while typing. */
-  Extra?: ComponentType<{ values: FormValues; from: FormContext }>;
+  Extra?: ComponentType<FormExtraProps>;
   /** The record has no financial or legal effect and can be corrected, so it is signed without a review. */
   routine?: boolean;
   /** Nothing has to be entered in this context, so the review opens at once; its Edit button leads to the form. */

@@ -10,8 +10,10 @@ const SalesPage = lazyComponent(async () => (await import("./Sales")).SalesPage)
 
 function correction(entry: TimelineEntry) {
   const kind = kindOf(entry.payload);
-  if (kind === "marketplace.paid" || kind === "marketplace.payment-confirmed") return { parts: ["form", kind] };
   const { amount, transfer } = (entry.private ?? {}) as { amount?: Money; transfer?: BankTransfer };
+  // The forms would turn a set-off into money, so it is only voided.
+  if (transfer?.set_off) return null;
+  if (kind === "marketplace.paid" || kind === "marketplace.payment-confirmed") return { parts: ["form", kind] };
   if (kind !== "marketplace.annotated" || !amount || !transfer) return undefined;
   return { parts: ["form", amount.amount < 0 && !transfer.moved ? "billing.refund" : "billing.receipt"] };
 }

@@ -8,6 +8,7 @@ import { Banner, ButtonRow, Facts, PageHead, SecondaryButton, Section } from "..
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { joinParts, useLocale } from "../../../shared/format";
+import { shareText } from "../../../shared/orderValue";
 import { PrivateFields } from "../../../shared/PrivateFields";
 import { kindName, kindOf } from "../../../shared/payload";
 import { RecordBody } from "../../../shared/RecordBody";
@@ -71,15 +72,15 @@ function Losses({ page }: { page: VoidRequestPage }) {
   return (
     <>
       {page.unknown > 0 && <Banner tone="refused" title={t("consent.unknown", { number: page.unknown })} />}
-      {page.penalties.map(({ we_owe: weOwe, contract, clause, before, after }) => (
+      {page.penalties.map(({ we_owe: weOwe, contract, clause, before, after, value }) => (
         <Banner
           key={`${contract} ${clause}`}
           tone="late"
           title={t(weOwe ? "consent.penalty-owed" : "consent.penalty-due", {
             contract,
             clause,
-            before: f.share(before),
-            after: f.share(after),
+            before: shareText(f, before, value),
+            after: shareText(f, after, value),
           })}
         />
       ))}

@@ -59,7 +59,7 @@ function CorrectOwn({ record, author }: { record: string; author: string }) {
   return useSession().party === author ? <CorrectButton record={record} /> : null;
 }
 
-/** Correct does all that this action does, except in a network: under earlier rules, or without another firm's consent. */
+/** Correct does all that this action does, except in a network: under earlier rules, or without the holder's consent. */
 function useOfferedActions({ actions, row }: DetailProps["detail"]) {
   const { shared, sample } = useSession();
   // It has left its orders, so it cannot be restored.

@@ -27,10 +27,12 @@ function AllocationOptions(props: {
   const { t, f } = useLocale();
   const { item, amount, confirms } = props.allocation;
   const money = (sum: number) => f.money({ amount: sum, currency: item.currency });
-  const reports = item.reports.map((report) => ({
-    value: report.record,
-    label: joinParts(money(report.amount), f.date(report.transfer.day)),
-  }));
+  const reports = item.reports
+    .filter((report) => !report.transfer.set_off)
+    .map((report) => ({
+      value: report.record,
+      label: joinParts(money(report.amount), f.date(report.transfer.day)),
+    }));
   return (
     <>
       {item.due && amount < item.open && (

@@ -23,6 +23,7 @@ import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { dayText, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND } from "./kinds";
+import { SetOffChoice } from "./SetOffs";
 import { assemble, type BillingTask, type BillingValues, hasNoOrder, notifyOf, type PartProps } from "./values";
 
 const FIELDS_WITH_ERRORS =
@@ -141,6 +142,7 @@ function BillingFields(part: FieldsProps) {
       <BillTable label={t("billing.total")}>
         <BilledSums billed={draft.billed} isCredit={credits} />
       </BillTable>
+      {!credits && !replaces && <SetOffChoice {...part} />}
       {!credits && <PrintedFields {...part} />}
     </div>
   );
@@ -198,7 +200,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
     };
     return (
       <>
-        {review.records.length > 1 && !replaces && <Hint>{t("billing.closes")}</Hint>}
+        {review.records.length > 1 && !replaces && !typed.set_off && <Hint>{t("billing.closes")}</Hint>}
         <ReviewScreen {...shown} onBack={() => setReview(null)} />
       </>
     );

@@ -35,6 +35,7 @@ import { useAwaitsButtons } from "../sales/NextStep";
 import { privateField } from "../sales/prefill";
 import { InvoiceOrders, UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";
 import { InvoiceMoney } from "./InvoiceMoney";
+import { SetOffs } from "./SetOffs";
 
 /** One payment as a lender sees it, who does not read the invoice's balance. */
 function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView }) {
@@ -127,6 +128,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
       {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
       {isOpen && <SellerKeptHint view={view} />}
+      {!view.void && <SetOffs subject={view.subject} />}
       <AwaitingAction detail={detail} />
       <Actions
         isLoading={isLoading}

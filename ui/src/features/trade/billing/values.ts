@@ -46,6 +46,7 @@ export interface BillingValues {
   bank: string;
   note: string;
   exceed: boolean;
+  set_off: boolean;
   /** The replacement is proposed anew. */
   afresh: boolean;
   /** The credit note cancels the whole invoice. */
@@ -203,6 +204,7 @@ export function assemble(
     ...((typed["notify.name"] ?? typed["notify.address"]) !== undefined && { notify: notifyOf(typed, draft) }),
     about: typed.customer ?? about,
     currency: typed.currency?.trim().toUpperCase(),
+    set_off: typed.set_off,
     afresh: typed.afresh || typed.cancels,
     day: parser.day("day", typed.day),
     due: parser.day("due", typed.due),

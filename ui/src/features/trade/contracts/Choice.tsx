@@ -2,17 +2,14 @@
 
 import { Radio } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
-import type { ContractView, JsonValue, Money } from "../../../api/generated";
+import type { ContractView, JsonValue } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
-import { assembleBody } from "../../../shared/form/assemble";
-import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../../shared/form/spec";
+import type { CustomField, CustomFieldProps, FormContext } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import { useOrderValue } from "../../../shared/orderValue";
+import { useOrderValue, useShareFormatter } from "../../../shared/orderValue";
 import { viewOf } from "../../../shared/payload";
 import { useSession } from "../../../shared/session";
 import { availableActions, type ClauseAction } from "./actions";
-import { useShareFormatter } from "./Claim";
 
 export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>
   viewOf(from.detail, "contract");
@@ -21,24 +18,6 @@ export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView 
 export function actionsOfKind(kind: string, from: FormContext): ClauseAction[] {
   const view = contractViewOf(from);
   return view ? availableActions(view, from.me).filter((step) => step.kind === kind) : [];
-}
-
-const SHARE_FIELD: Field = { path: "share", type: "share" };
-
-/** Shows the typed share as money, since people negotiate amounts. */
-export function ShareAmount(props: { values: FormValues; from: FormContext }) {
-  return <ShareOfValue values={props.values} value={useOrderValue(contractViewOf(props.from)?.order ?? "")} />;
-}
-
-export function ShareOfValue({ values, value }: { values: FormValues; value: Money | null }) {
-  const { f } = useLocale();
-  const { share } = assembleBody([SHARE_FIELD], values).body;
-  if (!value || typeof share !== "number") return null;
-  return (
-    <p data-testid="worth">
-      {f.share(share)} = <strong>{f.money(applyBasisPoints(value, share))}</strong>
-    </p>
-  );
 }
 
 function TargetChoices(props: CustomFieldProps & { kind: string }) {

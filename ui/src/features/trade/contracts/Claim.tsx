@@ -3,16 +3,10 @@
 import type { ClauseView, ContractClaimView, Money } from "../../../api/generated";
 import { Link, Paragraph, Soft } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
+import { useShareFormatter } from "../../../shared/orderValue";
 import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
 import { recordUrl } from "../../../shared/route";
 import { PenaltyCalculation } from "./Calculation";
-
-/** Formats a share, with its amount if the contract's value is known. */
-export function useShareFormatter(value: Money | null): (share: number) => string {
-  const { f } = useLocale();
-  return (share) => f.share(share) + (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
-}
 
 /** Shows the originally claimed share next to the current one. */
 function ClaimChange({ claim, amount }: { claim: ContractClaimView; amount(share: number): string }) {
@@ -88,7 +82,7 @@ export function ClaimPanel({
       {clause.earlier.map((earlier) => (
         <p key={earlier.record} className="sr-soft sr-tight">
           <Link href={recordUrl(earlier.record)}>
-            {t("contracts.earlier", { share: f.share(earlier.share), time: f.zoned(earlier.as_of) })}
+            {t("contracts.earlier", { share: amount(earlier.share), time: f.zoned(earlier.as_of) })}
           </Link>
         </p>
       ))}

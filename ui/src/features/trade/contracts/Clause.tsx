@@ -6,13 +6,14 @@ import { Hint, Link, Paragraph, SecondaryButton } from "../../../components/Bloc
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { GIVE_KIND } from "../../../shared/Grants";
+import { useShareFormatter } from "../../../shared/orderValue";
 import type { SubjectNames } from "../../../shared/RecordBody";
 import { subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { type ClauseAction, isAwaited } from "./actions";
 import { PenaltyCalculation } from "./Calculation";
-import { ClaimPanel, useShareFormatter } from "./Claim";
+import { ClaimPanel } from "./Claim";
 
 /** The maximum share that a clause can yield. */
 function maxShareOf({ clause }: ClauseView): number {
@@ -135,7 +136,7 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
                 data-testid={`step-${kind}`}
               >
                 {kind === "contracts.claimed"
-                  ? t("contracts.claim", { share: f.share(share ?? 0) })
+                  ? t("contracts.claim", { share: amount(share ?? 0) })
                   : t(`actions.${kind}`)}
               </Button>
             ))}

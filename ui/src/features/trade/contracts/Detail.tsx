@@ -11,6 +11,7 @@ import { StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
+import { SetOffs } from "../billing/SetOffs";
 import { AmendmentList, OfferedAmendment } from "./Amendment";
 import { availableActions } from "./actions";
 import { ClauseItem } from "./Clause";
@@ -46,6 +47,7 @@ export function ContractsDetail({ detail }: DetailProps) {
       <DetailTop>
         <ContractFacts view={view} names={names} />
       </DetailTop>
+      {owing && <SetOffs subject={view.subject} />}
       <OfferedAmendment view={view} names={names} />
       <Section title={t("contracts.clauses")} id="clauses">
         <ol className="sr-plain">

@@ -6,6 +6,7 @@ import { DetailPage, DetailTop, Facts, PageHead, Paragraph, Soft, StateRow } fro
 import { Actions } from "../../../shared/Actions";
 import { openPrefilled } from "../../../shared/form/open";
 import { nameOf, useLocale } from "../../../shared/format";
+import { useShareFormatter } from "../../../shared/orderValue";
 import { viewOf } from "../../../shared/payload";
 import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
 import { subjectUrl } from "../../../shared/route";
@@ -14,7 +15,6 @@ import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { useShareFormatter } from "./Claim";
 import { ClaimSection, EntryFacts, Statements, TradeSection } from "./DisputeCase";
 
 const MAIN_ANSWERS: DisputeAnswer[] = ["propose", "award"];

@@ -7,10 +7,11 @@ import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Field, Form, FormContext, FormLayoutProps, FormValues } from "../../../shared/form/spec";
 import { viewOf } from "../../../shared/payload";
 import { AddedClauses, AnswerLayout, answerField, endedField } from "./Amendment";
-import { actionsOfKind, contractViewOf, ShareOfValue, targetField } from "./Choice";
+import { actionsOfKind, contractViewOf, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";
 import { buildClauses, draftsFromClauses } from "./clauses";
 import { ClaimSection, EntryFacts } from "./DisputeCase";
+import { ShareOfValue } from "./ShareAmount";
 
 const CONTRACTS = ["orders", "contracts"];
 const DISPUTES = ["orders", "disputes"];
@@ -167,7 +168,7 @@ const answerDisputeForm: Form = {
     return { dispute: view?.subject, answer: answerOf(from), ...claim };
   },
   Layout: CaseLayout,
-  Extra: ({ values, from }) => <ShareOfValue values={values} value={disputeOf(from)?.value ?? null} />,
+  Extra: (props) => hasShare(props.from) && <ShareOfValue {...props} value={disputeOf(props.from)?.value ?? null} />,
 };
 
 export const disputeForms: Form[] = [

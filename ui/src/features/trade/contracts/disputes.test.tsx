@@ -71,7 +71,9 @@ describe("a dispute", () => {
     fireEvent.click(screen.getByTestId("answer-award"));
     fireEvent.change(await screen.findByTestId("field-share"), { target: { value: "1" } });
     expect(await screen.findByTestId("worth")).toHaveTextContent("EUR 100.00");
-    const body = { dispute: DISPUTE, answer: "award", contract: CONTRACT, claim: CLAIM, share: 100 };
+    fireEvent.change(screen.getByTestId("field-amount"), { target: { value: "120.40" } });
+    expect(await screen.findByText(/nearest amount/)).toHaveTextContent("EUR 120.00");
+    const body = { dispute: DISPUTE, answer: "award", contract: CONTRACT, claim: CLAIM, share: 120 };
     expect(await reviewed(transport)).toEqual({ kind: "contracts.dispute-answered.1", body });
   });
 

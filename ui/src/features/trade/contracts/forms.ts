@@ -9,12 +9,13 @@ import { isProportional, orderPrices, withValueShares } from "../../../shared/or
 import type { Body } from "../../../shared/payload";
 import { viewOf } from "../../../shared/payload";
 import { claimableEvaluation } from "./actions";
-import { actionsOfKind, contractViewOf, ShareAmount, targetField } from "./Choice";
+import { actionsOfKind, contractViewOf, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";
 import { ClauseTextList } from "./ClauseText";
 import { ContractTerms } from "./ContractTerms";
 import { buildClauses, draftsFromClauses } from "./clauses";
 import { disputeForms, GENERAL_TERMS, withThirdPartyDefaults } from "./disputeForms";
+import { ShareAmount } from "./ShareAmount";
 
 const LIST_PATH = ["orders", "contracts"];
 

@@ -19,6 +19,7 @@ const SupplierInvoicesPage = lazyComponent(
   async () => (await import("../billing/SupplierInvoices")).SupplierInvoicesPage,
 );
 const VoidReceiptPage = lazyComponent(async () => (await import("../purchases/Receipts")).VoidReceiptPage);
+const SetOffPage = lazyComponent(async () => (await import("../billing/SetOffs")).SetOffPage);
 const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
 
 export const orders = {
@@ -32,6 +33,7 @@ export const orders = {
     "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
     "orders/void-receipt": ({ query }) =>
       createElement(VoidReceiptPage, { order: query.get("order") ?? "", shipment: query.get("shipment") ?? "" }),
+    "orders/set-off": ({ query }) => createElement(SetOffPage, { query }),
     "orders/price-lists": () => createElement(PriceListsPage),
   },
   details: { order: OrdersDetail, invoice: OrdersDetail },
