@@ -33,6 +33,7 @@ pub(crate) fn order_draft(
     let has_own_delivery = known
         .as_ref()
         .is_some_and(|terms| terms.incoterm.is_some() || terms.place.is_some());
+    let is_new_customer = known.is_none() && matches!(purpose, OrderPurpose::Quotation);
     let mut usual = match known {
         _ if !is_sale(purpose) => CustomerTerms::default(),
         Some(terms) => terms,
@@ -61,6 +62,7 @@ pub(crate) fn order_draft(
     let supplier = party.filter(|_| !is_sale(purpose));
     Ok(OrderDraft {
         is_domestic_supplier: supplier.map(|firm| is_domestic(workspace, firm)).transpose()?,
+        is_new_customer: is_new_customer.then_some(true),
         survivor: survivor.filter(|survivor| Some(survivor) != party),
         number: numbering::next_number(workspace, "order", number_prefix(purpose))?,
         price_list,

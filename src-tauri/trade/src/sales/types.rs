@@ -455,6 +455,10 @@ pub struct OrderDraft {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_domestic_supplier: Option<bool>,
+    /// Of a quotation: present if the customer has no terms, so that `usual` has those of our last sale.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_new_customer: Option<bool>,
     /// Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

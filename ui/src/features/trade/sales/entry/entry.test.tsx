@@ -344,6 +344,26 @@ it("starts a quotation from the list price of our listing, if that is in its cur
   expect(screen.getByTestId("field-lines.0.price")).not.toHaveAttribute("placeholder", "3.85");
 });
 
+it.each([
+  ["a new customer, after a sale in euros", { usual: { currency: "EUR" }, is_new_customer: true, price_list: null }],
+  [
+    "a customer whose list lacks it",
+    { usual: { currency: "USD" }, price_list: { name: "A", currency: "USD", prices: [] } },
+  ],
+])("quotes the list price of a product to %s", async (_, draft) => {
+  const offer = { picture: null, price: { amount: 385, currency: "USD" }, price_per: 1 };
+  const transport = renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+    ...CORE,
+    "order-draft": () => ({ number: "Q-1", ...draft }),
+    list: () => ({ rows: [{ subject: LAMP.subject.replace("product", "listing"), offer }], total: 1 }),
+  });
+  await waitFor(() => expect(requestsOf(transport, "list").map(({ table }) => table)).toContain("listings"));
+  await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue(draft.usual.currency));
+  type("lines.0.product", "LT-100");
+  await waitFor(() => expect(screen.getByTestId("field-lines.0.price")).toHaveAttribute("placeholder", "3.85"));
+  expect(screen.getByTestId("field-currency")).toHaveValue("USD");
+});
+
 it("proposes the standard list of the document's currency", async () => {
   const standard_lists = [
     { name: "EUR", currency: "EUR", prices: [] },

@@ -1,9 +1,10 @@
-// The prices of our listings, from which a quotation starts if the customer has no price list.
+// The prices of our listings, from which a quotation starts where no price list has one.
 
 import { useMemo } from "react";
-import type { OrderView, Row } from "../../../../api/generated";
+import type { Row } from "../../../../api/generated";
 import { useAllRows } from "../../../../shared/list/allRows";
 import { minorDigits } from "../../../../shared/money";
+import type { LineRow } from "./lines";
 
 /** Unit prices have four decimals. */
 const PRICE_DIGITS = 4;
@@ -33,10 +34,10 @@ export function useListedPrices(by: string, currency: string, enabled: boolean):
   return useMemo(() => listedPrices(rows ?? [], currency), [rows, currency]);
 }
 
-/** The currency in which the buyer saw the goods of an enquiry priced, if there is only one. */
-export function useListedCurrency(by: string, order: OrderView | null, enabled: boolean): string | undefined {
-  const rows = useListings(by, enabled && order?.stage === "enquired") ?? [];
-  const products = new Set(order?.lines.map(({ product }) => product));
+/** The currency in which the goods of these lines are listed, if there is only one. */
+export function useListedCurrency(by: string, lines: LineRow[], enabled: boolean): string | undefined {
+  const rows = useListings(by, enabled) ?? [];
+  const products = new Set(lines.map(({ subject }) => subject));
   const asked = rows.filter(({ subject }) => products.has(productOf(subject)));
   const [first, other] = new Set(asked.flatMap(({ offer }) => offer?.price?.currency ?? []));
   return other ? undefined : first;

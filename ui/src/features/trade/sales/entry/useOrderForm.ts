@@ -122,17 +122,18 @@ function useOrderValues(props: OrderFormProps, me: string) {
   return { ...form, conflicts: useConcurrentEdits(stored, form, { rows: ["product"] }) };
 }
 
-/** Loads our listings for a quotation. Their currency is proposed if there is no usual one and nothing is priced yet. */
-function useListed(props: OrderFormProps, form: ReturnType<typeof useOrderValues>, me: string, usual?: OrderDraft) {
+/** Loads our listings for a quotation. Their currency is proposed if the customer has none and nothing is priced yet. */
+function useListed(form: ReturnType<typeof useOrderValues>, me: string, usual?: OrderDraft) {
   const { currency, given, rows } = form.values;
-  const listedCurrency = useListedCurrency(me, orderOf(props), usual?.price_list === null);
-  const isOpen =
-    !usual?.usual.currency && !given.includes("currency") && rows.every((row) => !row.price && !row.amount);
+  const listedCurrency = useListedCurrency(me, rows, usual?.price_list === null);
+  const isGuessed = !usual?.usual.currency || usual.is_new_customer;
+  const isUnpriced = !listIn(usual, currency) && rows.every((row) => !row.price && !row.amount);
+  const isOpen = isGuessed && isUnpriced && !given.includes("currency");
   useEffect(() => {
     if (isOpen && listedCurrency)
       form.setValues((now) => ({ ...now, currency: listedCurrency, given: [...now.given, "currency"] }));
   });
-  return { listed: useListedPrices(me, currency, usual?.price_list === null), listedCurrency };
+  return { listed: useListedPrices(me, currency, usual !== undefined), listedCurrency };
 }
 
 export function useOrderForm(props: OrderFormProps) {
@@ -155,7 +156,7 @@ export function useOrderForm(props: OrderFormProps) {
     if (survivor && survivor !== party) form.setValues((now) => ({ ...now, [side]: survivor }));
   });
   const list = side === "buyer" ? listIn(usual, values.currency) : undefined;
-  const { listed, listedCurrency } = useListed(props, form, me, purpose === "quotation" ? usual : undefined);
+  const { listed, listedCurrency } = useListed(form, me, purpose === "quotation" ? usual : undefined);
   const isTaxed = Boolean(values.vat?.trim());
   const context = useMemo<LineContext>(() => {
     const numbers = new Map(products.map(({ subject, number }) => [subject, number]));
