@@ -1,9 +1,12 @@
 //! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
 
 use super::case::{self, trade_documents, weighted_findings};
+use super::concerns::DeskConcerns;
 use super::report::{CustomsCase, Origin};
 use super::trade_documents::parse_record_id;
 use crate::cases;
+use crate::trade_documents::TradeDocuments;
+use ::goods::concerns::types::ConcernKind;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use systems::Payload;
@@ -74,16 +77,35 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
             shipment: consignment.shipment.number.clone(),
             values: values.transpose()?.flatten(),
             persons: persons.transpose()?.flatten(),
-            findings: weighted_findings(workspace, &documents)?
-                .into_iter()
-                .map(|found| found.finding.reason)
-                .collect(),
+            findings: finding_texts(workspace, &subject, &documents)?,
             origins: lot_origins,
             filing: view.clone(),
         },
         record: None,
         source_records,
     })
+}
+
+/// What stands against the goods, then the findings.
+fn finding_texts(
+    workspace: &Workspace,
+    filing: &ledger::Subject,
+    documents: &TradeDocuments,
+) -> Result<Vec<LocalText>> {
+    let mut concerns = ::goods::concerns::of(workspace, filing)?;
+    // The decisions and the findings name these.
+    concerns
+        .found
+        .retain(|one| one.subject != *filing && one.kind != ConcernKind::MissingCertificate);
+    let reasons = crate::worklist::concerns::reasons(&DeskConcerns {
+        is_recall_unknown: concerns.unknown.contains(&ConcernKind::Recall),
+        found: concerns.found,
+        is_reopened: false,
+    });
+    let mut texts = Vec::from_iter(reasons.into_iter().map(|reason| reason.text));
+    let findings = weighted_findings(workspace, documents)?;
+    texts.extend(findings.into_iter().map(|found| found.finding.reason));
+    Ok(texts)
 }
 
 /// The manufacturer of a lot: its owner, unless the lot names another.

@@ -41,7 +41,7 @@ fn reason_for(same: &[Concern], is_reopened: bool) -> Option<RiskReason> {
     }))
 }
 
-pub(super) fn reasons(concerns: &DeskConcerns) -> Vec<RiskReason> {
+pub(crate) fn reasons(concerns: &DeskConcerns) -> Vec<RiskReason> {
     let by_kind = concerns.found.chunk_by(|one, next| one.kind == next.kind);
     let mut reasons = Vec::from_iter(by_kind.filter_map(|same| reason_for(same, concerns.is_reopened)));
     if concerns.is_recall_unknown {

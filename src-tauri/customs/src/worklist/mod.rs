@@ -4,7 +4,7 @@ mod assess;
 pub mod calls;
 mod cases;
 pub(crate) mod closed;
-mod concerns;
+pub(crate) mod concerns;
 mod merge;
 mod model;
 pub mod numbers;
