@@ -153,7 +153,7 @@ function DocumentName({ doc }: { doc: Pick<ReviewDocument, "name" | "media_type"
 /** The files of a note, whose heading already says who wrote and who reads it. */
 export function NoteFiles({ documents }: { documents: DocumentLine[] }) {
   return documents.map((doc) => (
-    <div key={doc.place} className="sr-doc-row sr-doc" data-testid="note-file">
+    <div key={`${doc.record} ${doc.place}`} className="sr-doc-row sr-doc" data-testid="note-file">
       <DocumentName doc={doc} />
       {doc.standing === "here" ? <SaveDocumentButton doc={doc} /> : <DownloadProgress doc={doc} />}
     </div>

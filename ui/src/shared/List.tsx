@@ -56,6 +56,7 @@ const TRADE_TABLES: readonly TableName[] = [
   "finance",
   "loans",
   "guarantees",
+  "filings",
 ];
 
 /** Loads the visible rows in pages of 100. */

@@ -32,7 +32,7 @@ function NoteActions({ subject, note }: { subject: string; note: NoteLine }) {
   return (
     <>
       <ButtonRow>
-        {!note.shared && (
+        {(!note.shared || note.unreached) && (
           <QuietButton size="compact-xs" onClick={() => run("note-share")} data-testid="note-share">
             {t("notes.share")}
           </QuietButton>
@@ -59,6 +59,9 @@ function NoteItem({ subject, note }: { subject: string; note: NoteLine }) {
       <Soft>{joinParts(note.mine ? audience : f.local(note.author), note.clerk, f.stamp(note.at))}</Soft>
       {note.text !== "" && <p>{note.text ?? t("notes.not-here")}</p>}
       <NoteFiles documents={note.documents} />
+      {note.unreached && (
+        <Hint>{t("notes.unreached", { names: f.list(note.unreached.map((name) => f.local(name))) })}</Hint>
+      )}
       {note.mine && !locked && <NoteActions subject={subject} note={note} />}
     </li>
   );

@@ -40,6 +40,8 @@ export type ColumnName =
   | "days_late"
   | "order"
   | "container"
+  | "client"
+  | "mrn"
   | "consignor"
   | "consignee"
   | "conveyance"
@@ -59,7 +61,7 @@ const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
   orders: ["at", "quantity", "place", "name"],
   invoices: ["at", "owner", "order", "container", "bill_of_lading"],
   contracts: ["at", "place"],
-  filings: ["place"],
+  filings: ["place", "quantity", "code"],
   guarantees: ["at", "owner"],
   finance: ["at", "owner"],
   loans: ["at", "owner"],
@@ -134,6 +136,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
   if (isFreightColumn(name)) return <FreightCell name={name} facts={facts} />;
   if (name === "certified") return <TrustedStandards listing={row.subject} />;
   if (name === "expires") return <ExpiryDate expires={row.trade?.expires} />;
+  if (name === "client" || name === "mrn") return <span title={row.trade?.[name]}>{row.trade?.[name]}</span>;
   if (facts?.lines.length && (name === "conveyance" || name === "expected"))
     return <LineValue lines={facts.lines} name={name} />;
   if (name === "other" && facts?.customer) return <span title={facts.customer}>{facts.customer}</span>;
@@ -141,7 +144,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
   return renderRowCell(name, row, f, narrow);
 }
 
-type RowColumn = Exclude<ColumnName, FreightColumn | "certified" | "expires">;
+type RowColumn = Exclude<ColumnName, FreightColumn | "certified" | "expires" | "client" | "mrn">;
 
 function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   switch (name) {
@@ -235,7 +238,7 @@ export function useColumns(
     always: n === 0,
     extra:
       (HIDDEN_COLUMNS[table]?.includes(name) && !(name === "owner" && showsOwner)) ||
-      (name === "expires" && !rows.some((row) => row.trade?.expires)) ||
+      ((name === "expires" || name === "client") && !rows.some((row) => row.trade?.[name])) ||
       (table === "shipments" && isHiddenOnBoard(name, rows, chip)),
     cell: (row: ListRow) => renderCell(name, row, f, narrow),
   }));

@@ -308,6 +308,12 @@ function cannedKeysReply(request: Call): unknown {
       return { answers: [], total: 0 };
     case "import-history":
       return { imports: [], total: 0 };
+    case "certificate-files":
+      return { files: [], readers: [] };
+    case "filing-documents":
+      return { documents: [], awaited: 0, answers: {} };
+    case "filing-concerns":
+      return { filings: 0 };
     case "notes":
       return { notes: [], readers: [] };
     case "goods-receipts":

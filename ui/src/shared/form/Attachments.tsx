@@ -16,7 +16,7 @@ import { useSession } from "../session";
 
 /** Limits on the bytes per file and the files per record. The core enforces them too. */
 const MAX_FILE_BYTES = 47 * 1_048_576;
-const MAX_FILES = 8;
+export const MAX_FILES = 8;
 
 type UploadState = { busy: string | null; problem: string | null; notice: string | null };
 const IDLE_UPLOAD: UploadState = { busy: null, problem: null, notice: null };
@@ -27,9 +27,12 @@ export function useAttachmentUpload(attachments: AttachedFile[], set: (next: Att
   const [uploadState, setUploadState] = useState<UploadState>(IDLE_UPLOAD);
   const latest = useRef(attachments);
   latest.current = attachments;
+  // The form may change during an upload.
+  const latestSet = useRef(set);
+  latestSet.current = set;
   const update = (next: AttachedFile[]) => {
     latest.current = next;
-    set(next);
+    latestSet.current(next);
   };
   const uploadOne = async (file: File): Promise<string | null> => {
     const { name } = file;
@@ -71,7 +74,7 @@ export function useAttachmentUpload(attachments: AttachedFile[], set: (next: Att
   return { uploadState, upload, detach };
 }
 
-interface AttachmentsProps {
+export interface AttachmentsProps {
   attachments: AttachedFile[];
   set(next: AttachedFile[]): void;
 }

@@ -22,12 +22,12 @@ import { type RouteTarget, replaceRoute, routeTarget } from "../route";
 import { revealUnpicked } from "../SearchSelect";
 import { useSession } from "../session";
 import { hasWarnings, useSigning } from "../signing";
-import { AttachmentsField } from "./Attachments";
 import { assembleBody, assemblePrivate, isEdited } from "./assemble";
 import { ChangedMeanwhile, useLaterEditors } from "./ConcurrentEdits";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
+import { FormFiles, useFormFiles } from "./FormFiles";
 import { toFormValues } from "./fill";
 import { PrivateFieldInputs } from "./PrivateFieldInputs";
 import { useRowLabel } from "./pickers";
@@ -267,6 +267,7 @@ function FormBody(props: FormBodyProps) {
   const { form, start, origin } = props;
   const { values, attached, draft, assembled, checked, problems, update, markSubmitted } = useFormInput(props);
   const { body, privateBody, record } = assembled;
+  const files = useFormFiles(form, body, values, attached);
   const { review, setReview, busy, failed, requestReview, clearError } = useReview(draft.save);
   const formRef = useStepFocus(review ? null : form.kind);
   const after = review ? targetAfter(props, review, values.number) : exitTarget(props);
@@ -274,10 +275,9 @@ function FormBody(props: FormBodyProps) {
   const submit = (sign?: typeof signAtOnce) => {
     if (revealUnpicked()) return;
     markSubmitted();
-    const files = attached.map(({ id }) => id);
-    const special = record && form.reviewCall?.(body, values, files, record);
+    const special = record && form.reviewCall?.(body, values, files.ids, record);
     if (special) requestReview({ ...special, ...correctsOf(record) } as Call, sign);
-    else if (record) requestReview(plainReviewCall(record, form.companions?.(start, values) ?? [], files), sign);
+    else if (record) requestReview(plainReviewCall(record, form.companions?.(start, values) ?? [], files.ids), sign);
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const conflicts = form.conflicts?.(start, values) ?? [];
@@ -286,8 +286,8 @@ function FormBody(props: FormBodyProps) {
   const save = () => submit(conflicts.length > 0 ? undefined : signAtOnce);
   useImmediateReview(props, () => submit());
   useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
-  const change = (next: FormValues, files = attached) => {
-    update(next, files);
+  const change = (next: FormValues, attachments = attached) => {
+    update(next, attachments);
     // The input changed, so the previous error no longer applies.
     clearError();
   };
@@ -305,8 +305,6 @@ function FormBody(props: FormBodyProps) {
     );
   }
   const step = form.step?.(start);
-  const audience = form.reviewCall ? "internal" : "counterparty";
-  const attach = (files: AttachedFile[]) => change({ ...values }, files);
   const unshownError = problems.some((one) => one.code === failed?.code) ? null : failed;
   return (
     <div className="sr-form" ref={formRef} data-testid={`form-${form.kind}`}>
@@ -315,8 +313,9 @@ function FormBody(props: FormBodyProps) {
       {!start.detail && <PrefilledSubject kind={form.kind} members={origin.fixed} />}
       <FormErrors failed={unshownError} draftFailed={draft.failed} {...{ problems, form }} />
       {warning}
-      <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
-      {form.documents && <AttachmentsField audience={audience} attachments={attached} set={attach} />}
+      <FormFiles {...{ form, files, values, change }}>
+        <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
+      </FormFiles>
       {form.kind.endsWith(".corrected") && <RecordToCorrect start={start} record={values.record} />}
       <FormFooter
         busy={busy}

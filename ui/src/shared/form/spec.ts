@@ -221,6 +221,8 @@ export interface Form {
   step?(from: FormContext): string | undefined;
   /** Files can be attached, for the record's counterparty, or through `reviewCall`. */
   documents?: boolean;
+  /** The shipment or filing whose certificates' files are proposed as attachments. */
+  certificatesOf?(body: Body): string | undefined;
   /** The form needs no subject, and the command palette offers it to these users. */
   standalone?: "everyone" | "operators";
   /** The path to open after signing when there is no subject to return to. */

@@ -1,7 +1,11 @@
 // Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
 
-import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../../api/generated";
-import { Facts, Link, PlainList, Section, Soft, Subline, TableHead } from "../../../components/Blocks";
+import { IconAlertTriangle } from "@tabler/icons-react";
+import type { CaseFile, FilingVersionView, FilingView, Prices } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Facts, Hint, Link, PlainList, Section, Subline, TableHead } from "../../../components/Blocks";
+import { Chip } from "../../../components/Chip";
+import { BadgeLine } from "../../../shared/Badges";
 import { joinParts, useLocale } from "../../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
 import { recordUrl } from "../../../shared/route";
@@ -34,6 +38,7 @@ export function DeclaredLines({
             <tr key={n}>
               <th scope="row">
                 <SubjectLink id={line.product} names={names} />
+                <ConcernChips filing={view.subject} goods={line.product} />
                 <Subline>{joinParts(line.description, ...line.procedures)}</Subline>
               </th>
               <td>
@@ -91,21 +96,16 @@ export function AmendmentList(props: { view: FilingView; names: SubjectNames }) 
   );
 }
 
-/** The authority's open requests and the decision in force. */
+/** The decision in force, and the times. */
 export function CaseStatus({ view }: { view: FilingView }) {
   const { t, f } = useLocale();
   const last = view.decisions.at(-1);
   // A decision may be appealed after it was superseded.
   const appealed = view.decisions.findLast((one) => one.appeal);
-  const openRequests = view.requests.filter((request) => request.open);
   const hours = useFormatHours();
   return (
     <Facts
       items={[
-        ...openRequests.map((one): [string, React.ReactNode] => [
-          t("customs.asked"),
-          `${f.local(one.what)} · ${t("turn.until", { time: f.zoned(one.until) })}`,
-        ]),
         [t("customs.decided"), last && `${t(`values.decision.${last.decision}`)} · ${f.when(last.at)}`],
         [t("fields.reason"), last && f.local(last.reason)],
         [t("fields.basis"), last && translateCitation(last.basis, f.language)],
@@ -123,42 +123,45 @@ export function CaseStatus({ view }: { view: FilingView }) {
   );
 }
 
-function ValidityWhenDeclared({ validity }: { validity: CaseCertificate["declared"] }) {
+/** How a signed certificate stands to the declaration. Its badge says how it stands today. */
+function AsDeclared({ file, subject }: { file: CaseFile; subject: string }) {
   const { t } = useLocale();
-  const text = t("customs.then", { state: t(`customs.validity.${validity}`) });
-  return validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
+  const isNamed = file.papers.declaration?.lines.some((line) => line.certificates.includes(subject));
+  const changed = file.certificates.find((one) => one.subject === subject && one.declared !== one.today);
+  const before = changed && t("customs.then", { state: t(`customs.validity.${changed.declared}`) });
+  return <Subline>{joinParts(!isNamed && t("customs.not-named"), before)}</Subline>;
 }
 
-export function Certificates(props: { file: CaseFile }) {
-  const { t, f } = useLocale();
-  const { certificates, names, papers: documents } = props.file;
-  if (!certificates.length) return null;
-  // The file lists all certificates of the goods; only a declared one can contradict the declaration.
-  const named = documents.declaration?.lines.flatMap((line) => line.certificates) ?? [];
+export function Certificates({ file }: { file: CaseFile }) {
+  const { t } = useLocale();
+  if (!file.badges) return null;
   return (
     <Section title={t("tables.certificates")} id="case-certificates">
       <PlainList>
-        {certificates.map((one) => (
-          <li key={one.subject} className="sr-line" data-testid={`certificate-${one.subject}`}>
-            <SubjectLink id={one.subject} names={names} />
-            {f.local(names[one.subject]?.name) !== one.standard && <span>{one.standard}</span>}
-            <Soft>
-              <SubjectLink id={one.issuer} names={names} />
-            </Soft>
-            {!named.includes(one.subject) && <span>{t("customs.not-named")}</span>}
-            <ValidityWhenDeclared validity={one.declared} />
-            {one.today !== one.declared && (
-              <strong>{t("customs.now", { state: t(`customs.validity.${one.today}`) })}</strong>
-            )}
-          </li>
+        {file.badges.map((badge, n) => (
+          <BadgeLine key={n} badge={badge}>
+            {badge.certificate && <AsDeclared file={file} subject={badge.certificate} />}
+          </BadgeLine>
         ))}
       </PlainList>
     </Section>
   );
 }
 
+/** Marks a product or lot with what stands against it. */
+function ConcernChips({ filing, goods }: { filing: string; goods: string }) {
+  const { t } = useLocale();
+  const found = useCall({ call: "concerns", subject: filing }).data?.found ?? [];
+  const kinds = new Set(found.filter((concern) => concern.subject === goods).map((concern) => concern.kind));
+  return [...kinds].map((kind) => (
+    <Chip key={kind} tone="refused" icon={IconAlertTriangle} id={`marked-${kind}`}>
+      {t(`concerns.kinds.${kind}`)}
+    </Chip>
+  ));
+}
+
 /** Each production step back to the raw material, linked to its record. */
-export function OriginSteps(props: { file: CaseFile }) {
+export function OriginSteps(props: { file: CaseFile; filing: string }) {
   const { t, f } = useLocale();
   const { origins, names } = props.file;
   if (!origins.length) return null;
@@ -168,12 +171,14 @@ export function OriginSteps(props: { file: CaseFile }) {
         {origins.map((one) => (
           <li key={one.lot} className="sr-line">
             <SubjectLink id={one.lot} names={names} />
+            <ConcernChips filing={props.filing} goods={one.lot} />
             <span>{f.place(one.place)}</span>
             {one.origin && <span>{f.country(one.origin)}</span>}
             {one.record ? <Link href={recordUrl(one.record)}>{f.eventDay(one.at)}</Link> : f.eventDay(one.at)}
           </li>
         ))}
       </ol>
+      <Hint>{t("customs.origins-stated")}</Hint>
     </Section>
   );
 }

@@ -22,7 +22,10 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
     (finding) => finding.level === "contradiction" && PUBLIC_CHECKS.includes(finding.check),
   );
   const assessed = useCall({ call: "officer-case", id: props.filing });
-  const isDoubtful = assessed.isPending || assessed.data?.reasons.some((reason) => reason.points >= DOUBTFUL_POINTS);
+  const isDoubtful =
+    !assessed.isSuccess ||
+    findings.some((finding) => finding.check === "certificate" && finding.level === "missing") ||
+    assessed.data?.reasons.some((reason) => reason.points >= DOUBTFUL_POINTS || reason.source === "concern");
   const decide = (decision: Decision, basis: DecisionBasis) => {
     const reason = decision === "release" ? basis.about : (contradiction?.reason ?? basis.about);
     const prefill = {

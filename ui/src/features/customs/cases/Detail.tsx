@@ -4,10 +4,11 @@
 import { useTranslation } from "react-i18next";
 import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../../components/Blocks";
+import { DetailPage, DetailTop, Hint, PageHead, Section, StateRow } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { QueryStatus } from "../../../shared/CallStatus";
+import { UnsentCertificateFiles } from "../../../shared/CertificateFiles";
 import { OutdatedFiling } from "../../../shared/OutdatedFiling";
 import { viewOf } from "../../../shared/payload";
 import { SubjectLink } from "../../../shared/RecordBody";
@@ -21,11 +22,13 @@ import { RulesDate } from "../filings/Rules";
 import { FilingAssessment } from "../worklist/Assessment";
 import { FilingNumbers } from "../worklist/Numbers";
 import { AmendmentList, CaseSerialWarnings, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
+import { Correspondence } from "./Correspondence";
 import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
 import { AgreedAspects, RiskFindings } from "./Findings";
 import { LandedCostPanel } from "./Landed";
+import { SettleConcerns } from "./SettleConcerns";
 import { ValuationSteps } from "./Valuation";
 
 /** The declared values, if they were disclosed to us. */
@@ -38,6 +41,8 @@ function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
 /** Only China's e-commerce system answers with receipts. */
 const hasReceipts = ({ declaration: { regime } }: FilingView) => regime.startsWith("cn") && regime !== "cn0110";
 
+const isUndecided = ({ status }: FilingView) => !["declared", "released", "refused", "withdrawn"].includes(status);
+
 /** The risk findings and the comparison of the documents behind them. */
 function RiskSections({ customsCase, isAuthority }: { customsCase: CustomsCase; isAuthority: boolean }) {
   const { t } = useTranslation();
@@ -47,6 +52,9 @@ function RiskSections({ customsCase, isAuthority }: { customsCase: CustomsCase; 
       <Section title={t("customs.reasons")} id="customs-reasons">
         <RiskFindings customsCase={customsCase} isPart={isAuthority} />
         <AgreedAspects customsCase={customsCase} />
+        {file?.badges?.some((badge) => ["valid", "passed", "unknown"].includes(badge.status) && !badge.trusted) && (
+          <Hint data-testid="unvouched-certificates">{t("customs.unvouched")}</Hint>
+        )}
         <RulesDate />
       </Section>
       {file && <CaseSerialWarnings file={file} />}
@@ -60,11 +68,11 @@ function RiskSections({ customsCase, isAuthority }: { customsCase: CustomsCase; 
 }
 
 /** The goods' certificates, origins and landed cost. */
-function GoodsBackground({ file }: { file: CaseFile }) {
+function GoodsBackground({ file, filing }: { file: CaseFile; filing: string }) {
   return (
     <>
       <Certificates file={file} />
-      <OriginSteps file={file} />
+      <OriginSteps file={file} filing={filing} />
       {file.landed && <LandedCostPanel cost={file.landed} documents={file.papers} choices={{ rates: {} }} />}
     </>
   );
@@ -99,12 +107,15 @@ export function CustomsDetail({ detail }: DetailProps) {
         <SubjectLink id={view.owner} names={names} />
         <SubjectLink id={view.shipment} names={names} />
       </StateRow>
+      {!locked && <SettleConcerns filing={view.subject} />}
       <AwaitingAction detail={detail} />
       {one?.outdated && (
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />
       )}
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
       <Actions detail={others} hasMain={hasOwnMain} pdfs={["customs-case"]} />
+      <Correspondence view={view} names={names} />
+      {view.owner === party && isUndecided(view) && <UnsentCertificateFiles subject={view.subject} />}
       <DetailTop>
         <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
         <CaseStatus view={view} />
@@ -125,7 +136,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         </Section>
       )}
       <AmendmentList view={view} names={names} />
-      {one?.file && <GoodsBackground file={one.file} />}
+      {one?.file && <GoodsBackground file={one.file} filing={view.subject} />}
       <TimelineSection detail={detail} />
     </DetailPage>
   );

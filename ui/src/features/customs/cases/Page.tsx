@@ -20,7 +20,19 @@ import { CustomsDetail } from "./Detail";
 
 const TABS = ["filings", "desk", "model"] as const;
 const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
-const COLUMNS: readonly ColumnName[] = ["number", "name", "status", "code", "due", "quantity", "place", "at"];
+const COLUMNS: readonly ColumnName[] = [
+  "number",
+  "name",
+  "client",
+  "amount",
+  "mrn",
+  "status",
+  "code",
+  "due",
+  "quantity",
+  "place",
+  "at",
+];
 const LIST_PATH = ["customs", "filings"];
 
 function NewFilingButton() {

@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import type { Call, CustomsCase, FilingView } from "../../../api/generated";
+import type { Call, CustomsCase, DocumentLine, FilingView } from "../../../api/generated";
 import { i18next, loadLanguage } from "../../../app/i18n";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
@@ -180,9 +180,8 @@ describe("the case page", () => {
     expect(screen.getByTestId(carried ?? "").querySelector("mark")?.textContent).toBe("441");
     expect(screen.getByTestId("cell-declaration.packages").querySelector("mark")).toBeNull();
     expect(screen.getByTestId("points").textContent).toBe("These findings alone: 33 points");
-    expect(screen.getByText("valid when declared")).toBeTruthy();
-    expect(screen.getByText("now revoked")).toBeTruthy();
-    expect(screen.getByText("not named in the declaration")).toBeTruthy();
+    expect(screen.getByTestId("badge-revoked")).toBeTruthy();
+    expect(screen.getByText("not named in the declaration · valid when declared")).toBeTruthy();
     expect(await axeViolations()).toEqual([]);
   });
 
@@ -336,4 +335,59 @@ it("dates a lot in the zone where it was made", async () => {
     "customs-check": () => [found],
   });
   expect(await screen.findByTestId("case-origins")).toHaveTextContent(/3 Nov|Nov 3/);
+});
+
+const pdfNamed = (name: string, record: string) =>
+  ({
+    name,
+    record,
+    place: "document.1",
+    media_type: "application/pdf",
+    size: 20,
+    author: {},
+    standing: "here",
+  }) as DocumentLine;
+
+it("encloses the certificates' files that stay ticked", async () => {
+  const draft = structuredClone(filingDraft("eu-h1"));
+  (draft.body as unknown as FilingView).declaration.authority = OFFICE;
+  const files = ["safety", "emc"].map((id) => ({ id, document: pdfNamed(`${id}.pdf`, id), sent: true }));
+  const address = `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`;
+  const transport = renderApp({ ...READY_SESSION, shared: true }, address, {
+    "filing-draft": () => draft,
+    "customs-check": mockCheck,
+    "certificate-files": () => ({ files, readers: [] }),
+  });
+  fireEvent.click(within(await screen.findByTestId("way-eu-h1")).getByRole("button"));
+  fireEvent.click(within(await screen.findByTestId("proposed-files")).getByLabelText(/emc\.pdf/));
+  fireEvent.click(screen.getByTestId("review"));
+  await waitFor(() => expect(requestsOf(transport, "review")[0]?.attached).toEqual(["safety"]));
+});
+
+it("shows a request with its answer and file, and marks a recalled lot", async () => {
+  const detail = filingDetail();
+  const at = "2026-11-20T08:00:00.000Z";
+  const answer = { record: "answer", at, certificates: [] };
+  (detail.view as FilingView).requests = [
+    { record: "request", what: { en: "Photos?" }, until: at, open: false, answer },
+  ];
+  const recall = { subject: `lot:${ME}:L-0`, number: "L-0", what: { en: "Fire" }, by: null, since: null, hazard: null };
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
+    open: () => detail,
+    "customs-check": () => [customsCase([])],
+    "filing-documents": () => ({
+      documents: [pdfNamed("photos.pdf", "answer")],
+      awaited: 0,
+      answers: { answer: "Enclosed" },
+    }),
+    concerns: () => ({ found: [{ kind: "recall", ...recall }], unknown: [], clear: [] }),
+    "filing-concerns": () => ({ filings: 3 }),
+    "filing-concerns-settle": () => ({}),
+  });
+  await waitFor(() => expect(screen.getByTestId("case-request")).toHaveTextContent(/Photos\?.*Enclosed.*photos\.pdf/));
+  expect(await screen.findByTestId("marked-recall")).toHaveTextContent("Recall");
+  fireEvent.click(await screen.findByTestId("concerns-settle-all"));
+  await waitFor(() =>
+    expect(requestsOf(transport, "filing-concerns-settle")).toMatchObject([{ filing: FILING, alike: true }]),
+  );
 });

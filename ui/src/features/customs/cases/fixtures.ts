@@ -167,6 +167,26 @@ export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FI
     certificates: [
       { subject: `certificate:${OFFICE}:C-1`, standard: "EN 71", issuer: OFFICE, declared: "valid", today: "revoked" },
     ],
+    badges: [
+      {
+        kind: "certificate",
+        certificate: `certificate:${OFFICE}:C-1`,
+        record: null,
+        key: null,
+        standard: "EN 71",
+        number: "C-1",
+        goods: [],
+        issuer: { party: OFFICE, name: { en: "Laboratory" }, roles: [], standing: "not-vouched", vouched_by: [] },
+        attributed_to: null,
+        valid_from: null,
+        valid_until: null,
+        inspected: null,
+        outcome: null,
+        note: null,
+        status: "revoked",
+        trusted: false,
+      },
+    ],
     origins: [
       {
         lot: `lot:${ME}:L-0`,

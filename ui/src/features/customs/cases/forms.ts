@@ -92,9 +92,17 @@ const PRIVATE_FIELDS: Field[] = [
   { path: "export_form", type: "custom", custom: detailsField, optional: true },
 ];
 
+/** Only an authority on the ledger can receive files. */
+function certificatesOf(body: Body): string | undefined {
+  const authority = (body.declaration as Body | undefined)?.authority;
+  return authority ? ((body.filing ?? body.shipment) as string | undefined) : undefined;
+}
+
 const filingForm: Form = {
   kind: "customs.filed",
   creates: "filing",
+  documents: true,
+  certificatesOf,
   home: LIST_PATH,
   fields: [
     NUMBER,
@@ -132,6 +140,8 @@ const amendFilingForm: Form = {
   home: LIST_PATH,
   fields: [REASON, ...AMENDMENT_FIELDS],
   private: PRIVATE_FIELDS,
+  documents: true,
+  certificatesOf,
   start: currentValues,
   fixed: filingRef,
   Layout: LiveChecks,
@@ -160,6 +170,7 @@ const supplyDocumentForm: Form = {
   kind: "customs.supplied",
   home: LIST_PATH,
   documents: true,
+  certificatesOf: (body) => body.filing as string | undefined,
   fields: [
     customField("request", recordChoiceField(openRequests)),
     { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },

@@ -18,6 +18,7 @@ import {
 } from "../../../components/Blocks";
 import { Actions, ExportMenu } from "../../../shared/Actions";
 import { ShipmentInvoices } from "../../../shared/billing/Tables";
+import { UnsentCertificateFiles } from "../../../shared/CertificateFiles";
 import { ConformityWarning } from "../../../shared/Conformity";
 import { ConversationSection } from "../../../shared/Conversation";
 import { ProofLink } from "../../../shared/controls";
@@ -322,6 +323,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <ShipmentOutlookLines view={view} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </DetailTop>
+      <UnsentCertificateFiles subject={view.subject} />
       <BoughtIn view={view} lots={detail.bought_in} />
       <ContainersSection view={view} />
       <FreeTime shipment={row.subject} number={row.number} />

@@ -1,11 +1,14 @@
-// Attaches a document to a certificate by its hash, and checks whether a given file matches that hash.
+// Attaches a document to a certificate with its hash, and checks whether a given file matches that hash.
 
 import { Button, FileButton, Input } from "@mantine/core";
 import { IconFileText } from "@tabler/icons-react";
-import { useState } from "react";
+import { useContext, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { Hint } from "../../../components/Blocks";
+import { Hint, Warning } from "../../../components/Blocks";
+import { useAttachmentUpload } from "../../../shared/form/Attachments";
+import { FormAttachments } from "../../../shared/form/FormFiles";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
+import { useSession } from "../../../shared/session";
 
 /** The file's SHA-256 in hex. The library is loaded lazily; the browser's own digest exists only in secure contexts. */
 async function hashFile(file: File): Promise<string> {
@@ -14,16 +17,8 @@ async function hashFile(file: File): Promise<string> {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-function HashFileButton({
-  onHash,
-  label,
-  id,
-}: {
-  label: string;
-  id: string;
-  onHash(hash: string, name: string): void;
-}) {
-  const hashChosenFile = async (file: File | null) => file && onHash(await hashFile(file), file.name);
+function HashFileButton({ onHash, label, id }: { label: string; id: string; onHash(hash: string, file: File): void }) {
+  const hashChosenFile = async (file: File | null) => file && onHash(await hashFile(file), file);
   return (
     <FileButton onChange={hashChosenFile} inputProps={{ "aria-label": label, "data-testid": `${id}-file` } as object}>
       {(button) => (
@@ -39,20 +34,25 @@ function DocumentInput(props: CustomFieldProps) {
   const { t } = useTranslation();
   const [name, setName] = useState<string | null>(null);
   const hash = props.value as string | undefined;
+  const { shared, sample } = useSession();
+  const { attachments, set } = useContext(FormAttachments);
+  const replace = (files: typeof attachments) =>
+    set(files.filter((file) => file.name !== name || file === files.at(-1)));
+  const { upload, uploadState } = useAttachmentUpload(attachments, replace);
+  const isSent = shared && !sample;
+  const choose = async (next: string, file: File) => {
+    props.set(next);
+    if (isSent) await upload([file]);
+    setName(file.name);
+  };
   return (
     <Input.Wrapper label={props.label} labelElement="div" data-testid={`field-${props.path}`}>
       <div className="sr-line">
-        <HashFileButton
-          id="document"
-          label={t("market.document-choose")}
-          onHash={(next, file) => {
-            setName(file);
-            props.set(next);
-          }}
-        />
+        <HashFileButton id="document" label={t("market.document-choose")} onHash={choose} />
         {hash && <span title={hash}>{name ?? t("market.document-kept")}</span>}
       </div>
-      <Hint>{t("market.document-why")}</Hint>
+      <Hint>{t(isSent ? "market.document-sent" : "market.document-why")}</Hint>
+      {uploadState.problem && <Warning role="alert">{uploadState.problem}</Warning>}
     </Input.Wrapper>
   );
 }
@@ -72,7 +72,7 @@ export function CompareDocument(props: { hash: string }) {
       <HashFileButton
         id="compare"
         label={t("market.document-compare")}
-        onHash={(hash, name) => setResult({ same: hash === props.hash, name })}
+        onHash={(hash, { name }) => setResult({ same: hash === props.hash, name })}
       />
       <p role="status" className="sr-tight" data-testid="compared">
         {result && t(result.same ? "market.document-same" : "market.document-other", { name: result.name })}

@@ -127,6 +127,7 @@ function defaultScope(from: FormContext): string[] {
 
 const certificateForm: Form = {
   kind: "marketplace.certified",
+  documents: true,
   home: ["market", "certificates"],
   fields: [
     { path: "scope", type: "subjects", from: ["products", "lots"] },

@@ -268,7 +268,7 @@ describe("listing forms", () => {
     await fillField("number", "C/1");
     await fillField("valid_until", "2027-12-31");
     fireEvent.change(screen.getByTestId("document-file"), { target: { files: [new File(["hello"], "c.pdf")] } });
-    await screen.findByText("c.pdf");
+    await within(screen.getByTestId("field-document")).findByText("c.pdf");
     expect(await reviewedBody(transport)).toMatchObject({
       holder: ME,
       scope: [PRODUCT],

@@ -1,0 +1,30 @@
+// Takes the concerns about a filing's goods off Home once somebody has dealt with them.
+
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+
+export function SettleConcerns({ filing }: { filing: string }) {
+  const { t, f } = useLocale();
+  const { data, error } = useCall({ call: "filing-concerns", filing });
+  const mutation = useRefreshingMutation<"filing-concerns-settle">();
+  if (!data?.filings) return <ErrorBanner error={error} />;
+  const settle = (alike: boolean) => mutation.mutate({ call: "filing-concerns-settle", filing, alike });
+  return (
+    <div>
+      <ButtonRow>
+        <SecondaryButton loading={mutation.isPending} onClick={() => settle(false)} data-testid="concerns-settle">
+          {t("customs.concerns-settle")}
+        </SecondaryButton>
+        {data.filings > 1 && (
+          <SecondaryButton disabled={mutation.isPending} onClick={() => settle(true)} data-testid="concerns-settle-all">
+            {t("customs.concerns-settle-all", { number: f.number(data.filings) })}
+          </SecondaryButton>
+        )}
+      </ButtonRow>
+      <Hint>{t("customs.concerns-settle-why")}</Hint>
+      <ErrorBanner error={mutation.error} />
+    </div>
+  );
+}
