@@ -38,6 +38,7 @@ const LEDGER_CALLS = [
   "usual-packing",
   "serials",
   "shipment-serials",
+  "concerns",
   "conformity",
   "conformity-rules",
   "supplier-claims",

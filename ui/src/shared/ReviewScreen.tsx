@@ -6,6 +6,7 @@ import { IconArrowRight, IconSignature } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { asUserError, errorMessage } from "../api/errors";
 import type {
+  Concern,
   LocalText,
   Payload,
   Review,
@@ -18,7 +19,9 @@ import type {
 import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
+import { ConcernList } from "./Concerns";
 import { withCartonNumbers } from "./cartonNumbers";
+import { isConcernWarning, reviewConcerns } from "./concernWarnings";
 import { RestatedLink } from "./correction/RestatedLink";
 import { AttachmentPreview } from "./Documents";
 import { displayNumber, useLocale } from "./format";
@@ -58,6 +61,8 @@ interface ReviewProps {
   summary?: ReactNode;
   /** What the form has warned of. */
   warning?: ReactNode;
+  /** Whether the summary shows a concern already. */
+  isInSummary?(concern: Concern): boolean;
   /** Told when signing begins, and when it has failed. */
   onSigning?(isSigning: boolean): void;
   onSigned?(): void;
@@ -175,7 +180,7 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
       <ReferencedRecords payload={record.payload} names={names} shown={shown} />
       {record.consequences.length > 0 && (
         <Section title={t("review.follows")}>
-          <SigningEffects effects={record.consequences} />
+          <SigningEffects effects={record.consequences.filter((effect) => !isConcernWarning(effect))} />
         </Section>
       )}
       <UnfoldButton aria-expanded={raw} onClick={() => setRaw(!raw)} data-testid="review-bytes">
@@ -308,6 +313,7 @@ export function ReviewScreen(props: ReviewProps) {
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
       ))}
+      <ConcernList concerns={reviewConcerns(review)} except={props.isInSummary} />
       {recallWarnings(review).map((effect, n) => (
         <Banner
           key={n}

@@ -7,6 +7,7 @@ import { useTranslation } from "react-i18next";
 import type { Review, SignResult } from "../api/generated";
 import { call } from "../api/host";
 import { Link } from "../components/Blocks";
+import { isRecall, reviewConcerns } from "./concernWarnings";
 import { FIRST_PAGES } from "./exchangePages";
 import { voidedPayload } from "./payload";
 import { recordUrl } from "./route";
@@ -31,15 +32,19 @@ export function awaitedShipments(review: Review) {
   return [...new Set(awaited.map(({ values }) => values.number))];
 }
 
-const RECALL_WARNING =
-  /^consequence\.(supplier-recalled|packed-recalled|lot-recalled-already|recall-covers|recall-may-cover)$/;
+const RECALL_WARNING = /^consequence\.(lot-recalled-already|recall-covers|recall-may-cover)$/;
 
 export const isRecallWarning = ({ code }: { code: string }) => RECALL_WARNING.test(code);
 
 /** What a review says of lots that a recall covers or may cover, each once. */
 export function recallWarnings(review: Review) {
   const effects = [...(review.correction ?? []), ...review.records.flatMap((record) => record.consequences)];
-  return [...new Map(effects.filter(isRecallWarning).map((effect) => [JSON.stringify(effect), effect])).values()];
+  const recalled = reviewConcerns(review).found.filter(isRecall);
+  const further = effects.filter(
+    ({ code, values }) =>
+      code !== "consequence.recall-covers" || recalled.every(({ number }) => number !== values.number),
+  );
+  return [...new Map(further.filter(isRecallWarning).map((effect) => [JSON.stringify(effect), effect])).values()];
 }
 
 /** The warnings of containers that are under way with another shipment. */
@@ -64,6 +69,7 @@ const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequenc
 
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
+  if (reviewConcerns(review).found.length > 0) return true;
   if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0) return true;

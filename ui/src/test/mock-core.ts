@@ -349,6 +349,8 @@ function cannedKeysReply(request: Call): unknown {
       return { key: RECOVERY_KIT.key, fingerprint: RECOVERY_KIT.fingerprint, named: true };
     case "next-root":
       return { key: CLERK_KEY.key, fingerprint: CLERK_KEY.fingerprint };
+    case "concerns":
+      return { found: [], unknown: [], clear: [] };
     case "badges":
       return { badges: [], claims: [] };
     case "recall-cases":

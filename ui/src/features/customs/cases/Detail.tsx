@@ -9,6 +9,7 @@ import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { UnsentCertificateFiles } from "../../../shared/CertificateFiles";
+import { Concerns } from "../../../shared/Concerns";
 import { OutdatedFiling } from "../../../shared/OutdatedFiling";
 import { viewOf } from "../../../shared/payload";
 import { SubjectLink } from "../../../shared/RecordBody";
@@ -107,6 +108,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         <SubjectLink id={view.owner} names={names} />
         <SubjectLink id={view.shipment} names={names} />
       </StateRow>
+      <Concerns subject={view.subject} showsClear={isAuthority} />
       {!locked && <SettleConcerns filing={view.subject} />}
       <AwaitingAction detail={detail} />
       {one?.outdated && (

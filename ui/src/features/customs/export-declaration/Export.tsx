@@ -8,6 +8,7 @@ import type { DeclarationDraft, DeclarationReview, UserError } from "../../../ap
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Banner, Hint, QuietButton, Section, Soft } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { Concerns } from "../../../shared/Concerns";
 import { useDraft } from "../../../shared/form/draft";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
@@ -157,6 +158,7 @@ function Editor({ shipment, saved }: { shipment: string; saved?: { id: string; v
     <div ref={page} data-testid="export-declaration">
       <Inputs draft={draft} typed={typed} problems={visibleProblems(draft, typed, tried)} set={set} />
       {preview}
+      <Concerns subject={shipment} />
       <Checks draft={draft} />
       <footer className="sr-form-foot sr-pinned-foot">
         <WhenUnlocked>

@@ -14,6 +14,7 @@ import {
   StateRow,
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
+import { Concerns } from "../../../shared/Concerns";
 import { idOf, nameOf, useLocale } from "../../../shared/format";
 import { kindOf } from "../../../shared/payload";
 import { SubjectLink, SubjectLinks } from "../../../shared/RecordBody";
@@ -109,6 +110,7 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
       </StateRow>
       <Actions detail={detail} later={isOffered ? ["credit.finance-declined"] : []} />
       <DetailTop>
+        <Concerns subject={view.subject} />
         {view.arrears > 0 && (
           <Banner tone="late" title={t("credit.arrears", { count: view.arrears })} id="arrears">
             {t("credit.arrears-why")}

@@ -12,6 +12,8 @@ import {
   StateRow,
   Warning,
 } from "../../../components/Blocks";
+import { Concerns } from "../../../shared/Concerns";
+import { isLedgerRecall } from "../../../shared/concernWarnings";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { ExpiryDate, hasExpired } from "../../../shared/ExpiryDate";
 import { useLocale } from "../../../shared/format";
@@ -180,9 +182,10 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
+        <Concerns subject={row.subject} except={isLedgerRecall} />
         {view.type !== "item" && <SerialAlarms subject={row.subject} />}
-        {hasFailed && view.type === "lot" && <Warning role="status">{t("stock.inspection-failed")}</Warning>}
-        {hasExpired(detail.expires) && <Warning role="status">{t("stock.expired")}</Warning>}
+        {hasFailed && view.type === "lot" && <Hint>{t("stock.inspection-failed")}</Hint>}
+        {hasExpired(detail.expires) && <Hint>{t("stock.expired")}</Hint>}
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         {view.type === "lot" && view.maker && <OtherDeliveries lot={view} />}

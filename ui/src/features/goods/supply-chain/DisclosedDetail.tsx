@@ -1,6 +1,8 @@
 // The detail view of another firm's lot or item, of which only its disclosure may be read.
 
 import { DetailPage, DetailTop, Hint, PageHead, StateRow } from "../../../components/Blocks";
+import { Concerns } from "../../../shared/Concerns";
+import { isLedgerRecall } from "../../../shared/concernWarnings";
 import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
 import { ExpiryDate } from "../../../shared/ExpiryDate";
 import { useLocale } from "../../../shared/format";
@@ -35,6 +37,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
           names={names}
         />
         {!view.current && <RecallUnknown />}
+        <Concerns subject={row.subject} except={isLedgerRecall} />
         {view.current && recalls.length === 0 && (
           <Hint data-testid="no-recall">{t("disclosed.no-recall", { time: f.time(view.as_of) })}</Hint>
         )}

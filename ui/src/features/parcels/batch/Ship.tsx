@@ -6,6 +6,8 @@ import type { ParcelPart, ParcelShortage } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Paragraph, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ConcernList } from "../../../shared/Concerns";
+import { concernsAmong } from "../../../shared/concernWarnings";
 import { useLocale } from "../../../shared/format";
 import { UnknownLotLinks } from "../../../shared/UnknownLotWarnings";
 import { Refund } from "../orders/Refund";
@@ -66,6 +68,7 @@ export function Ship({ orders }: { orders: string[] }) {
       <Paragraph role="status" data-testid={ship.data && "batch-shipped"}>
         {t(ship.data ? "parcel-batch.shipped" : "parcel-batch.ship-why", { number })}
       </Paragraph>
+      <ConcernList concerns={concernsAmong(plan.concerns)} />
       <Problems problems={plan.warnings} title="parcel-batch.to-check" />
       {!ship.data && (
         <>

@@ -6,6 +6,8 @@ import type { ParcelDeclareMode } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ConcernList } from "../../../shared/Concerns";
+import { concernsAmong } from "../../../shared/concernWarnings";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import "../../../shared/form/footer.css";
@@ -63,10 +65,14 @@ function Footer(props: ReturnType<typeof useDeclaring> & { orders: string[]; isR
   );
 }
 
-function NextSteps({ exports, imports }: { exports: number; imports: number }) {
+function Declared({ exports, imports }: { exports: number; imports: number }) {
   const { t } = useLocale();
   const steps = ["next", exports && "next-exports", imports && "next-imports"].filter(Boolean);
-  return steps.map((step) => t(`parcel-customs.${step}`)).join(" ");
+  return (
+    <Banner tone="agreed" id="parcels-declared" title={t("parcel-customs.done", { exports, imports })}>
+      {steps.map((step) => t(`parcel-customs.${step}`)).join(" ")}
+    </Banner>
+  );
 }
 
 export default function DeclareDialog({ orders, onClose }: { orders: string[]; onClose(): void }) {
@@ -102,15 +108,8 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
       <QueryStatus query={preview} lines={3} />
       {data && (
         <div className="sr-stack">
-          {done && (
-            <Banner
-              tone="agreed"
-              id="parcels-declared"
-              title={t("parcel-customs.done", { exports: done.exports, imports: done.imports })}
-            >
-              <NextSteps {...done} />
-            </Banner>
-          )}
+          <ConcernList concerns={concernsAmong(data.concerns)} />
+          {done && <Declared {...done} />}
           {(isReady || !done) && (
             <Paragraph>{t("parcel-customs.ready", { exports: data.exports, imports: data.imports })}</Paragraph>
           )}

@@ -18,6 +18,7 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
+import { Concerns } from "../../../shared/Concerns";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { routeUrl, subjectUrl } from "../../../shared/route";
@@ -160,6 +161,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
         {order.shipment && order.sale.is_cancelled && (
           <Banner tone="late" title={t("home.entries.parcel-cancelled", { number: order.sale.number })} />
         )}
+        <Concerns subject={row.subject} />
         <Conflicts order={order} />
         {refund && <Refund key={refund.version} question={refund} onDone={() => sheet.refetch()} />}
         <OrderFacts order={order} />

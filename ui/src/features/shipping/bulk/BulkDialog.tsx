@@ -10,6 +10,8 @@ import { useCallMutation } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { FormFoot, Hint, QuietButton, Soft, SubmitForm } from "../../../components/Blocks";
 import { LoadingSkeleton } from "../../../shared/CallStatus";
+import { ConcernList } from "../../../shared/Concerns";
+import { concernsAmong } from "../../../shared/concernWarnings";
 import { Dialog, FieldError } from "../../../shared/controls";
 import { Fields } from "../../../shared/form/Fields";
 import { joinParts } from "../../../shared/format";
@@ -66,7 +68,16 @@ function useBulk(props: DialogProps, draft: BulkDraft, typed: BulkAction | undef
     signer.mutate({ call: "bulk-sign", input: { shipments, action }, fingerprint: shown?.fingerprint }, { onError });
   };
   const lines = typed && action ? all.data?.lines : undefined;
-  return { lines, count, isReady, sign, isSigning: signer.isPending, error: all.error ?? signer.error ?? undefined };
+  const concerns = concernsAmong(shown?.concerns);
+  return {
+    lines,
+    concerns,
+    count,
+    isReady,
+    sign,
+    isSigning: signer.isPending,
+    error: all.error ?? signer.error ?? undefined,
+  };
 }
 
 function BulkForm(props: DialogProps & { draft: BulkDraft }) {
@@ -98,6 +109,7 @@ function BulkForm(props: DialogProps & { draft: BulkDraft }) {
           data-testid="field-reported"
         />
       )}
+      <ConcernList concerns={bulk.concerns} />
       {bulk.lines ? (
         <Preview lines={bulk.lines} leftOut={leftOut} setLeftOut={setLeftOut} />
       ) : (

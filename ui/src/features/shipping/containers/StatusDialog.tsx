@@ -1,5 +1,6 @@
 // Enters the status, vessel or ETA of containers by hand, or corrects or removes a line of their history.
 
+import { Concerns } from "../../../shared/Concerns";
 import "./containers.css";
 import { Button, Checkbox, NativeSelect, TextInput } from "@mantine/core";
 import { useState } from "react";
@@ -154,6 +155,7 @@ export function StatusDialog(props: Props) {
       <SubmitForm className="sr-container-form" onSubmit={submit}>
         <ContainerChoice all={all ?? []} chosen={chosen} onChange={setChosen} />
         <StatusFields texts={texts} set={setTexts} />
+        {texts.kind === "delivered" && <Concerns subject={shipment} />}
         <ErrorBanner error={review.error ?? sign.error} />
         <ButtonRow>
           <Button

@@ -19,8 +19,10 @@ import {
 import { Actions, ExportMenu } from "../../../shared/Actions";
 import { ShipmentInvoices } from "../../../shared/billing/Tables";
 import { UnsentCertificateFiles } from "../../../shared/CertificateFiles";
+import { Concerns } from "../../../shared/Concerns";
 import { ConformityWarning } from "../../../shared/Conformity";
 import { ConversationSection } from "../../../shared/Conversation";
+import { isLedgerRecall, isUnmetRequirement } from "../../../shared/concernWarnings";
 import { ProofLink } from "../../../shared/controls";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { noteText } from "../../../shared/findings";
@@ -263,6 +265,7 @@ function ParcelShipment({ detail, view, order }: DetailProps & { view: ShipmentV
       </StateRow>
       <RecallBanners own={[]} inherited={detail.inherited_recalls} names={detail.names} />
       {detail.row.recall_unknown && <RecallUnknown />}
+      <Concerns subject={view.subject} except={isLedgerRecall} />
       <Section title={t("parcels.field.goods")} id="packages">
         <PackageList packages={view.packages} names={detail.names} />
       </Section>
@@ -278,6 +281,21 @@ export function ShipmentDetail(props: DetailProps) {
   if (view.type !== "shipment") return null;
   const order = isOurShop(view.consignee, party) && view.plan?.orders?.[0];
   return order ? <ParcelShipment {...props} view={view} order={order} /> : <FreightShipment {...props} view={view} />;
+}
+
+/** Goods under way need their certificates on the day of arrival. A reported hold has the banner of its exception. */
+function ShipmentConcerns({ view }: { view: ShipmentView }) {
+  const { subject } = view;
+  const isToArrive = view.stage !== "delivered" && view.packages.length > 0;
+  return (
+    <>
+      <Concerns
+        subject={subject}
+        except={(one) => isLedgerRecall(one) || one.subject === subject || (isToArrive && isUnmetRequirement(one))}
+      />
+      {isToArrive && <ConformityWarning query={{ subjects: [subject] }} />}
+    </>
+  );
 }
 
 function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView }) {
@@ -315,11 +333,9 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         ))}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
+        <ShipmentConcerns view={view} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
-        {view.stage !== "delivered" && view.packages.length > 0 && (
-          <ConformityWarning query={{ subjects: [view.subject] }} />
-        )}
         <ShipmentOutlookLines view={view} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </DetailTop>

@@ -10,6 +10,7 @@ import { useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { ButtonRow, Hint, Paragraph, PlainList, QuietButton, UnfoldButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { Concerns } from "../../../shared/Concerns";
 import { FilePicker } from "../../../shared/form/Attachments";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
@@ -220,6 +221,7 @@ export function ReceiptForm({ count }: { count: Count }) {
       )}
       {shown && <ReceiptFacts receipt={shown.receipt} />}
       {sheet.progress.pallets.length > 0 && <PalletCounts count={count} />}
+      <Concerns subject={of.shipment} />
       {shown && <Consequences preview={shown} />}
       <ErrorBanner error={refused ?? (preview.error?.field ? null : preview.error)} />
       <SignBar count={count} label={t("receiving.sign")} send={send} onError={setRefused} />

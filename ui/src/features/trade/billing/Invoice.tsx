@@ -22,6 +22,7 @@ import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { BankWarning } from "../../../shared/billing/BankNotice";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { numberOf, refinedState } from "../../../shared/billing/Tables";
+import { Concerns } from "../../../shared/Concerns";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format";
 import { PartyLink, SubjectLink } from "../../../shared/RecordBody";
@@ -138,6 +139,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         pdfs={["invoice"]}
       />
       <DetailTop>
+        <Concerns subject={view.subject} />
         <SanctionsHits subject={view.subject} />
         {view.lender && view.standing !== "settled" && (
           <Banner tone="signed" id="pledged" title={t(pledged, { name: name(view.lender) })}>

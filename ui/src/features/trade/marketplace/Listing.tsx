@@ -14,6 +14,8 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
+import { Concerns } from "../../../shared/Concerns";
+import { isLedgerRecall } from "../../../shared/concernWarnings";
 import { joinParts, useLocale } from "../../../shared/format";
 import { useListPrice } from "../../../shared/ListingCells";
 import { JointOpinions, Opinions } from "../../../shared/Opinions";
@@ -127,6 +129,7 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
       <DetailTop>
         {view.recalled && <ProductRecalls product={view.product} />}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        <Concerns subject={row.subject} except={isLedgerRecall} />
         <ListingPictures view={view} />
         {price && <strong data-testid="list-price">{f.pair(t("fields.price"), price)}</strong>}
         {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}

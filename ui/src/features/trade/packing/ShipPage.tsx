@@ -11,6 +11,7 @@ import { Link, PageHead, Section, UnfoldButton } from "../../../components/Block
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
+import { isUnmetRequirement } from "../../../shared/concernWarnings";
 import { useReplaced } from "../../../shared/correction/context";
 import { Obstacle } from "../../../shared/correction/parts";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
@@ -232,6 +233,7 @@ function ShipForm(props: ShipFormProps) {
   if (shown && (shown.mayMake || shown.reviewed.made.length === 0)) {
     return (
       <ReviewScreen
+        isInSummary={isUnmetRequirement}
         review={shown.reviewed.review}
         summary={<PackingSummary draft={chosen} {...shown} />}
         names={{}}

@@ -5,6 +5,7 @@ import { Banner, DetailPage, DetailTop, Facts, Hint, PageHead, Section, StateRow
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { onlyReceives } from "../../../shared/actionLabel";
+import { Concerns } from "../../../shared/Concerns";
 import { ConversationSection } from "../../../shared/Conversation";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
 import { subtractQuantity } from "../../../shared/form/numbers";
@@ -203,6 +204,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         pdfs={availablePdfs(view, quoted)}
       />
       <DetailTop>
+        <Concerns subject={view.subject} />
         <SanctionsHits subject={view.subject} />
         <OrderRejectedNotice view={view} />
         <OrderBankNotice view={view} />
