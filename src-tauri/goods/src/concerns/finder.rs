@@ -54,6 +54,7 @@ impl<'a> Finder<'a> {
 
     pub(super) fn check(&self, scope: Scope<'_>) -> Result<Concerns> {
         let mut findings = scope.findings;
+        let has_unseen_lots = findings.unknown.contains(&ConcernKind::MissingCertificate);
         let mut lot_products: BTreeSet<Subject> = BTreeSet::new();
         for (goods, usage) in &scope.lots {
             let mut assessed = goods.clone();
@@ -77,7 +78,7 @@ impl<'a> Finder<'a> {
             if !lot_products.contains(product) {
                 self.check_goods(product, usage, &mut findings)?;
                 let mut usage = usage.clone();
-                usage.country.take_if(|_| has_other_lots);
+                usage.country.take_if(|_| has_other_lots || has_unseen_lots);
                 self.check_certificates(product, &usage, &mut findings)?;
             }
         }

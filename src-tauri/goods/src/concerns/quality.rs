@@ -11,10 +11,11 @@ use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
+use systems::parties::records::Role;
 use systems::projection::AttestedInspection;
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::{LocalText, Outcome};
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, State};
 use workspace::query::pending::PendingView;
 
 /// Serial numbers that a counterfeit warning names; the lot's page has all.
@@ -149,6 +150,9 @@ fn check_inspections(
         latest.insert(inspection.author, inspection);
     }
     for failed in latest.values().filter(|one| one.outcome == Outcome::Failed) {
+        if is_by_outsider(pending, goods, failed)? {
+            continue;
+        }
         findings.add(Concern {
             what: failed
                 .note
@@ -160,6 +164,19 @@ fn check_inspections(
         });
     }
     Ok(())
+}
+
+/// Any member can inspect a listed product, and a competitor's word must not warn all its buyers.
+fn is_by_outsider(pending: &PendingView<'_>, goods: &Subject, inspection: &Inspection) -> Result<bool> {
+    let Some(author) = inspection.author else {
+        return Ok(false);
+    };
+    if goods.type_name() != "product" || goods.owner() == Some(author) || author == pending.workspace.party() {
+        return Ok(false);
+    }
+    let inspects = |role: &Role| matches!(role, Role::Inspector | Role::Authority);
+    let state = pending.try_state(&Subject::party(&author))?;
+    Ok(matches!(state.as_deref(), Some(State::Party(firm)) if !firm.roles.iter().any(inspects)))
 }
 
 fn check_serials(pending: &PendingView<'_>, lot: &Subject, findings: &mut Findings) -> Result<()> {
