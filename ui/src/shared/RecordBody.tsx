@@ -404,6 +404,7 @@ export function RecordBody(props: {
     ...(props.payload.kind.startsWith("parties.partner") ? ["id"] : []),
     // A publication is named by its topic, and its content is shown on the page of its goods.
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
+    ...(kind === "credit.guarantee-payment" ? ["payment", "already_met"] : []),
     ...(kind === "credit.loan-updated" ? ["step"] : []),
   ];
   const fullBody = {

@@ -33,6 +33,7 @@ export function kindKeys(record: Payload, privateFields: object = {}): string[] 
   // It also closes an invoice that was credited or written off.
   if (record.kind === "marketplace.payment-confirmed.1" && record.body.whole && !record.body.payment)
     return [`${key}.closed`];
+  if (record.kind === "credit.guarantee-payment.1") return [`${key}.${record.body.payment}`, key];
   if (record.kind === "credit.loan-updated.1") return [`${key}.${record.body.step}`, key];
   if (record.kind === "contracts.dispute-answered.1") return [`values.answer.${record.body.answer}`, key];
   return record.kind === "supply-chain.published.1" ? [`${key}.${record.body.topic.split(/[/:]/)[0]}`, key] : [key];

@@ -10,7 +10,8 @@ import { Hint, Paragraph, Warning } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { CreditReportView } from "../../../shared/CreditReport";
 import type { CustomFieldProps } from "../../../shared/form/spec";
-import { nameOf, useLocale } from "../../../shared/format";
+import { joinParts, nameOf, useLocale } from "../../../shared/format";
+import { applyBasisPoints } from "../../../shared/money";
 import { viewOf } from "../../../shared/payload";
 import { ThresholdFields } from "../credit-proof/Proof";
 import { isThreshold, NO_THRESHOLD } from "../credit-proof/proofTerms";
@@ -133,11 +134,16 @@ export function Claims(props: CustomFieldProps) {
   const { t, f } = useLocale();
   const view = viewOf(props.detail, "guarantee");
   const all = useCallableClauses(view);
+  const value = useCall({ call: "guarantee", subject: view?.subject ?? "" }, { enabled: view !== null }).data
+    ?.own_value;
   const selected = props.value as CallableShare | undefined;
   const options = all.map((one) => ({
     value: String(one.clause),
     label: `${one.clause + 1}. ${one.title}`,
-    description: t("credit.can-call", { share: f.share(one.share) }),
+    description: joinParts(
+      value && f.money(applyBasisPoints(value, one.share)),
+      t("credit.can-call", { share: f.share(one.share) }),
+    ),
   }));
   const set = (next: unknown) => {
     const one = all.find(({ clause }) => String(clause) === next);

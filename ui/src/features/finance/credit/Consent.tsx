@@ -1,4 +1,4 @@
-// Our consent to others reading our credit score: a form's option to give it, and the list of those who have it.
+// A form's options to share our credit score or shipments, and the list of those who may read the score.
 
 import { Checkbox } from "@mantine/core";
 import { useCall } from "../../../api/hooks";
@@ -26,6 +26,21 @@ export function ConsentOption({ label, value, set, path }: CustomFieldProps) {
       label={label}
       description={t("credit.consent-why", { days: CONSENT_DAYS })}
       checked={value === true}
+      onChange={(event) => set(event.currentTarget.checked)}
+      data-testid={`field-${path}`}
+    />
+  );
+}
+
+/** Ticked unless the user has cleared it. */
+export function GoodsOption({ label, value, set, path }: CustomFieldProps) {
+  const { t } = useLocale();
+  if (!useGrants()) return null;
+  return (
+    <Checkbox
+      label={label}
+      description={t("credit.share-goods-why")}
+      checked={value !== false}
       onChange={(event) => set(event.currentTarget.checked)}
       data-testid={`field-${path}`}
     />

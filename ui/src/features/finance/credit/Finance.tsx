@@ -1,7 +1,6 @@
 // The invoice financing detail: the invoice's eligibility, a lender's assessment, the lenders'
 // offers and the loan's status.
 
-import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
 import type { Detail, FinanceOfferView, FinanceView } from "../../../api/generated";
 import {
   Banner,
@@ -23,31 +22,7 @@ import type { DetailProps } from "../../../shared/SubjectLoader";
 import { useSession } from "../../../shared/session";
 import { Assessment } from "../lending/Assessment";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
-
-/** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
-function InvoiceEligibility({ view }: { view: FinanceView }) {
-  const { t } = useLocale();
-  const facts: Array<[string, boolean]> = [
-    ["owed", view.obstacle !== "credit.invoice-not-owed"],
-    ["received", view.received],
-    ["free", view.obstacle !== "credit.invoice-pledged"],
-  ];
-  return (
-    <Section title={t("credit.standing")} id="standing">
-      <PlainList className="sr-plain sr-lending-checks">
-        {facts.map(([name, holds]) => {
-          const StatusIcon = holds ? IconCircleCheck : IconCircleDashed;
-          return (
-            <li key={name} className="sr-line" data-testid={`${name}-${holds}`}>
-              <StatusIcon size={16} aria-hidden="true" className={holds ? "sr-mark-ok" : "sr-soft"} />
-              {t(`credit.is.${name}-${holds ? "yes" : "no"}`)}
-            </li>
-          );
-        })}
-      </PlainList>
-    </Section>
-  );
-}
+import { InvoiceChecks } from "./InvoiceChecks";
 
 function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
   const { t, f } = useLocale();
@@ -96,6 +71,9 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
   const closed = requested && view.obstacle !== null && !hasDeclined;
   // The assessment would add the invoice to an exposure that may hold it already.
   const isPledgedElsewhere = view.obstacle === "credit.invoice-pledged";
+  const isOpen = !["repaid", "ended"].includes(view.stage) && !hasDeclined;
+  // Its copy of the invoice is no longer current.
+  const isPassedOver = !requested && view.lenders.includes(party ?? "") && view.offers[0]?.lender !== party;
   const lendersOf = (ids: string[]) => requested && ids.length > 0 && <SubjectLinks ids={ids} names={detail.names} />;
   const asked = view.lenders.filter((lender) => !view.declined.includes(lender));
   return (
@@ -132,10 +110,8 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
         />
       </DetailTop>
       {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
-      {(requested || view.stage === "pledged") && !hasDeclined && <InvoiceEligibility view={view} />}
-      {!["repaid", "ended"].includes(view.stage) && !hasDeclined && !isPledgedElsewhere && (
-        <Assessment subject={view.subject} />
-      )}
+      {isOpen && !isPassedOver && <InvoiceChecks finance={view.subject} isSeller={isSeller} />}
+      {isOpen && !isPledgedElsewhere && <Assessment subject={view.subject} />}
       <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
           <PlainList>

@@ -1,21 +1,21 @@
 // The guarantee detail: guarantor, debtor, cap and the amounts called.
 
-import type { GuaranteeView } from "../../../api/generated";
-import { DetailTop, Facts, Hint, Link, PageHead, PlainList, Section, StateRow } from "../../../components/Blocks";
+import type { GuaranteeSheet, GuaranteeView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { DetailTop, Facts, Hint, PageHead, StateRow } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
+import { QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { applyBasisPoints } from "../../../shared/money";
-import { useOrderValue } from "../../../shared/orderValue";
 import { SubjectLink } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useContract } from "./amounts";
+import { GuaranteeCalls } from "./GuaranteeCalls";
 
-function CapUsage(props: { view: GuaranteeView }) {
+function CapUsage({ view, sheet }: { view: GuaranteeView; sheet?: GuaranteeSheet }) {
   const { t, f } = useLocale();
-  const { cap, left, calls, contract } = props.view;
-  const value = useOrderValue(useContract(contract)?.order ?? "");
+  const { cap, left, calls } = view;
+  const value = sheet?.calls.at(-1)?.value ?? sheet?.own_value;
   const worth = (share: number) => (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
   const called = calls.reduce((sum, call) => sum + call.share, 0);
   return (
@@ -43,29 +43,10 @@ function CapUsage(props: { view: GuaranteeView }) {
   );
 }
 
-function GuaranteeCalls({ view }: { view: GuaranteeView }) {
-  const { t, f } = useLocale();
-  const contract = useContract(view.contract);
-  return (
-    <Section title={t("credit.calls")} id="calls">
-      <PlainList>
-        {view.calls.map((call) => (
-          <li key={call.clause} className="sr-line">
-            <Link href={recordUrl(call.record)}>
-              {f.local(contract?.clauses[call.clause]?.title) || t("credit.clause", { place: call.clause + 1 })}
-            </Link>
-            <strong className="sr-num">{f.share(call.open || call.share)}</strong>
-            <StateChip state={call.open ? "owed" : "settled"} />
-          </li>
-        ))}
-      </PlainList>
-    </Section>
-  );
-}
-
 export function GuaranteeDetail({ detail, view }: DetailProps & { view: GuaranteeView }) {
   const { t, f } = useLocale();
   const { names } = detail;
+  const sheet = useCall({ call: "guarantee", subject: view.subject });
   const name = (party: string) => f.local(names[party]?.name);
   const open = view.stage === "offered" || view.stage === "standing";
   return (
@@ -87,9 +68,10 @@ export function GuaranteeDetail({ detail, view }: DetailProps & { view: Guarante
             [t("fields.until"), f.zoned(view.until)],
           ]}
         />
-        <CapUsage view={view} />
+        <CapUsage view={view} sheet={sheet.data} />
       </DetailTop>
-      {view.calls.length > 0 && <GuaranteeCalls view={view} />}
+      {view.calls.length > 0 &&
+        (sheet.data ? <GuaranteeCalls view={view} sheet={sheet.data} names={names} /> : <QueryStatus query={sheet} />)}
     </>
   );
 }

@@ -300,14 +300,40 @@ describe("invoice financing", () => {
   const amount = { amount: 4_500_000, currency: "EUR" };
 
   it("shows the invoice's status and each offer's amounts", async () => {
-    renderApp(freshSession, subjectUrl(FINANCE), {
+    const lender = { id: { party: BANK }, name: { en: "Silk Bank" } };
+    const transport = renderApp(freshSession, subjectUrl(FINANCE), {
       open: () => creditDetail(FINANCE, financeView, { payload, private: { amount } }),
+      "finance-checks": () => ({
+        checks: [{ finding: "received", passed: false, by: { en: "Rhine" }, at: NEXT_MONTH }],
+        unshared: [{ type: "shipment", number: "S-2", lender, can_grant: true }],
+      }),
+      "finance-share-review": () => ({ review: "r", records: [], fingerprint: "", problems: [] }),
     });
     expect(await screen.findByTestId(`offer-${BANK}`)).toHaveTextContent(
       /80% \(EUR.36,000\.00\).*1\.5% \(EUR.675\.00\)/,
     );
-    for (const fact of ["owed-true", "received-true", "free-true"]) expect(screen.getByTestId(fact)).toBeVisible();
+    expect(await screen.findByTestId("received-false")).toHaveTextContent(/Rhine signed.*but a concern/);
+    expect(screen.getByTestId("not-shared")).toHaveTextContent("Not shared with Silk Bank: Shipment S-2");
     expect(await axeViolations()).toEqual([]);
+    await userEvent.click(screen.getByTestId("share-goods"));
+    expect(await within(await screen.findByRole("dialog")).findByTestId("sign")).toBeInTheDocument();
+    expect(requestsOf(transport, "finance-share-review")[0]?.finance).toBe(FINANCE);
+  });
+
+  it("shares the shipments with a request unless that is cleared", async () => {
+    const request = { number: "7", invoice: INVOICE, lenders: [BANK] };
+    const url = `#/form/credit.finance-asked?said=${encodeURIComponent(JSON.stringify(request))}`;
+    const transport = renderApp({ ...freshSession, shared: true }, url, {
+      grants: () => ({ available: true, given: [], received: [] }),
+      "finance-request-review": () => {
+        throw { code: "grants.full", values: { most: "500" } };
+      },
+    });
+    expect(await screen.findByTestId("field-share_goods")).toBeChecked();
+    await userEvent.click(screen.getByTestId("review"));
+    await waitFor(() => expect(requestsOf(transport, "finance-request-review")[0]?.request).toEqual(request));
+    await userEvent.click(screen.getByTestId("field-share_goods"));
+    expect(await reviewedBody(transport)).toEqual(request);
   });
 
   const financing = (more: Partial<FinanceView>, kinds: string[] = []): Detail => ({
@@ -415,10 +441,18 @@ describe("guarantee", () => {
       ? creditDetail(CONTRACT, contract)
       : creditDetail(GUARANTEE, view);
 
-  it("shows the called and remaining amounts", async () => {
-    renderApp(freshSession, subjectUrl(GUARANTEE), { open });
-    expect(await screen.findByTestId("cap")).toHaveTextContent("Limit 10%Called 3%Remaining 7%");
-    expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Payable");
+  it("shows a call in money, and proposes to confirm what the guarantor has reported", async () => {
+    const euros = (amount: number) => ({ amount, currency: "EUR" });
+    const claim = { share: 300, open: euros(30_000), reported: euros(12_345), confirmed: null, step: "received" };
+    const calls = [{ clause: 0, value: euros(1_000_000), claim, is_closed: false, recourse: null }];
+    const guarantee = () => ({ own_value: null, calls, has_payments: true });
+    const transport = renderApp(freshSession, subjectUrl(GUARANTEE), { open, guarantee });
+    expect(await screen.findByTestId("calls")).toHaveTextContent(/300\.00Payable.*Reported by Silk Bank.*123\.45/);
+    expect(screen.getByTestId("cap")).toHaveTextContent(/Limit 10%.*Called 3% \(EUR.300\.00\)Remaining 7%/);
+    await userEvent.click(screen.getByTestId("guarantee-received"));
+    await userEvent.click(await screen.findByTestId("review"));
+    const input = { guarantee: GUARANTEE, clause: 0, step: "received", amount: euros(12_345) };
+    await waitFor(() => expect(requestsOf(transport, "guarantee-payment-review")[0]?.input).toMatchObject(input));
   });
 
   it("calls the outstanding amount within the cap", async () => {

@@ -1,7 +1,8 @@
 // Form definitions for credit records. Amounts, reports and heights are derived, never typed.
 
 import { type ComponentType, lazy } from "react";
-import type { JsonValue, Payload } from "../../../api/generated";
+import type { FinanceRequested, JsonValue, Payload } from "../../../api/generated";
+import { lazyComponent } from "../../../shared/feature";
 import { assembleBody, dateInputInDays, generateNumber, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { NOTE_FIELD } from "../../../shared/form/notes";
@@ -63,20 +64,23 @@ const CLAIM_FIELD: CustomField = {
 /** How long the consent lasts that is given with an answer or a request for financing. */
 export const CONSENT_DAYS = 90;
 
-/** The option to consent in the same step. It is no member of the record. */
-const SHARE_SCORE: Field = {
-  ...customField("share_score", {
-    Input: lazy(async () => ({ default: (await import("./Consent")).ConsentOption })),
+/** An option to give grants in the same step. It is no member of the record. */
+const grantOption = (path: string, name: "ConsentOption" | "GoodsOption"): Field => ({
+  ...customField(path, {
+    Input: lazy(async () => ({ default: (await import("./Consent"))[name] })),
     parse: () => ({}),
     fill: () => undefined,
   }),
   optional: true,
-};
+});
+const SHARE_SCORE = grantOption("share_score", "ConsentOption");
+
+const consentEnd = () => String(assembleBody([UNTIL], { until: dateInputInDays(CONSENT_DAYS) }).body.until);
 
 /** The grants of our credit file to these firms, if that option was chosen. */
 function consentsTo(readers: string[], from: FormContext, values: FormValues): Payload[] {
   if (values.share_score !== true) return [];
-  const { until } = assembleBody([UNTIL], { until: dateInputInDays(CONSENT_DAYS) }).body;
+  const until = consentEnd();
   return readers.map((reader) => buildPayload("grants.given", { subject: `credit:${from.me}:self`, reader, until }));
 }
 
@@ -181,6 +185,15 @@ const callGuaranteeForm: Form = {
   },
 };
 
+export const GUARANTEE_PAYMENT_KIND = "credit.guarantee-payment";
+
+const guaranteePaymentForm: Form = {
+  kind: GUARANTEE_PAYMENT_KIND,
+  home: ["credit", "guarantees"],
+  Page: lazyComponent(async () => (await import("./GuaranteePaymentForm")).GuaranteePaymentForm),
+  fields: [],
+};
+
 const releaseGuaranteeForm: Form = {
   kind: "credit.guarantee-released",
   home: ["credit", "guarantees"],
@@ -195,8 +208,14 @@ const requestFinanceForm: Form = {
     customField("invoice", INVOICE_FIELD),
     NUMBER,
     { path: "lenders", type: "parties", preferredRole: "lender" },
+    grantOption("share_goods", "GoodsOption"),
     SHARE_SCORE,
   ],
+  reviewCall: (body, values) => {
+    if (values.share_goods === false) return undefined;
+    const score_until = values.share_score === true ? consentEnd() : undefined;
+    return { call: "finance-request-review", request: body as unknown as FinanceRequested, score_until };
+  },
   companions: (from, values) => consentsTo((values.lenders as string[] | undefined) ?? [], from, values),
   start: (from) => ({
     number: generateNumber("FIN", from.letter),
@@ -268,6 +287,7 @@ export const forms: Form[] = [
   offerGuaranteeForm,
   acceptGuaranteeForm,
   callGuaranteeForm,
+  guaranteePaymentForm,
   releaseGuaranteeForm,
   asStandalone(requestFinanceForm),
   offerFinanceForm,

@@ -5,7 +5,7 @@ import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/feature";
 import { routeUrl } from "../../../shared/route";
 import { loanForms, STEP_KIND } from "../lending/forms";
-import { forms } from "./forms";
+import { forms, GUARANTEE_PAYMENT_KIND } from "./forms";
 
 const CreditPage = lazyComponent(async () => (await import("./Page")).CreditPage);
 const CreditDetail = lazyComponent(async () => (await import("./Detail")).CreditDetail);
@@ -21,6 +21,7 @@ export const credit = {
   },
   forms: [...forms, ...loanForms],
   correction({ payload }) {
+    if (payload.kind === "credit.guarantee-payment.1") return { parts: ["form", GUARANTEE_PAYMENT_KIND] };
     if (payload.kind !== "credit.loan-updated.1") return undefined;
     // Only a payment has anything to enter again.
     return payload.body.at ? { parts: ["form", STEP_KIND] } : null;

@@ -46,6 +46,7 @@ describe("a request for financing", () => {
   const claim = { role: "buyer", name: buyer.name, at_least: 350 };
   const replies = {
     open: () => detailOf(FINANCE, view, ["credit.finance-offered", "credit.finance-declined"]),
+    "finance-checks": () => ({ checks: [{ finding: "accepted", passed: true }], unshared: [] }),
     "lending-assessment": () => ({ firms, asked: euros(450_000), alerts: ["return"] }),
     credit: (request: Call) => {
       if ("about" in request && request.about !== SELLER) throw { code: "credit-no-consent", values: {} };
@@ -66,7 +67,7 @@ describe("a request for financing", () => {
     expect(screen.getByTestId("uncovered")).toHaveTextContent("Not covered by the limit in CNY");
     expect(await screen.findByTestId("proved-score")).toHaveTextContent(/Rheinbett.*350/);
     expect(screen.getAllByTestId("fault").map((line) => line.textContent)).toEqual(["Defaulted", "Contested"]);
-    for (const id of ["owed-true", "alert-return", "action-credit.finance-offered"])
+    for (const id of ["accepted-true", "alert-return", "action-credit.finance-offered"])
       expect(screen.getByTestId(id)).toBeVisible();
     expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByTestId("action-credit.finance-declined"));
