@@ -1,7 +1,7 @@
 //! Tests the payment of a called guarantee and the guarantor's recourse.
 
 use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
-use crate::testing::{call_error_code, call_ok, party_with_role};
+use crate::testing::{call_error_code, call_ok, effect_sentences, party_with_role};
 use serde_json::{Value, json};
 
 /// The seller owes a penalty of EUR 500, and the bank is called for its cap of EUR 400.
@@ -185,4 +185,22 @@ fn a_guarantor_keeps_its_recourse_after_the_claim_was_marked_as_met() {
     called.sign(&trade.buyer, corrected);
     assert_eq!(called.met(), json!([500, 400]));
     assert_eq!(called.tasks(bank), ["recourse-unpaid EUR 400.00"]);
+}
+
+#[test]
+fn a_beneficiary_is_warned_of_what_it_has_set_off() {
+    let called = Called::new();
+    let Called { trade, contract, .. } = &called;
+    let order = TradeFixture::subject("order", &trade.buyer, "T-O");
+    let invoiced = json!({ "number": "T-I", "order": order, "due": trade.days_from_now(30) });
+    let amount = json!({ "amount": { "amount": 20_000, "currency": "EUR" } });
+    trade.submit(&trade.seller, "marketplace.invoiced", invoiced, amount);
+    let set_off = json!({ "call": "set-off-review", "subject": contract, "contract": contract, "clause": 0 });
+    called.sign(&trade.buyer, set_off);
+    let review = called.call(&trade.buyer, called.payment("received", 40_000));
+    let effects = effect_sentences(&review).join(" ").replace('\u{a0}', " ");
+    assert!(
+        effects.contains("EUR 200.00 of this claim is already set off"),
+        "{effects}"
+    );
 }

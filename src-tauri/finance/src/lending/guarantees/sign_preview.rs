@@ -2,7 +2,7 @@
 
 use super::sheet;
 use base::error::Result;
-use ledger::Party;
+use ledger::{Party, Subject};
 use print::values;
 use std::collections::BTreeSet;
 use systems::contracts::records::ObligationMet;
@@ -11,6 +11,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::{Payload, RuleSet, State};
 use trade::billing::query::invoice::AMOUNT_FIELD;
+use trade::billing::set_off;
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -22,6 +23,7 @@ use workspace::signing::types::SigningEffect;
 pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     match signing.payload {
         Payload::GuaranteePayment(record) => payment_effects(signing, record),
+        Payload::GuaranteeCalled(call) => set_off_warnings(signing.workspace, &call.guarantee, call.clause),
         Payload::ObligationMet(record) => called_warnings(signing.workspace, record),
         _ => Ok(Vec::new()),
     }
@@ -52,7 +54,22 @@ fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> R
         ("creditor", name(state.creditor)?),
         ("debtor", name(state.debtor)?),
     ];
-    Ok(vec![effect_message(code, values)])
+    let mut effects = vec![effect_message(code, values)];
+    if record.step == GuaranteeStep::Received {
+        effects.extend(set_off_warnings(signing.workspace, &record.guarantee, record.clause)?);
+    }
+    Ok(effects)
+}
+
+/// A set-off is sealed, so neither the rules nor the guarantor know of it.
+fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> Result<Vec<SigningEffect>> {
+    let state = workspace.pending_state(guarantee)?;
+    let Some(State::Guarantee(state)) = state.as_deref() else {
+        return Ok(Vec::new());
+    };
+    let covered = if_here(set_off::covered(&PendingView::new(workspace), &state.contract, clause))?.flatten();
+    let warning = |amount: Money| effect_message("consequence.guarantee-set-off", [("amount", values::money(&amount))]);
+    Ok(Vec::from_iter(covered.map(warning)))
 }
 
 /// Marking a claim as met counts as the debtor's own payment.

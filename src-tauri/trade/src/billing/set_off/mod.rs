@@ -63,6 +63,19 @@ pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOf
     Ok(found)
 }
 
+/// What is set off of a clause's penalty while the ledger still counts it as owed, if anything.
+pub fn covered(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Result<Option<Money>> {
+    let Some(book) = books_of(pending, contract)?.pop() else {
+        return Ok(None);
+    };
+    let all = penalties(pending, &book)?;
+    let penalty = all.iter().find(|one| one.source.clause == clause && one.covered() > 0);
+    Ok(penalty.map(|penalty| Money {
+        amount: penalty.covered(),
+        currency: penalty.value.currency.clone(),
+    }))
+}
+
 /// Reviews the step that [`list`] names.
 pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
     let pending = PendingView::new(workspace);
