@@ -164,8 +164,8 @@ fn own_entries_earn_no_badge_and_a_late_result_replaces_no_newer_one() {
     assert_eq!(
         verdicts,
         json!([
-            ["failed", "owner", false],
             ["superseded", "owner", false],
+            ["failed", "owner", false],
             ["valid", "owner", false]
         ])
     );

@@ -9,7 +9,7 @@ use crate::publications;
 use base::convert::any_language;
 use base::error::Result;
 use formats::day::Day;
-use ledger::{Party, Subject};
+use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
 use systems::projection::{AttestedCertificate, AttestedInspection};
 use systems::shared::corrections::Corrections;
@@ -87,16 +87,13 @@ fn revoke_copies(badges: &mut [Badge]) {
     }
 }
 
-/// Marks the inspections whose signer later found otherwise, unless under another standard. They come in the order of
-/// signing, which decides only within a day: a result that was entered late does not replace a newer one.
-fn mark_superseded(inspections: &mut [Badge]) {
-    let mut by_day: Vec<&mut Badge> = inspections
-        .iter_mut()
-        .filter(|one| one.issuer.party.is_some())
-        .collect();
-    by_day.sort_by_key(|one| one.inspected);
+/// Marks the inspections whose signer later found otherwise, unless under another standard. The time of the inspection
+/// decides, so a result that was entered late does not replace a newer one.
+fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
+    inspections.sort_by_key(|(time, _)| *time);
+    let mut badges: Vec<Badge> = inspections.into_iter().map(|(_, badge)| badge).collect();
     let mut later: Vec<(Option<String>, Option<String>, Option<Outcome>)> = Vec::new();
-    for badge in by_day.into_iter().rev() {
+    for badge in badges.iter_mut().rev().filter(|one| one.issuer.party.is_some()) {
         let is_superseded = later.iter().any(|(party, standard, outcome)| {
             let is_same_test = standard.is_none() || badge.standard.is_none() || *standard == badge.standard;
             *party == badge.issuer.party && is_same_test && *outcome != badge.outcome
@@ -109,6 +106,7 @@ fn mark_superseded(inspections: &mut [Badge]) {
             later.push(result);
         }
     }
+    badges
 }
 
 /// The confirmed records of [`KINDS`], then the pending ones.
@@ -214,10 +212,9 @@ impl Reader<'_> {
     fn disclosed_inspections(&mut self, about: &Subject, newest_first: &[AttestedInspection]) -> Result<Vec<Badge>> {
         let mut found = Vec::new();
         for one in newest_first.iter().rev() {
-            found.push(self.inspection(about, one)?);
+            found.push((one.at.time, self.inspection(about, one)?));
         }
-        mark_superseded(&mut found);
-        Ok(found)
+        Ok(mark_superseded(found))
     }
 
     fn item(&mut self, item: &Subject) -> Result<Vec<Badge>> {
@@ -252,20 +249,20 @@ impl Reader<'_> {
                     revoked.for_each(|known| known.revoked = true);
                 }
                 Some(Payload::Inspected(record)) if record.about == *about => {
-                    inspections.push(Badge {
+                    let badge = Badge {
                         record: Some(one.stored.record.id().to_string()),
                         ..self.signed_inspection(author, record)?
-                    });
+                    };
+                    inspections.push((record.at.time, badge));
                 }
                 _ => {}
             }
         }
-        mark_superseded(&mut inspections);
         let mut found = Vec::new();
         for certificate in &issued {
             found.push(self.certificate(about, certificate)?);
         }
-        found.extend(inspections);
+        found.extend(mark_superseded(inspections));
         Ok(found)
     }
 
