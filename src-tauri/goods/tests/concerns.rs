@@ -110,7 +110,12 @@ fn inspections_and_expiry_count_by_their_days_and_not_by_their_entry() {
         let review = firm.call(json!({ "call": "review-void", "record": record }));
         firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     };
+    assert_eq!(on_home(&firm), [""; 0]);
     let failure = inspect("failed", -10);
+    assert_eq!(
+        on_home(&firm),
+        ["concern-failed-inspection S1", "concern-failed-inspection S2"]
+    );
     inspect("passed", -12);
     assert_eq!(before_departure(&firm, -1), ["consequence.concern-failed-inspection L"]);
     let repetition = inspect("passed", -8);
@@ -118,6 +123,7 @@ fn inspections_and_expiry_count_by_their_days_and_not_by_their_entry() {
     void(&repetition);
     assert_eq!(found(&firm), ["failed-inspection L"]);
     void(&failure);
+    assert_eq!(on_home(&firm), [""; 0]);
 
     let expiry = json!({ "about": lamps, "topic": "expiry", "value": { "day": day(&firm, -4) }, "travels": false });
     sign(&firm, "supply-chain.published", expiry);

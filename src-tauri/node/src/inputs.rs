@@ -2,7 +2,7 @@
 
 use ledger::{Hash, Subject};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The short hash of something that can be read. A collision only repeats a calculation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,6 +17,11 @@ impl Input {
     /// A subject's state, records and row.
     pub(crate) fn subject(subject: &Subject) -> Self {
         Self::hashed(&subject.index_key())
+    }
+
+    /// A subject until its derivation reports a later revision.
+    pub(crate) fn revision(subject: &Subject, revision: usize) -> Self {
+        Self::local_value(subject.as_str(), &revision.to_string())
     }
 
     /// One value of the local store.
@@ -64,4 +69,18 @@ pub fn note_inputs(inputs: &BTreeSet<Input>) {
     for input in inputs {
         note(|| *input);
     }
+}
+
+/// Runs a calculation that returns the revisions of some subjects, and depends on those instead of on all their records.
+/// Its result is current only once these subjects have been derived.
+pub fn with_revisions<T>(calculate: impl FnOnce() -> (T, BTreeMap<Subject, usize>)) -> T {
+    let outer = RECORDED.replace(Some(BTreeSet::new()));
+    let (result, revisions) = calculate();
+    let mut inputs = RECORDED.replace(outer).unwrap_or_default();
+    for (subject, revision) in &revisions {
+        inputs.remove(&Input::subject(subject));
+        inputs.insert(Input::revision(subject, *revision));
+    }
+    note_inputs(&inputs);
+    result
 }

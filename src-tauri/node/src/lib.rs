@@ -52,7 +52,7 @@ pub use folder::DataFolder;
 pub use folder_format::{observe_update_backups, skip_update_backup};
 pub use folder_link::{FolderGuest, FolderLink, LinkPeer};
 pub use folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE, MOVING_DIR};
-pub use inputs::{Input, note_inputs, record_inputs, with_inputs};
+pub use inputs::{Input, note_inputs, record_inputs, with_inputs, with_revisions};
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore};
 pub use light::RestoredChain;
 pub use maintenance::backup::{altered_files, check_backup, restore};

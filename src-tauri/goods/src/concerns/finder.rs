@@ -9,7 +9,8 @@ use crate::conformity::query::rules;
 use crate::supply_chain::blocking;
 use base::error::Result;
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -21,6 +22,8 @@ pub struct Finder<'a> {
     pending: PendingView<'a>,
     derivation: Option<&'a Derivation<'a>>,
     reads: Rc<SharedReads>,
+    /// Of our lots that were checked.
+    pub(super) revisions: RefCell<BTreeMap<Subject, usize>>,
 }
 
 impl<'a> Finder<'a> {
@@ -29,6 +32,7 @@ impl<'a> Finder<'a> {
             pending: PendingView::new(workspace),
             derivation: None,
             reads: Rc::default(),
+            revisions: RefCell::default(),
         }
     }
 
@@ -38,6 +42,7 @@ impl<'a> Finder<'a> {
             pending: derivation.pending.clone(),
             derivation: Some(derivation),
             reads: Rc::clone(&derivation.batch),
+            revisions: RefCell::default(),
         }
     }
 
@@ -94,6 +99,9 @@ impl<'a> Finder<'a> {
     fn check_goods(&self, goods: &Subject, usage: &Use, findings: &mut Findings) -> Result<Option<Subject>> {
         let pending = &self.pending;
         let facts = self.reads.get(goods.as_str(), || GoodsFacts::read(pending, goods))?;
+        if let Some(revision) = facts.revision {
+            self.revisions.borrow_mut().insert(goods.clone(), revision);
+        }
         findings.merge(&facts.findings);
         facts.check_expiry(pending, goods, usage.day, findings)?;
         if self.derivation.is_none() {

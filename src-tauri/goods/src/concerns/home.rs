@@ -39,7 +39,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         Some(State::Invoice(invoice)) if awaits_us(derivation, invoice) => scope.add(subject, None)?,
         _ => return Ok(()),
     }
-    let mut found = finder.check(scope)?.found;
+    let mut found = node::with_revisions(|| (finder.check(scope), finder.revisions.take()))?.found;
     // A reported hold has the entry of its exception or receipt.
     let us = Some(derivation.workspace.party());
     let is_receipt = |one: &Concern| one.kind == ConcernKind::Hold && one.by.is_none() && one.subject.owner() == us;
@@ -73,7 +73,7 @@ fn is_us(derivation: &Derivation<'_>, who: &PartyRef) -> bool {
     *who == PartyRef::Party(derivation.workspace.party())
 }
 
-/// Parcels have their own entries, and thousands of them would be derived again with each packing of their lot.
+/// Parcels have their own entries, and thousands of them would repeat one concern.
 fn is_shop(who: &PartyRef) -> bool {
     matches!(who, PartyRef::Partner(partner) if parties::is_shop(partner))
 }

@@ -9,6 +9,7 @@ mod home;
 mod quality;
 mod recalls;
 pub mod review;
+mod revision;
 mod scope;
 pub mod types;
 
@@ -33,10 +34,13 @@ pub struct GoodsConcerns;
 
 impl BusinessSystem for GoodsConcerns {
     fn derived_types(&self) -> &'static [&'static str] {
-        &["shipment", "order", "invoice"]
+        &["lot", "shipment", "order", "invoice"]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        if derivation.subject.type_name() == "lot" {
+            return revision::derive(derivation);
+        }
         home::derive(derivation)
     }
 

@@ -2,6 +2,7 @@
 
 use super::findings::{Findings, concern};
 use super::recalls::{Origins, status_of};
+use super::revision;
 use super::scope::current_state;
 use super::types::Concern;
 use super::types::ConcernKind::{self, Counterfeit, Expiry, FailedInspection, MaterialRecall, Recall};
@@ -26,6 +27,7 @@ pub(super) struct GoodsFacts {
     pub(super) origins: Origins,
     /// The lot of an item, or else the product.
     pub(super) parent: Option<Subject>,
+    pub(super) revision: Option<usize>,
     expires: Option<NaiveDate>,
 }
 
@@ -38,6 +40,8 @@ struct Inspection {
 
 impl GoodsFacts {
     pub(super) fn read(pending: &PendingView<'_>, goods: &Subject) -> Result<Self> {
+        // First, so that the facts are not older.
+        let revision = revision::of(pending, goods)?;
         let kinds: &[ConcernKind] = if goods.type_name() == "product" {
             &[Recall, FailedInspection]
         } else {
@@ -75,6 +79,7 @@ impl GoodsFacts {
             findings,
             origins,
             parent,
+            revision,
             expires,
         })
     }

@@ -116,6 +116,21 @@ impl ReadModel<'_> {
     }
 }
 
+/// A subject that no longer reads an input stays listed until that changes, which saves an index.
+pub(super) fn mark_readers(views: &Connection, input: Input) -> Result<()> {
+    // Most have none, and this query is the cheapest.
+    if !views
+        .prepare_cached("SELECT 1 FROM inputs WHERE input = ?1")?
+        .exists([input.0])?
+    {
+        return Ok(());
+    }
+    let sql = "INSERT OR IGNORE INTO stale SELECT type, id FROM inputs CROSS JOIN derived USING(id) WHERE input = ?1";
+    views.execute_cached(sql, [input.0])?;
+    views.execute_cached("DELETE FROM inputs WHERE input = ?1", [input.0])?;
+    Ok(())
+}
+
 /// Marks subjects as stale.
 struct Marker<'a> {
     views: &'a Connection,
@@ -145,22 +160,8 @@ impl Marker<'_> {
         Ok(())
     }
 
-    /// A subject that no longer reads an input stays listed until that changes, which saves an index.
     fn readers_of(&self, input: Input) -> Result<()> {
-        // Most have none, and this query is the cheapest.
-        if !self
-            .views
-            .prepare_cached("SELECT 1 FROM inputs WHERE input = ?1")?
-            .exists([input.0])?
-        {
-            return Ok(());
-        }
-        let sql =
-            "INSERT OR IGNORE INTO stale SELECT type, id FROM inputs CROSS JOIN derived USING(id) WHERE input = ?1";
-        self.views.execute_cached(sql, [input.0])?;
-        self.views
-            .execute_cached("DELETE FROM inputs WHERE input = ?1", [input.0])?;
-        Ok(())
+        mark_readers(self.views, input)
     }
 
     fn subject(&self, subject: &Subject, id: impl FnOnce() -> Result<i64>) -> Result<()> {

@@ -1,7 +1,7 @@
 //! Replaces the rows that were derived from a subject.
 
 use super::{DocumentRow, MoneyEntry, ReadModel, Relation, SalesEntry, StaleSubject, StockMove};
-use super::{intern, money, relations, sales, stock};
+use super::{changes, intern, money, relations, sales, stock};
 use crate::error::Result;
 use crate::inputs::Input;
 use crate::store::Sql;
@@ -27,6 +27,8 @@ pub struct DerivedRows {
     pub stock: Vec<StockMove>,
     /// What the calculation has read.
     pub inputs: BTreeSet<Input>,
+    /// Whatever has read an earlier revision of the subject is stale.
+    pub revision: usize,
     /// The first moment at which the same inputs may give other rows.
     pub expires: Option<Time>,
 }
@@ -36,6 +38,12 @@ impl ReadModel<'_> {
     pub fn save(self, network: &Hash, at: Time, subjects: &[(StaleSubject, Option<DerivedRows>)]) -> Result<()> {
         self.0.write(|views| {
             let ledger = intern(views, &network.to_string())?;
+            // First, so that no collision of inputs lets a subject outdate itself for ever.
+            for (stale, rows) in subjects {
+                for earlier in 0..rows.as_ref().map_or(0, |rows| rows.revision) {
+                    changes::mark_readers(views, Input::revision(&stale.subject, earlier))?;
+                }
+            }
             for (stale, rows) in subjects {
                 let Some(rows) = rows else {
                     forget(views, stale)?;

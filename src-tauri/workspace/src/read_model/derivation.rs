@@ -227,6 +227,11 @@ impl<'a> Derivation<'a> {
         self.rows.borrow_mut().document.get_or_insert_default().is_cancelled = true;
     }
 
+    /// Outdates what has read an earlier revision of the subject through [`node::with_revisions`].
+    pub fn set_revision(&self, revision: usize) {
+        self.rows.borrow_mut().revision = revision;
+    }
+
     pub fn add_money(&self, entry: MoneyEntry) {
         self.rows.borrow_mut().money.push(entry);
     }
