@@ -12,9 +12,10 @@ use workspace::query::names;
 use workspace::read_model::tasks;
 
 /// The starts of the codes that head a column, the most urgent first. Other tasks follow, and then all else.
-const FIRST_CODES: [&str; 12] = [
+const FIRST_CODES: [&str; 13] = [
     "recall-open",
     "recall",
+    "concern-",
     "sanctions-",
     "offer-",
     "demurrage",
