@@ -10,8 +10,8 @@ use crate::supply_chain::expiry;
 use crate::{history, serials};
 use base::error::Result;
 use chrono::NaiveDate;
+use formats::spelling::spelling_key;
 use ledger::{Party, Subject, Time};
-use std::collections::BTreeMap;
 use systems::parties::records::Role;
 use systems::projection::AttestedInspection;
 use systems::shared::corrections::Corrections;
@@ -35,7 +35,15 @@ struct Inspection {
     author: Option<Party>,
     at: Time,
     outcome: Outcome,
+    standard: Option<String>,
     note: Option<String>,
+}
+
+impl Inspection {
+    fn replaces(&self, earlier: &Self) -> bool {
+        let standards = self.standard.as_ref().zip(earlier.standard.as_ref());
+        self.author == earlier.author && standards.is_none_or(|(one, other)| spelling_key(one) == spelling_key(other))
+    }
 }
 
 impl GoodsFacts {
@@ -117,6 +125,7 @@ fn attested_inspection(inspection: &AttestedInspection) -> Inspection {
         author: inspection.author,
         at: inspection.at.time,
         outcome: inspection.outcome,
+        standard: inspection.certificate.as_ref().map(|cited| cited.standard.clone()),
         note: None,
     }
 }
@@ -135,6 +144,7 @@ fn recorded_inspections(pending: &PendingView<'_>, goods: &Subject) -> Result<Ve
                 author: Some(*record.party()),
                 at: body.at.time,
                 outcome: body.outcome,
+                standard: body.certificate.as_ref().map(|cited| cited.standard.clone()),
                 note: body.note.clone(),
             });
         }
@@ -142,7 +152,7 @@ fn recorded_inspections(pending: &PendingView<'_>, goods: &Subject) -> Result<Ve
     Ok(inspections)
 }
 
-/// Each firm's latest result counts, so that a seller cannot overrule a laboratory.
+/// Each firm's latest result for a standard counts, so that a seller cannot overrule a laboratory.
 fn check_inspections(
     pending: &PendingView<'_>,
     goods: &Subject,
@@ -150,11 +160,12 @@ fn check_inspections(
     findings: &mut Findings,
 ) -> Result<()> {
     inspections.sort_by_key(|inspection| inspection.at);
-    let mut latest = BTreeMap::new();
+    let mut latest: Vec<Inspection> = Vec::new();
     for inspection in inspections {
-        latest.insert(inspection.author, inspection);
+        latest.retain(|earlier| !inspection.replaces(earlier));
+        latest.push(inspection);
     }
-    for failed in latest.values().filter(|one| one.outcome == Outcome::Failed) {
+    for failed in latest.iter().filter(|one| one.outcome == Outcome::Failed) {
         if is_by_outsider(pending, goods, failed)? {
             continue;
         }
