@@ -583,6 +583,10 @@ goods: Array<DisclosedGoods>,
  */
 goods_count: number, 
 /**
+ * The names of the parties that signed their certificates and inspections, by did:key.
+ */
+signers?: { [key in string]: LocalText }, 
+/**
  * Revocations, voidings and corrections.
  */
 notices: Array<AttestedNotice>, 
@@ -636,6 +640,100 @@ to: PartyRef,
  * The deadline.
  */
 until: string | null, };
+
+export type Badge = { 
+/**
+ * What it rests on.
+ */
+kind: BadgeKind, 
+/**
+ * The subject of a signed certificate.
+ */
+certificate: string | null, 
+/**
+ * The record of an inspection, unless it is withheld.
+ */
+record: string | null, 
+/**
+ * The key of a copy's publication.
+ */
+key: string | null, 
+/**
+ * The standard; null for an inspection that names none.
+ */
+standard: string | null, 
+/**
+ * The certificate's number.
+ */
+number: string | null, 
+/**
+ * The goods. A reply about certain goods leaves out the others.
+ */
+goods: Array<BadgeGoods>, 
+/**
+ * Who signed it.
+ */
+issuer: Issuer, 
+/**
+ * The certifier or inspector that the signer names, which has signed nothing here.
+ */
+attributed_to: string | null, 
+/**
+ * First day of validity.
+ */
+valid_from: Day | null, 
+/**
+ * Last day of validity.
+ */
+valid_until: Day | null, 
+/**
+ * The day of an inspection.
+ */
+inspected: Day | null, 
+/**
+ * Its outcome.
+ */
+outcome: Outcome | null, 
+/**
+ * Its note.
+ */
+note: string | null, 
+/**
+ * How it stands.
+ */
+status: BadgeStatus, 
+/**
+ * It is valid or passed, and its issuer is vouched for. Nothing else may be shown in green.
+ */
+trusted: boolean, };
+
+export type BadgeGoods = { 
+/**
+ * The product, lot or item.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Its product's name; empty if it is not known.
+ */
+name: LocalText, };
+
+export type BadgeKind = "certificate" | "inspection" | "copy";
+
+export type BadgeReport = { 
+/**
+ * Those of goods or of a certificate; of a listing, the trusted ones that its claims cite.
+ */
+badges: Array<Badge>, 
+/**
+ * What each claim of a listing cites, in page order.
+ */
+claims: Array<Array<Badge>>, };
+
+export type BadgeStatus = "valid" | "passed" | "conditional" | "failed" | "superseded" | "early" | "expired" | "revoked" | "unknown";
 
 export type BankAccount = { 
 /**
@@ -707,7 +805,11 @@ foreign?: ForeignAmount,
 /**
  * The part of the amount that is an exchange difference and no money; positive for a loss.
  */
-difference?: number, };
+difference?: number, 
+/**
+ * Set if it is no money, but a penalty or award that is set off.
+ */
+set_off?: SetOffClause, };
 
 export type BillableLine = { 
 /**
@@ -1011,6 +1113,10 @@ reduction?: number,
  * Of an invoice: the deposit to set off.
  */
 deposit?: number, 
+/**
+ * Of a new invoice: set off the penalties and awards that are due under its orders.
+ */
+set_off?: boolean, 
 /**
  * The reason for the reduction or the credit note.
  */
@@ -1391,7 +1497,11 @@ lines: Array<BulkLine>,
 /**
  * Identifies these changes to these versions of the shipments.
  */
-fingerprint: string, };
+fingerprint: string, 
+/**
+ * What stands against the goods, as a review warns of it.
+ */
+concerns?: Array<SigningEffect>, };
 
 export type BulkResult = { 
 /**
@@ -2171,7 +2281,8 @@ corrects?: Correcting, }
  */
 payloads: Array<Payload>, 
 /**
- * Ids of attached files, at most 8; only for a single bilateral record, or if the last is an annotation.
+ * Ids of attached files, at most 8; only for a single bilateral record, declaration or certificate, or if the
+ * last is an annotation. `RECORD/PLACE` forwards a document of another record.
  */
 attached?: Array<string>, 
 /**
@@ -2191,6 +2302,16 @@ record: string,
  * Why it was wrong.
  */
 reason?: string, }
+| { "call": "badges", 
+/**
+ * A product, lot, item, certificate or listing.
+ */
+subject: string, }
+| { "call": "concerns", 
+/**
+ * A product, lot, item, listing, order, shipment, filing, invoice or request for finance.
+ */
+subject: string, }
 | { "call": "conformity", 
 /**
  * The goods, market and day.
@@ -2585,6 +2706,11 @@ not_before: number | null, }
 code: string, }
 | { "call": "network", }
 | { "call": "approve-rules", }
+| { "call": "vouchers", 
+/**
+ * did:key of the member.
+ */
+party: string, }
 | { "call": "invite", 
 /**
  * For another device of our own firm, which the invitation then names.
@@ -2603,7 +2729,15 @@ ids: Array<string>,
 /**
  * Our answer to all of them.
  */
-answer: DecisionAnswer, }
+answer: DecisionAnswer, 
+/**
+ * Also vouch for the firms that we vote to admit, as trading members; from rule set 4 on.
+ */
+vouch_trader?: boolean, 
+/**
+ * Also vouch for them as inspectors.
+ */
+vouch_inspector?: boolean, }
 | { "call": "colleague-save", 
 /**
  * did:key.
@@ -2837,6 +2971,24 @@ input: PaymentInput,
  * The record that this replaces.
  */
 corrects?: Correcting, }
+| { "call": "set-offs", 
+/**
+ * The contract, its order or an invoice.
+ */
+subject: string, }
+| { "call": "set-off-review", 
+/**
+ * The invoice; or the contract or order, for its oldest open invoice.
+ */
+subject: string, 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * Index of the clause, from 0.
+ */
+clause: number, }
 | { "call": "customer-account", 
 /**
  * Its party or partner.
@@ -2966,7 +3118,11 @@ input: PackingInput,
 /**
  * The draft's `packing`, which allows signed cartons and the orders to change.
  */
-corrects?: Correcting, }
+corrects?: Correcting, 
+/**
+ * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+ */
+skip_doubtful?: boolean, }
 | { "call": "packing-list", 
 /**
  * The shipment.
@@ -3171,7 +3327,11 @@ reason?: string, }
 /**
  * The order.
  */
-order: string, }
+order: string, 
+/**
+ * Also those of shipments whose departure is not recorded.
+ */
+with_packed?: boolean, }
 | { "call": "return-review", 
 /**
  * The order.
@@ -3624,6 +3784,35 @@ filing: string | null, }
  * The filing.
  */
 filing: string, }
+| { "call": "filing-concerns", 
+/**
+ * The filing.
+ */
+filing: string, }
+| { "call": "filing-concerns-settle", 
+/**
+ * The filing.
+ */
+filing: string, 
+/**
+ * Also in all other filings that have just the same concerns.
+ */
+alike?: boolean, }
+| { "call": "filing-documents", 
+/**
+ * The filing.
+ */
+filing: string, }
+| { "call": "certificate-files", 
+/**
+ * A shipment, or our filing.
+ */
+subject: string, }
+| { "call": "certificate-files-send", 
+/**
+ * A shipment, or our filing.
+ */
+subject: string, }
 | { "call": "ceb-export", 
 /**
  * The filing.
@@ -3864,6 +4053,11 @@ label: string | null, }
  * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
  */
 about: string, }
+| { "call": "credit-reworded", 
+/**
+ * From `credit`, or from the answer to an inquiry.
+ */
+report: CreditReport, }
 | { "call": "promise", 
 /**
  * The parameters of the trade.
@@ -3943,6 +4137,39 @@ corrects?: Correcting, }
 | { "call": "loan", 
 /**
  * The loan.
+ */
+subject: string, }
+| { "call": "guarantee", 
+/**
+ * The guarantee.
+ */
+subject: string, }
+| { "call": "guarantee-payment-review", 
+/**
+ * The payment.
+ */
+input: GuaranteePaymentInput, 
+/**
+ * The payment that this replaces.
+ */
+corrects?: Correcting, }
+| { "call": "finance-request-review", 
+/**
+ * The request.
+ */
+request: FinanceRequested, 
+/**
+ * If given, the lenders may also read our credit score until then.
+ */
+score_until?: string, }
+| { "call": "finance-share-review", 
+/**
+ * The request.
+ */
+finance: string, }
+| { "call": "finance-checks", 
+/**
+ * The request.
  */
 subject: string, }
 | { "call": "lending-assessment", 
@@ -4335,7 +4562,11 @@ deduct_unknown?: boolean,
 /**
  * Leave out orders until it is known what their refund was for.
  */
-ask_refunds?: boolean, }
+ask_refunds?: boolean, 
+/**
+ * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+ */
+skip_doubtful?: boolean, }
 | { "call": "parcels-ship", 
 /**
  * The orders.
@@ -4352,7 +4583,11 @@ deduct_unknown?: boolean,
 /**
  * Leave out orders until it is known what their refund was for.
  */
-ask_refunds?: boolean, }
+ask_refunds?: boolean, 
+/**
+ * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
+ */
+skip_doubtful?: boolean, }
 | { "call": "parcels-unship", 
 /**
  * The orders.
@@ -4761,6 +4996,32 @@ upto: Bps,
  */
 open: Bps, };
 
+export type CalledClause = { 
+/**
+ * Index of the clause, from 0.
+ */
+clause: number, 
+/**
+ * The contract's value as the beneficiary stated it, or else our own.
+ */
+value: Money | null, 
+/**
+ * What the guarantor owes the beneficiary.
+ */
+claim: GuaranteeDebt, 
+/**
+ * Whether that is owed no more. A payment that was made before can still be recorded.
+ */
+is_closed: boolean, 
+/**
+ * Whether such a payment would only say who met the claim.
+ */
+already_met: boolean, 
+/**
+ * What the debtor owes the guarantor; only these two see it.
+ */
+recourse: GuaranteeDebt | null, };
+
 export type Cargo = { 
 /**
  * Description of the goods, 1–500 code points.
@@ -4842,6 +5103,10 @@ landed: LandedCost | null,
  * Certificates of the goods.
  */
 certificates: Array<CaseCertificate>, 
+/**
+ * The certificates and inspections of the goods, and the certificates that the declarant has cited.
+ */
+badges?: Array<Badge>, 
 /**
  * Where the goods come from, back to the raw material.
  */
@@ -5198,6 +5463,30 @@ book: string,
  * The number of each line's goods in that book.
  */
 items: Array<string>, };
+
+export type CertificateFile = { 
+/**
+ * The id with which `review` attaches it.
+ */
+id: string, 
+/**
+ * The file.
+ */
+document: DocumentLine, 
+/**
+ * False if we have yet to send it to one of the readers.
+ */
+sent: boolean, };
+
+export type CertificateFiles = { 
+/**
+ * The files.
+ */
+files: Array<CertificateFile>, 
+/**
+ * The shipment's other parties, or the filing's authority.
+ */
+readers: Array<LocalText>, };
 
 export type CertificateReference = { 
 /**
@@ -5726,6 +6015,10 @@ earlier: Array<EarlierClaim>,
  */
 met: Bps, 
 /**
+ * The part of that which guarantors have paid.
+ */
+guaranteed?: Bps, 
+/**
  * Present if an amendment has ended it.
  */
 ended?: boolean, 
@@ -5805,6 +6098,52 @@ vat_rate?: Bps,
  * What sets it apart, 1–200 characters: a colour, "spare parts".
  */
 text?: string, };
+
+export type Concern = { 
+/**
+ * Its kind.
+ */
+kind: ConcernKind, 
+/**
+ * The product, lot, item, filing or shipment whose page tells more.
+ */
+subject: string, 
+/**
+ * The number that people know that subject by.
+ */
+number: string, 
+/**
+ * The reason, the standards or the serial numbers; it may be empty.
+ */
+what: LocalText, 
+/**
+ * The firm that has stated it, if the reader may know.
+ */
+by: LocalText | null, 
+/**
+ * Since when, RFC 3339; of what has expired, the last valid day.
+ */
+since: string | null, 
+/**
+ * The severity of a recall.
+ */
+hazard: Hazard | null, };
+
+export type ConcernKind = "recall" | "material-recall" | "seizure" | "refusal" | "hold" | "counterfeit" | "failed-inspection" | "revoked-certificate" | "expired-certificate" | "missing-certificate" | "expiry";
+
+export type Concerns = { 
+/**
+ * The gravest first.
+ */
+found: Array<Concern>, 
+/**
+ * What this reader cannot rule out.
+ */
+unknown: Array<ConcernKind>, 
+/**
+ * What this reader would see, and nobody has recorded.
+ */
+clear: Array<ConcernKind>, };
 
 export type Condition = { "late": { 
 /**
@@ -7162,7 +7501,11 @@ faults: number,
 /**
  * Its components; their points add up to the score.
  */
-parts: Array<CreditPart>, };
+parts: Array<CreditPart>, 
+/**
+ * What stands beside the number. The first model has none until it is reworded.
+ */
+summary?: ScoreSummary, };
 
 export type Credited = { 
 /**
@@ -9768,6 +10111,20 @@ until: string | null,
  */
 appeal: FilingAppealView | null, };
 
+export type FilingDocuments = { 
+/**
+ * The files of the declaration, of answers and of shared notes.
+ */
+documents: Array<DocumentLine>, 
+/**
+ * How many more were signed that this device cannot read.
+ */
+awaited: number, 
+/**
+ * The text of each answer that has one, by RecordId; null if this device cannot read it.
+ */
+answers: { [key in string]: string | null }, };
+
 export type FilingDraft = { 
 /**
  * The customs regime it is drafted for.
@@ -10007,6 +10364,16 @@ offer: string,
  * The lender that made the offer.
  */
 lender: string, };
+
+export type FinanceChecks = { 
+/**
+ * Its acceptance, the receipt of its goods and its pledge; or only that it is unknown.
+ */
+checks: Array<InvoiceCheck>, 
+/**
+ * For the seller what any of its lenders may not read, and for a lender what it may not.
+ */
+unshared: Array<UnsharedSubject>, };
 
 export type FinanceDeclined = { 
 /**
@@ -10366,7 +10733,11 @@ key: string | null,
 /**
  * Whether it holds on the day of the report.
  */
-validity: Validity, };
+validity: Validity, 
+/**
+ * Who signed it, and whether it can be relied on. Earlier versions lack it.
+ */
+badge?: Badge, };
 
 export type GoodsConfirmed = { 
 /**
@@ -10729,7 +11100,11 @@ day: Day | null,
 /**
  * Why it does not apply.
  */
-reason: string | null, };
+reason: string | null, 
+/**
+ * A valid certificate for it comes from an inspector that an operator vouches for.
+ */
+vouched?: boolean, };
 
 export type GoodsToShip = { 
 /**
@@ -10897,6 +11272,32 @@ met: Bps,
  */
 share: Bps, };
 
+export type GuaranteeDebt = { 
+/**
+ * What the payee has yet to confirm, as a share of the contract's value.
+ */
+share: Bps, 
+/**
+ * The same in money; null if the amount is not known here.
+ */
+open: Money | null, 
+/**
+ * The part of that which the payer has reported, if any.
+ */
+reported: Money | null, 
+/**
+ * What the payee has confirmed, if anything.
+ */
+confirmed: Money | null, 
+/**
+ * Whether a payment's amount cannot be read here, so that it was calculated from its share or left out.
+ */
+is_estimate: boolean, 
+/**
+ * The step that we can take.
+ */
+step: GuaranteeStep | null, };
+
 export type GuaranteeOffered = { 
 /**
  * Our own number, 1–60 code points.
@@ -10923,13 +11324,85 @@ cap: Bps,
  */
 until: string, };
 
+export type GuaranteePayment = { 
+/**
+ * The guarantee.
+ */
+guarantee: string, 
+/**
+ * Its contract.
+ */
+contract: string, 
+/**
+ * Index of the called clause, from 0.
+ */
+clause: number, 
+/**
+ * Who states what.
+ */
+payment: GuaranteeStep, 
+/**
+ * This payment as a share of the contract's value; 0 if it is less than a basis point.
+ */
+share: Bps, 
+/**
+ * Only with `received`: the contract already has this amount as met, and the record only says who paid.
+ */
+already_met: boolean, 
+/**
+ * The time of payment.
+ */
+at: EventTime, };
+
+export type GuaranteePaymentInput = { 
+/**
+ * The guarantee.
+ */
+guarantee: string, 
+/**
+ * Index of the called clause, from 0.
+ */
+clause: number, 
+/**
+ * The step.
+ */
+step: GuaranteeStep, 
+/**
+ * The amount of this payment.
+ */
+amount: Money, 
+/**
+ * The day of payment; by default today.
+ */
+day?: string, 
+/**
+ * A note for the other firms.
+ */
+note?: string, };
+
 export type GuaranteeReleased = { 
 /**
  * The guarantee.
  */
 guarantee: string, };
 
+export type GuaranteeSheet = { 
+/**
+ * The contract's value by the order's prices, or as the guarantor entered it with its offer.
+ */
+own_value: Money | null, 
+/**
+ * One for each called clause.
+ */
+calls: Array<CalledClause>, 
+/**
+ * Whether payments can be recorded: from rule set 4 on.
+ */
+has_payments: boolean, };
+
 export type GuaranteeStage = "offered" | "declined" | "standing" | "released";
+
+export type GuaranteeStep = "paid" | "received" | "repaid" | "recovered";
 
 export type GuaranteeView = { 
 /**
@@ -11928,6 +12401,26 @@ paid_on: string | null,
  */
 days_late: number, };
 
+export type InvoiceCheck = { 
+/**
+ * Its result.
+ */
+finding: InvoiceFinding, 
+/**
+ * Whether a lender can rely on it. A receipt passes only without a concern, and if a hold would be known.
+ */
+passed: boolean, 
+/**
+ * The firm that signed the record behind it.
+ */
+by: LocalText | null, 
+/**
+ * When the ledger recorded that.
+ */
+at: string | null, };
+
+export type InvoiceFinding = "invoice-unknown" | "accepted" | "not-accepted" | "received" | "partly-received" | "not-received" | "receipt-unknown" | "not-pledged" | "pledged-here" | "pledged-elsewhere";
+
 export type InvoicePaid = { 
 /**
  * The invoice.
@@ -12165,6 +12658,30 @@ cancelled: boolean,
  * Why it should be revised.
  */
 outdated: PaperWarning | null, };
+
+export type Issuer = { 
+/**
+ * Its did:key; null if it is not disclosed.
+ */
+party: string | null, 
+/**
+ * Its name; empty if it is not known.
+ */
+name: LocalText, 
+/**
+ * The roles that it has given itself.
+ */
+roles: Array<Role>, 
+/**
+ * What its word is worth.
+ */
+standing: IssuerStanding, 
+/**
+ * The names of the operators whose word counts.
+ */
+vouched_by: Array<LocalText>, };
+
+export type IssuerStanding = "vouched" | "vouched-by-owner" | "not-vouched" | "owner" | "needs-rule-set" | "unknown";
 
 export type Journey = { 
 /**
@@ -12609,7 +13126,7 @@ awaiting_payout: number,
  */
 buckets: Array<number>, };
 
-export type LendingAlert = "arrears" | "limit" | "return" | "dispute" | "recall" | "called";
+export type LendingAlert = "arrears" | "limit" | "return" | "dispute" | "recall" | "goods" | "called" | "recourse";
 
 export type LendingAssessment = { 
 /**
@@ -12739,7 +13256,8 @@ borrower: LendingFirm,
  */
 debtor: LendingFirm | null, 
 /**
- * What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
+ * What we have at risk: principal, advance, or what can be called, was called or is to be recovered.
+ * Null if the amount is not known here.
  */
 outstanding: Money | null, 
 /**
@@ -12967,6 +13485,10 @@ expires: string | null, on_hand: Quantity,
  * How much of what is on hand a recall blocks today. Zero if it blocks only goods in other places.
  */
 recalled?: Quantity, 
+/**
+ * It is blocked only because nobody has decided whether it holds recalled goods.
+ */
+undecided?: boolean, 
 /**
  * Rejected at the goods receipt.
  */
@@ -13849,7 +14371,11 @@ standing: MemberStatus,
 /**
  * Valid votes to change that status.
  */
-votes: Array<MemberVoteView>, };
+votes: Array<MemberVoteView>, 
+/**
+ * The current operators that vouch for it; absent if none has. Their word counts only while it is a member.
+ */
+vouchers?: MemberVouchers, };
 
 export type MemberStatus = "proposed" | "admitted" | "suspended" | "authority";
 
@@ -13882,6 +14408,30 @@ standing: MemberVote,
  * Why, 1–200 code points.
  */
 reason: string, };
+
+export type MemberVouched = { 
+/**
+ * The party; it may still await admission.
+ */
+party: string, 
+/**
+ * As a real, independent trading firm.
+ */
+trader: boolean, 
+/**
+ * As competent to inspect and certify goods.
+ */
+inspector: boolean, };
+
+export type MemberVouchers = { 
+/**
+ * As a trading member.
+ */
+trader: Array<string>, 
+/**
+ * As an inspector.
+ */
+inspector: Array<string>, };
 
 export type Mention = { 
 /**
@@ -14339,6 +14889,10 @@ text: string | null,
  */
 shared: boolean, 
 /**
+ * Of our shared note: the present parties that it was not sealed for.
+ */
+unreached?: Array<LocalText>, 
+/**
  * Its files.
  */
 documents: Array<DocumentLine>, };
@@ -14456,6 +15010,10 @@ seat?: string,
  * A claim on this topic is supported by a third party at query time.
  */
 backed?: ClaimAbout, 
+/**
+ * A claim on this topic cites a certificate or inspection by an inspector that an operator vouches for.
+ */
+certified?: ClaimAbout, 
 /**
  * Minimum average rating, 1–5.
  */
@@ -14766,6 +15324,10 @@ export type OrderDraft = {
  * Of a purchase: whether the supplier is in our country.
  */
 is_domestic_supplier?: boolean, 
+/**
+ * Of a quotation: present if the customer has no terms, so that `usual` has those of our last sale.
+ */
+is_new_customer?: boolean, 
 /**
  * Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
  */
@@ -16496,7 +17058,11 @@ files: Array<GeneratedFile>,
 /**
  * For `parcels-declare-saved`. Empty in a preview.
  */
-written: Array<ParcelWritten>, };
+written: Array<ParcelWritten>, 
+/**
+ * Of a preview: what stands against the goods, as a review warns of it.
+ */
+concerns?: Array<SigningEffect>, };
 
 export type ParcelDeclareMode = "new" | "rejected" | "again" | "amend" | "broker";
 
@@ -17257,6 +17823,24 @@ mandates: Array<MandateView>,
  */
 undisclosed?: boolean, };
 
+export type PartyVouching = { 
+/**
+ * Whether the network's rule set has vouching.
+ */
+available: boolean, 
+/**
+ * Whether we are an operator, and the member is another firm.
+ */
+may_vouch: boolean, 
+/**
+ * As a trading member; null while a light desktop waits for the answer.
+ */
+trader: Array<VouchingOperator> | null, 
+/**
+ * As an inspector; likewise.
+ */
+inspector: Array<VouchingOperator> | null, };
+
 export type PassportChange = "recall" | "content";
 
 export type PassportContact = { 
@@ -17499,7 +18083,7 @@ most: number,
  */
 reports: Array<PaymentLine>, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-merged.1", "body": PartnerMerged } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.adjusted.1", "body": StockAdjusted } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.received.1", "body": ShipmentReceived } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "parties.consent-asked.1", "body": ConsentAsked } | { "kind": "parties.consent-answered.1", "body": ConsentAnswered } | { "kind": "parties.voided.1", "body": Void } | { "kind": "supply-chain.voided.1", "body": Void } | { "kind": "logistics.voided.1", "body": Void } | { "kind": "marketplace.voided.1", "body": Void } | { "kind": "contracts.voided.1", "body": Void } | { "kind": "customs.voided.1", "body": Void } | { "kind": "credit.voided.1", "body": Void } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-merged.1", "body": PartnerMerged } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.adjusted.1", "body": StockAdjusted } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.received.1", "body": ShipmentReceived } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.guarantee-payment.1", "body": GuaranteePayment } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "parties.consent-asked.1", "body": ConsentAsked } | { "kind": "parties.consent-answered.1", "body": ConsentAnswered } | { "kind": "parties.voided.1", "body": Void } | { "kind": "supply-chain.voided.1", "body": Void } | { "kind": "logistics.voided.1", "body": Void } | { "kind": "marketplace.voided.1", "body": Void } | { "kind": "contracts.voided.1", "body": Void } | { "kind": "customs.voided.1", "body": Void } | { "kind": "credit.voided.1", "body": Void } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.member-vouched.1", "body": MemberVouched } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -17693,7 +18277,11 @@ before: Bps,
 /**
  * The same without the records.
  */
-after: Bps, };
+after: Bps, 
+/**
+ * The contract's value, if we know its prices.
+ */
+value?: Money, };
 
 export type PendingDecision = { 
 /**
@@ -19615,6 +20203,8 @@ export type Replies = {
 "check": CheckResult,
 "review": Review,
 "review-void": Review,
+"badges": BadgeReport,
+"concerns": Concerns,
 "conformity": ConformityReport,
 "conformity-rules": ConformityRules,
 "conformity-change": SignResult,
@@ -19657,6 +20247,7 @@ export type Replies = {
 "verify-code": Verdict,
 "network": NetworkPage,
 "approve-rules": NetworkPage,
+"vouchers": PartyVouching,
 "invite": InvitationReply,
 "applications": ApplicationsPage,
 "decide": SignResult,
@@ -19692,6 +20283,8 @@ export type Replies = {
 "billing-draft": BillingDraft,
 "billing-review": Review,
 "payment-review": Review,
+"set-offs": Array<SetOff>,
+"set-off-review": Review,
 "customer-account": CustomerAccount,
 "bank-accounts": Array<OwnBankAccount>,
 "bank-account-review": Review,
@@ -19791,6 +20384,11 @@ export type Replies = {
 "filing-draft": FilingDraft,
 "customs-check": Array<CustomsCase>,
 "filing-settle": SignResult,
+"filing-concerns": UnsettledConcerns,
+"filing-concerns-settle": Done,
+"filing-documents": FilingDocuments,
+"certificate-files": CertificateFiles,
+"certificate-files-send": Done,
 "ceb-export": CebExport,
 "customs-receipts": FilingReceipts,
 "customs-receipts-import": CustomsReceiptsRead,
@@ -19819,6 +20417,7 @@ export type Replies = {
 "risk-train": RiskModelSummary,
 "risk-model-remove": Done,
 "credit": CreditPage,
+"credit-reworded": CreditReport,
 "promise": DepositModelPage,
 "credit-prove": CreditProofFile,
 "credit-prove-review": Review,
@@ -19828,6 +20427,11 @@ export type Replies = {
 "loan-review": Review,
 "loan-step-review": Review,
 "loan": LoanSheet,
+"guarantee": GuaranteeSheet,
+"guarantee-payment-review": Review,
+"finance-request-review": Review,
+"finance-share-review": Review,
+"finance-checks": FinanceChecks,
 "lending-assessment": LendingAssessment,
 "lending-book": LendingBook,
 "lending-export": GeneratedFile,
@@ -20498,7 +21102,7 @@ points: number,
  */
 text: LocalText, };
 
-export type RiskSource = "finding" | "history" | "price" | "identifier" | "sanctions" | "model";
+export type RiskSource = "finding" | "history" | "price" | "identifier" | "sanctions" | "model" | "concern";
 
 export type RiskTransfer = { 
 /**
@@ -21135,6 +21739,28 @@ amount: number | null,
  */
 wording: LocalText, };
 
+export type ScoreSummary = { 
+/**
+ * Why the number says nothing about the firm; null if it is rated.
+ */
+unrated: Unrated | null, 
+/**
+ * Loans declared in default.
+ */
+defaults: number, 
+/**
+ * Acknowledged invoices that are overdue.
+ */
+overdue_invoices: number, 
+/**
+ * Orders with an award that is overdue, or that a guarantor paid and has not recovered.
+ */
+overdue_awards: number, 
+/**
+ * Orders with an award that is unpaid and not yet overdue.
+ */
+open_awards: number, };
+
 export type SealFinding = "not-compared" | "intact" | "differs" | "broken";
 
 export type SearchResults = { 
@@ -21596,6 +22222,76 @@ exposed_folder?: string,
  */
 restore_notice?: RestoreNotice, };
 
+export type SetOff = { 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Index of the clause, from 0.
+ */
+clause: number, 
+/**
+ * The clause's title.
+ */
+title: LocalText, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * What is due and not set off.
+ */
+open: number, 
+/**
+ * What either side has set off.
+ */
+set_off: number, 
+/**
+ * How much of that is more than was due.
+ */
+excess: number, 
+/**
+ * What is met without a set-off, which invoices propose as a reduction.
+ */
+met_otherwise: number, 
+/**
+ * Whether a reduction, a credit note or goods that are not billed may have made up for it.
+ */
+may_be_deducted: boolean, 
+/**
+ * What `set-off-review` would do.
+ */
+step: SetOffStep | null, 
+/**
+ * The number of the invoice that this step changes.
+ */
+invoice: string | null, 
+/**
+ * The amount of that step.
+ */
+amount: number, };
+
+export type SetOffClause = { 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * Index of the clause, from 0.
+ */
+clause: number, 
+/**
+ * The share that the seller itself had met before. Once that is higher, the ledger counts this set-off.
+ */
+met: Bps, };
+
+export type SetOffStep = "declare" | "confirm";
+
 export type Settings = { 
 /**
  * `system`, `en`, `zh`, `de`.
@@ -22016,7 +22712,11 @@ short_parts: Array<ParcelPart>,
 /**
  * The questions of the orders that `ask_refunds` has left out.
  */
-refunds?: Array<RefundQuestion>, };
+refunds?: Array<RefundQuestion>, 
+/**
+ * What stands against the goods, as a review warns of it.
+ */
+concerns?: Array<SigningEffect>, };
 
 export type ShippedPart = { 
 /**
@@ -23616,7 +24316,7 @@ departed?: string,
  */
 planned?: string, 
 /**
- * The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee.
+ * The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee; a declared value.
  */
 amount?: Money, 
 /**
@@ -23647,6 +24347,14 @@ due?: string,
  * The bill of lading of an invoice's shipment.
  */
 bill_of_lading?: string, 
+/**
+ * The firm for which a declaration is made, unless that is the declarant.
+ */
+client?: string, 
+/**
+ * The MRN of a declaration.
+ */
+mrn?: string, 
 /**
  * A shipment's sealed numbers and the progress of its containers.
  */
@@ -23867,6 +24575,36 @@ codes: Array<string>,
  * Their number.
  */
 rows: number, };
+
+export type Unrated = "no-trade" | "no-vouched-partner" | "no-operator-trade";
+
+export type UnsettledConcerns = { 
+/**
+ * The filings that are on Home for the same concerns, this one included; 0 if it is not.
+ */
+filings: number, };
+
+export type UnsharedSubject = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * `shipment` or `filing`.
+ */
+type: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The lender.
+ */
+lender: LendingFirm, 
+/**
+ * Whether we are a party to it.
+ */
+can_grant: boolean, };
 
 export type UnshippedParcels = { unshipped: Array<string>, problems: Array<ParcelProblem>, 
 /**
@@ -24338,6 +25076,16 @@ unknown: number,
 penalties: Array<PenaltyChange>, };
 
 export type VoidRequestStatus = "asked" | "agreed" | "declined" | "withdrawn" | "expired" | "corrected";
+
+export type VouchingOperator = { 
+/**
+ * did:key.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, };
 
 export type WorklistPage = { 
 /**
