@@ -17,9 +17,10 @@ pub fn vouchers(workspace: &Workspace, member: &Party, role: VouchedRole) -> Res
         let subject = Subject::member(member);
         let synced = node.synced_height(&subject)?;
         if synced.is_none() {
-            workspace.request_subjects(vec![subject])?;
+            workspace.request_subjects(vec![subject.clone()])?;
         }
-        if synced.is_none_or(|height| height == 0) {
+        // Validators withhold what does not exist, such as the membership of a founder that nobody has voted on.
+        if synced.is_none_or(|height| height == 0) && !node.is_withheld(&subject)? {
             return Ok(None);
         }
     }
