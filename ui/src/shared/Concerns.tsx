@@ -5,6 +5,7 @@ import type { Concern, ConcernKind, Concerns as ConcernsReply } from "../api/gen
 import { useCall } from "../api/hooks";
 import { Banner, Hint, Link, PlainList, UnfoldButton } from "../components/Blocks";
 import { joinParts, useLocale } from "./format";
+import { syncStatus } from "./network";
 import { subjectUrl } from "./route";
 import { useSession } from "./session";
 
@@ -50,7 +51,9 @@ interface ListProps {
 }
 
 export function ConcernList({ concerns, except }: ListProps) {
-  const { t } = useLocale();
+  const { t, f } = useLocale();
+  const session = useSession();
+  const isStale = syncStatus(session) !== "fresh";
   const [showsAll, setShowsAll] = useState(false);
   const found = concerns.found.filter((concern) => !except?.(concern));
   // The list is sorted by kind, and every kind stays in sight.
@@ -79,7 +82,8 @@ export function ConcernList({ concerns, except }: ListProps) {
       {concerns.unknown.length > 0 && (
         <Hint data-testid="concerns-unknown">{t("consequences.concerns-unknown", named(concerns.unknown))}</Hint>
       )}
-      {concerns.clear.length > 0 && (
+      {isStale && <Hint data-testid="concerns-stale">{t("concerns.stale", { time: f.time(session.time) })}</Hint>}
+      {!isStale && concerns.clear.length > 0 && (
         <Hint data-testid="concerns-clear">{t("concerns.clear", named(concerns.clear))}</Hint>
       )}
     </>

@@ -21,7 +21,7 @@ import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { ConcernList } from "./Concerns";
 import { withCartonNumbers } from "./cartonNumbers";
-import { isConcernWarning, reviewConcerns } from "./concernWarnings";
+import { isAboutGoods, isConcernWarning, reviewConcerns } from "./concernWarnings";
 import { RestatedLink } from "./correction/RestatedLink";
 import { AttachmentPreview } from "./Documents";
 import { displayNumber, useLocale } from "./format";
@@ -313,7 +313,7 @@ export function ReviewScreen(props: ReviewProps) {
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
       ))}
-      <ConcernList concerns={reviewConcerns(review)} except={props.isInSummary} />
+      {isAboutGoods(review) && <ConcernList concerns={reviewConcerns(review)} except={props.isInSummary} />}
       {recallWarnings(review).map((effect, n) => (
         <Banner
           key={n}

@@ -31,6 +31,14 @@ export function concernsAmong(effects: SigningEffect[] = []): Concerns {
 export const reviewConcerns = (review: Review) =>
   concernsAmong(review.records.flatMap((record) => record.consequences));
 
+const TYPES_WITH_GOODS = ["listing", "order", "shipment", "filing", "invoice", "finance"];
+
+export const isAboutGoods = ({ records }: Review) =>
+  records.some(
+    ({ subjects, consequences }) =>
+      consequences.some(isConcernWarning) || subjects.some(({ type }) => TYPES_WITH_GOODS.includes(type)),
+  );
+
 export const isRecall = ({ kind }: Concern) => kind === "recall" || kind === "material-recall";
 
 /** Whether `RecallBanners` shows it, with its instruction and proof. A supplier's notice states no hazard here. */

@@ -48,3 +48,11 @@ it("interrupts signing in one step for a concern, but not for an unknown", () =>
   expect(hasWarnings(reviewWith(recall))).toBe(true);
   expect(recallWarnings(reviewWith(recall, { ...recall, code: "consequence.recall-covers" }))).toEqual([]);
 });
+
+it("says that concerns may be missing while no validator is reached", async () => {
+  renderApp(
+    { ...READY_SESSION, shared: true, height: 7, validators: [0, 4] },
+    `#/subject/${encodeURIComponent(subject)}`,
+  );
+  expect(await screen.findByTestId("concerns-stale")).toHaveTextContent("This computer is not up to date.");
+});
