@@ -13,6 +13,6 @@ calls!(
         /// A product, lot, item, listing, order, shipment, filing, invoice or request for finance.
         subject: String,
     ) -> Result<Concerns> {
-        super::of(workspace, &parse_subject(&subject)?)
+        super::for_page(workspace, &parse_subject(&subject)?)
     }
 );

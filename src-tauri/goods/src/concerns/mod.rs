@@ -17,6 +17,7 @@ pub use finder::Finder;
 pub use home::add_entry as add_home_entry;
 
 use base::error::Result;
+use base::logging::warn_on_error;
 use ledger::Subject;
 use types::Concerns;
 use workspace::hooks::system::BusinessSystem;
@@ -27,6 +28,23 @@ use workspace::signing::types::{ReviewRecord, SigningEffect};
 /// What stands against the goods of one subject. For many, or in a derivation, use a [`Finder`].
 pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
     Finder::new(workspace).of(subject)
+}
+
+/// Like [`of`], and asks for news of the shipments: a busy light node looks for a hold only once a minute.
+fn for_page(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
+    let finder = Finder::new(workspace);
+    let mut scope = finder.scope();
+    scope.add(subject, None)?;
+    let mut followed = Vec::new();
+    if workspace.node.is_light()? {
+        for shipment in &scope.under_way {
+            if workspace.node.synced_height(shipment)?.is_some() {
+                followed.push(shipment.clone());
+            }
+        }
+    }
+    warn_on_error("refresh shipments", workspace.request_subjects(followed));
+    finder.check(scope)
 }
 
 /// Shows concerns in reviews and on Home.

@@ -45,6 +45,8 @@ pub(super) struct Scope<'a> {
     /// Lots and items.
     pub(super) lots: BTreeSet<(Subject, Use)>,
     pub(super) products: BTreeSet<(Subject, Use)>,
+    /// Its shipments that are yet to be delivered.
+    pub(super) under_way: Vec<Subject>,
     /// The holds of its shipments, and what could not be followed.
     pub(super) findings: Findings,
 }
@@ -57,6 +59,7 @@ impl<'a> Scope<'a> {
             visited: BTreeSet::new(),
             lots: BTreeSet::new(),
             products: BTreeSet::new(),
+            under_way: Vec::new(),
             findings: Findings::default(),
         }
     }
@@ -187,6 +190,9 @@ impl<'a> Scope<'a> {
             return Ok(());
         }
         holds::check_shipment(&self.pending, shipment, &mut self.findings)?;
+        if shipment.stage != Stage::Delivered {
+            self.under_way.push(subject.clone());
+        }
         if self.has_expired_grant(subject, shipment)? {
             self.findings.unknown.extend(ConcernKind::ALL);
         }
