@@ -110,7 +110,7 @@ impl Lane<'_> {
     fn declare(&self) -> Value {
         let line = json!({ "product": self.maker.subject("product", "K"), "tariff": "8516797000", "origin": "CN",
             "description": "Electric kettle", "quantity": pieces(20), "net_grams": 20_000, "gross_grams": 22_000,
-            "procedures": [], "identifiers": {}, "certificates": [] });
+            "procedures": [], "identifiers": {}, "certificates": [self.laboratory.subject("certificate", "C1")] });
         let filed = json!({ "number": "F1", "shipment": self.shipment(), "declaration": { "regime": "eu-h1",
             "authority": self.officer.party, "transport_document": "BL-1", "packages": 1, "gross_grams": 22_000,
             "lines": [line], "rules": "eu-2026-11-01" } });
@@ -166,6 +166,20 @@ impl Lane<'_> {
         );
         let case = self.officer_reads(&["safety.pdf", "photos.pdf"]);
         assert_eq!(case["answers"][answer.as_str().unwrap()], "Enclosed");
+    }
+
+    fn take_files_back(&self) {
+        let notes = self.maker.call(json!({ "call": "notes", "subject": self.shipment() }));
+        self.maker
+            .call(json!({ "call": "note-remove", "subject": self.shipment(), "note": notes["notes"][0]["id"] }));
+    }
+
+    fn wait_for_reminders(&self, count: usize) {
+        self.maker
+            .wait_until(&json!({ "call": "home" }), "the reminder", |home| {
+                let entries = home["now"].as_array().unwrap().iter();
+                entries.filter(|entry| entry["code"] == "certificate-files").count() == count
+            });
     }
 
     fn send_late_paper_certificate(&self) {
@@ -232,7 +246,10 @@ fn files_and_a_recall_reach_the_officer_through_a_broker() {
     lane.officer_reads(&["safety.pdf"]);
     lane.officer_misses(&["eu-emc", "eu-rohs"]);
     lane.ask_and_answer();
+    lane.take_files_back();
+    lane.wait_for_reminders(1);
     lane.send_late_paper_certificate();
+    lane.wait_for_reminders(0);
     lane.officer_misses(&["eu-rohs"]);
     lane.check_brokers_list();
     lane.release_and_recall(&declaration);

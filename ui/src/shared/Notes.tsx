@@ -52,7 +52,8 @@ function NoteActions({ subject, note }: { subject: string; note: NoteLine }) {
 
 function NoteItem({ subject, note }: { subject: string; note: NoteLine }) {
   const { t, f } = useLocale();
-  const { locked } = useSession();
+  const { locked, party } = useSession();
+  const isFromIssuer = !note.mine && subject.startsWith("certificate:") && !subject.includes(party ?? "");
   const audience = t(note.shared ? "notes.shared" : "notes.internal");
   return (
     <li className="sr-message" data-testid="note">
@@ -62,6 +63,7 @@ function NoteItem({ subject, note }: { subject: string; note: NoteLine }) {
       {note.unreached && (
         <Hint>{t("notes.unreached", { names: f.list(note.unreached.map((name) => f.local(name))) })}</Hint>
       )}
+      {isFromIssuer && note.documents.length > 0 && <Hint>{t("notes.pass-on")}</Hint>}
       {note.mine && !locked && <NoteActions subject={subject} note={note} />}
     </li>
   );

@@ -277,16 +277,23 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
     })
 }
 
+/// The certificates that a declaration or an answer names.
+pub(super) fn cited_certificates(view: &FilingView) -> BTreeSet<Subject> {
+    let lines = view.declaration.lines.iter();
+    let mut cited = BTreeSet::from_iter(lines.flat_map(|line| &line.certificates).cloned());
+    for answer in view.requests.iter().filter_map(|request| request.answer.as_ref()) {
+        cited.extend(answer.certificates.iter().filter_map(|id| id.parse::<Subject>().ok()));
+    }
+    cited
+}
+
 /// The badges of the packed and the declared goods, and of certificates that are only cited.
 fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Result<Vec<Badge>> {
     let lines = &view.declaration.lines;
     let packed = cargo.goods.iter().flat_map(|line| &line.lots);
     let lots = whole_lots(&PendingView::new(workspace), packed)?;
     let products = BTreeSet::from_iter(lines.iter().map(|line| &line.product));
-    let mut cited = BTreeSet::from_iter(lines.iter().flat_map(|line| &line.certificates).cloned());
-    for answer in view.requests.iter().filter_map(|request| request.answer.as_ref()) {
-        cited.extend(answer.certificates.iter().filter_map(|id| id.parse::<Subject>().ok()));
-    }
+    let cited = cited_certificates(view);
     let mut found: Vec<Badge> = Vec::new();
     // Products come first, since a lot's disclosure repeats their certificates with fewer details.
     for subject in products.into_iter().chain(&lots).chain(&cited) {

@@ -1,5 +1,7 @@
 //! Finds the files of a consignment's certificates, and passes them on to a broker or to customs.
 
+use super::actions::has_ended;
+use super::case::cited_certificates;
 use super::documents;
 use super::enclosed::EnclosedFields;
 use super::filings::find_filing;
@@ -13,8 +15,11 @@ use formats::day::Day;
 use ledger::{Hash, Party, Record, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
+use systems::customs::view::FilingView;
 use workspace::attachments::attach::{MAX_ATTACHMENTS, forwarding_id};
 use workspace::attachments::types::DocumentLine;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -44,6 +49,47 @@ pub(super) fn derive_scans(derivation: &Derivation<'_>) -> Result<()> {
             }
         }
     }
+    Ok(())
+}
+
+/// Whether the issuer of a certificate in force has sent us a file of it.
+fn has_issuers_file(derivation: &Derivation<'_>, certificate: &Subject) -> Result<bool> {
+    let Some(issuer) = certificate.owner() else {
+        return Ok(false);
+    };
+    let sent = notes::notes_of(derivation.pending, &issuer, certificate, true)?;
+    if issuer == derivation.workspace.party() || sent.iter().all(|note| documents::committed_files(note) == 0) {
+        return Ok(false);
+    }
+    let state = derivation.pending.try_state(certificate)?;
+    let facts = state.as_deref().and_then(|state| state.certificate());
+    Ok(facts.is_some_and(|facts| !facts.revoked && !derivation.is_past(facts.valid_until)))
+}
+
+/// Tells the holder of a certificate that another firm cites it in an open case and has none of our files.
+pub(super) fn derive_reminder(derivation: &Derivation<'_>, view: &FilingView) -> Result<()> {
+    let workspace = derivation.workspace;
+    let us = workspace.party();
+    let is_open = view.declaration.authority.is_some_and(|authority| authority != us) && !has_ended(view);
+    let Some(declarant) = derivation.subject.owner().filter(|owner| is_open && *owner != us) else {
+        return Ok(());
+    };
+    let mut has_file = false;
+    for certificate in &cited_certificates(view) {
+        has_file |= has_issuers_file(derivation, certificate)?;
+    }
+    let shipment = parse_subject(&view.shipment)?;
+    if !has_file || !other_parties(workspace, &shipment)?.contains(&declarant) {
+        return Ok(());
+    }
+    for note in passed_on(workspace, &us, &shipment)? {
+        if notes::unreached(workspace, &note, &[declarant])?.is_empty() {
+            return Ok(());
+        }
+    }
+    let mut entry = home_entry("certificate-files", None, None, &[("number", view.number.clone())]);
+    entry.subject = Some(view.shipment.clone());
+    derivation.add_task(HomeColumn::Now, entry);
     Ok(())
 }
 

@@ -4,7 +4,7 @@
 //! waiting times are not stored.
 
 use super::trade_documents::declaration_document;
-use super::{actions, concerns, earlier, holds, list, outdated, precedents, receipts};
+use super::{actions, certificate_files, concerns, earlier, holds, list, outdated, precedents, receipts};
 use crate::worklist::{closed, numbers};
 use base::error::{Result, UserError};
 use node::model::Related;
@@ -27,6 +27,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         derivation.relate(AWAITING_US, "");
     }
     let is_reopened = concerns::derive(derivation, view)?;
+    certificate_files::derive_reminder(derivation, view)?;
     holds::derive(derivation, view);
     derivation.or_mark(receipts::derive(derivation, view))?;
     let declared = declaration_document(derivation.workspace, view)?;

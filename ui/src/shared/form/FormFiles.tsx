@@ -24,7 +24,7 @@ export function useFormFiles(form: Form, body: Body, values: FormValues, attache
   const ready = wanted.filter((file) => file.document.standing === "here");
   const ids = [...attached, ...ready].slice(0, MAX_FILES).map(({ id }) => id);
   const hasLater = wanted.some((file) => !ids.includes(file.id));
-  return { attached, proposed, withheld, ids, hasLater, error: query.error };
+  return { attached, proposed, withheld, ids, hasLater, hasNone: query.data?.files.length === 0, error: query.error };
 }
 
 interface FormFilesProps {
@@ -37,6 +37,7 @@ interface FormFilesProps {
 
 function ProposedFiles({ files, values, change }: Pick<FormFilesProps, "files" | "values" | "change">) {
   const { t, f } = useLocale();
+  if (files.hasNone) return <Hint>{t("customs.files-none")}</Hint>;
   if (!files.proposed.length) return <ErrorBanner error={files.error} />;
   const choose = (id: string, isWanted: boolean) => {
     const others = files.withheld.filter((other) => other !== id);

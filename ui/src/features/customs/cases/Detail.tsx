@@ -117,7 +117,9 @@ export function CustomsDetail({ detail }: DetailProps) {
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
       <Actions detail={others} hasMain={hasOwnMain} pdfs={["customs-case"]} />
       <Correspondence view={view} names={names} />
-      {view.owner === party && isUndecided(view) && <UnsentCertificateFiles subject={view.subject} />}
+      {!isAuthority && isUndecided(view) && (
+        <UnsentCertificateFiles subject={view.owner === party ? view.subject : view.shipment} />
+      )}
       <DetailTop>
         <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
         <CaseStatus view={view} />
