@@ -12,9 +12,11 @@ use workspace::query::names;
 use workspace::read_model::tasks;
 
 /// The starts of the codes that head a column, the most urgent first. Other tasks follow, and then all else.
-const FIRST_CODES: [&str; 13] = [
+const FIRST_CODES: [&str; 15] = [
     "recall-open",
     "recall",
+    "concern-recall",
+    "concern-material-recall",
     "concern-",
     "sanctions-",
     "offer-",
