@@ -54,6 +54,13 @@ function useBadgeText() {
   };
 }
 
+function statusKey({ trusted, status, issuer }: Badge): string {
+  if (trusted) return `badges.trusted.${status}`;
+  // A sound badge is untrusted only where a claim cites it for other goods or another topic.
+  const isSound = issuer.standing === "vouched" && (status === "valid" || status === "passed");
+  return isSound ? "badges.not-for-claim" : `badges.status.${status}`;
+}
+
 function Signer({ issuer }: { issuer: Issuer }) {
   const { t, f } = useLocale();
   if (!issuer.party) return <Subline>{t("badges.undisclosed")}</Subline>;
@@ -86,7 +93,7 @@ export function BadgeLine({ badge, id, children }: { badge: Badge; id?: string; 
       <div className="sr-line">
         <strong>{address ? <Link href={address}>{title}</Link> : title}</strong>
         <Chip tone={tone} icon={icon} id={badge.trusted ? "badge-trusted" : `badge-${badge.status}`}>
-          {t(`badges.${badge.trusted ? "trusted" : "status"}.${badge.status}`)}
+          {t(statusKey(badge))}
         </Chip>
       </div>
       <Subline>{joinParts(text.goods(badge), text.period(badge))}</Subline>

@@ -5,6 +5,7 @@ mod bank_warnings;
 mod buyers;
 pub mod calls;
 mod cargo;
+mod claim_warnings;
 pub mod dates;
 mod derive;
 mod payer;
@@ -129,6 +130,7 @@ impl BusinessSystem for Marketplace {
         let mut effects = bank_warnings::bank_warnings(signing)?;
         effects.extend(sign_preview::signing_effects(signing)?);
         effects.extend(rejected_billing::warning(signing)?);
+        effects.extend(claim_warnings::warnings(signing)?);
         effects.extend(buyers::publicity(signing)?);
         effects.extend(incomplete_balance_warning(signing.workspace, signing.payload)?);
         Ok(effects)

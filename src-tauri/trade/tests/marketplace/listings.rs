@@ -176,6 +176,22 @@ fn expired_or_revoked_certificate_backs_no_claim_in_search() {
 }
 
 #[test]
+fn the_review_names_a_claim_that_its_evidence_does_not_cover() {
+    let market = MarketFixture::open(YEAR_MS);
+    let claim =
+        |topic: &str| json!({ "about": topic, "text": { "en": topic }, "evidence": market.certificate_subject() });
+    let page = json!({ "origin": "VN", "materials": [], "pictures": [], "identifiers": {},
+        "claims": [claim("safety"), claim("environment")] });
+    let body = json!({ "listing": market.mug_subject("listing"), "page": page });
+    let payload = json!({ "kind": "marketplace.listing-changed.1", "body": body });
+    let review = call_ok(&market.app, json!({ "call": "review", "payloads": [payload] }));
+    let effects = review["records"][0]["consequences"].as_array().unwrap().iter();
+    let warnings = effects.filter(|effect| effect["code"] == "consequence.evidence-mismatch");
+    let texts: Value = warnings.map(|effect| effect["names"]["claim"]["en"].clone()).collect();
+    assert_eq!(texts, json!(["environment"]));
+}
+
+#[test]
 fn listing_actions_depend_on_role() {
     let market = MarketFixture::open(YEAR_MS);
     let (product, listing) = (market.mug_subject("product"), market.mug_subject("listing"));

@@ -160,6 +160,7 @@ describe("listing page", () => {
 
   it.each([
     ["not-vouched", "No operator of the network vouches"],
+    ["vouched", "Not for this claim"],
     ["needs-rule-set", "once they approve rule set 4"],
   ] as const)("says why an issuer that is %s gets no green", async (standing, reason) => {
     renderClaim({ ...BADGE, trusted: false, issuer: { ...BADGE.issuer, standing, vouched_by: [] } });

@@ -1,0 +1,54 @@
+//! Warns a seller of claims that their evidence does not support, before buyers read so.
+
+use base::error::Result;
+use ledger::{Hash, Subject};
+use systems::Payload;
+use systems::marketplace::state::{ClaimRef, ListingState};
+use systems::marketplace::view::{ClaimStatus, evaluate_claims};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::Lookups;
+use workspace::signing::types::SigningEffect;
+
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    // A listing has the owner and the number of its product.
+    let (subject, page) = match signing.payload {
+        Payload::Listed(record) => (&record.product, &record.page),
+        Payload::ListingChanged(record) => (&record.listing, &record.page),
+        _ => return Ok(Vec::new()),
+    };
+    let Ok(product) = Subject::owned("product", signing.us, &number_of(subject)) else {
+        return Ok(Vec::new());
+    };
+    let claims = page.claims.iter().map(|claim| ClaimRef {
+        about: claim.about,
+        evidence: claim.evidence.clone(),
+    });
+    let planned = ListingState {
+        claims: claims.collect(),
+        ended: false,
+        links: vec![product],
+        origin: page.origin.clone(),
+        page: Hash([0; 32]),
+        recalls: 0,
+        stars: [0; 5],
+        words: Vec::new(),
+    };
+    let pending = PendingView::new(signing.workspace);
+    let views = Lookups::run(|lookups| {
+        let lookup = |other: &Subject| lookups.value(pending.try_state(other));
+        evaluate_claims(subject, &planned, signing.workspace.clock.now(), &lookup)
+    })?;
+    let mut effects = Vec::new();
+    for (claim, view) in page.claims.iter().zip(views) {
+        let code = match view.standing {
+            ClaimStatus::Backed | ClaimStatus::OwnWord | ClaimStatus::Unbacked => continue,
+            ClaimStatus::NotCovered | ClaimStatus::Contradicted => "consequence.evidence-mismatch",
+            ClaimStatus::Early | ClaimStatus::Expired | ClaimStatus::Revoked => "consequence.evidence-invalid",
+        };
+        effects.push(effect_message(code, [("claim", claim.text.clone())]));
+    }
+    Ok(effects)
+}
