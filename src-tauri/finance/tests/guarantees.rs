@@ -133,7 +133,13 @@ fn a_guarantor_pays_in_parts_and_recovers_from_the_debtor() {
     called.sign(&trade.buyer, called.payment("received", 7_655));
     called.sign(bank, called.payment("paid", 7_655));
     assert_eq!(called.tasks(&trade.buyer), ["guarantee-unpaid EUR 200.00"]);
-    called.sign(&trade.buyer, called.payment("received", 20_000));
+    // The last is reported during the review of its confirmation.
+    let review = called.call(&trade.buyer, called.payment("received", 20_000));
+    called.sign(bank, called.payment("paid", 20_000));
+    called.call(
+        &trade.buyer,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
     assert_eq!(
         call_error_code(&trade.app, called.payment("received", 1)),
         "lending.nothing-to-pay"

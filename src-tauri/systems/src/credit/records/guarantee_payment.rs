@@ -74,11 +74,14 @@ impl RecordBody for GuaranteePayment {
     }
 
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
-        // Exclusive, so that only one of two clerks records the same payment.
-        access.writes_exclusive(&self.guarantee);
         if self.step.is_confirmation() {
+            // Exclusive, so that only one of two clerks confirms the same payment.
+            access.writes_exclusive(&self.guarantee);
             // A released guarantee has no subscriber.
             access.writes_commuting(&self.contract);
+        } else {
+            // The payee may confirm before the report has reached it.
+            access.writes_commuting(&self.guarantee);
         }
         Ok(())
     }
