@@ -172,6 +172,8 @@ fn a_guarantor_keeps_its_recourse_after_the_claim_was_marked_as_met() {
     assert!(review.to_string().contains("consequence.guarantee-open"));
     called.sign(&trade.buyer, met);
     assert!(called.tasks(bank).is_empty());
+    let review = called.call(bank, called.payment("paid", 40_000));
+    assert!(review.to_string().contains("consequence.guarantee-paid-earlier"));
     called.sign(bank, called.payment("paid", 40_000));
     assert_eq!(called.tasks(&trade.buyer), ["guarantee-confirm EUR 400.00"]);
     let mistyped = called.sign(&trade.buyer, called.payment("received", 30_000));
@@ -202,6 +204,8 @@ fn a_beneficiary_is_warned_of_what_it_has_set_off() {
     let amount = json!({ "amount": { "amount": 20_000, "currency": "EUR" } });
     trade.submit(&trade.seller, "marketplace.invoiced", invoiced, amount);
     let set_off = json!({ "call": "set-off-review", "subject": contract, "contract": contract, "clause": 0 });
+    let review = called.call(&trade.buyer, set_off.clone());
+    assert!(review.to_string().contains("consequence.guarantee-also-called"));
     called.sign(&trade.buyer, set_off);
     let review = called.call(&trade.buyer, called.payment("received", 40_000));
     let effects = effect_sentences(&review).join(" ").replace('\u{a0}', " ");

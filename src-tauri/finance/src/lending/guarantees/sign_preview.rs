@@ -5,7 +5,6 @@ use base::error::Result;
 use ledger::{Party, Subject};
 use print::values;
 use std::collections::BTreeSet;
-use systems::contracts::records::ObligationMet;
 use systems::credit::records::{GuaranteePayment, GuaranteeStep};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
@@ -24,8 +23,23 @@ pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     match signing.payload {
         Payload::GuaranteePayment(record) => payment_effects(signing, record),
         Payload::GuaranteeCalled(call) => set_off_warnings(signing.workspace, &call.guarantee, call.clause),
-        Payload::ObligationMet(record) => called_warnings(signing.workspace, record),
-        _ => Ok(Vec::new()),
+        Payload::ObligationMet(met) if signing.workspace.node.rule_status().current >= RuleSet::Four => {
+            called_warnings(
+                signing.workspace,
+                &met.contract,
+                met.clause,
+                "consequence.guarantee-open",
+            )
+        }
+        _ => match signing.private.and_then(set_off::clause_in) {
+            Some(source) => called_warnings(
+                signing.workspace,
+                &source.contract,
+                source.clause,
+                "consequence.guarantee-also-called",
+            ),
+            None => Ok(Vec::new()),
+        },
     }
 }
 
@@ -35,6 +49,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> R
         return Ok(Vec::new());
     };
     let code = match record.step {
+        GuaranteeStep::Paid if is_closed(signing.workspace, record)? => "consequence.guarantee-paid-earlier",
         GuaranteeStep::Paid => "consequence.guarantee-paid",
         GuaranteeStep::Received if record.already_met => "consequence.guarantee-received-earlier",
         GuaranteeStep::Received => "consequence.guarantee-received",
@@ -72,14 +87,17 @@ fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> R
     Ok(Vec::from_iter(covered.map(warning)))
 }
 
-/// Marking a claim as met counts as the debtor's own payment.
-fn called_warnings(workspace: &Workspace, record: &ObligationMet) -> Result<Vec<SigningEffect>> {
-    if workspace.node.rule_status().current < RuleSet::Four {
-        return Ok(Vec::new());
-    }
+fn is_closed(workspace: &Workspace, record: &GuaranteePayment) -> Result<bool> {
+    let guarantee = if_here(sheet::read(&PendingView::new(workspace), &record.guarantee))?;
+    let calls = guarantee.map(|guarantee| guarantee.sheet.calls).unwrap_or_default();
+    Ok(calls.iter().any(|call| call.clause == record.clause && call.is_closed))
+}
+
+/// A warning for each guarantor that is called for a clause which is about to be met in another way.
+fn called_warnings(workspace: &Workspace, contract: &Subject, clause: u8, code: &str) -> Result<Vec<SigningEffect>> {
     let pending = PendingView::new(workspace);
     let mut called = BTreeSet::new();
-    for decoded in pending.history(&record.contract)? {
+    for decoded in pending.history(contract)? {
         if let Payload::GuaranteeCalled(call) = decoded.payload {
             called.insert(call.guarantee);
         }
@@ -91,10 +109,10 @@ fn called_warnings(workspace: &Workspace, record: &ObligationMet) -> Result<Vec<
                 .sheet
                 .calls
                 .iter()
-                .any(|call| call.clause == record.clause && !call.is_closed)
+                .any(|call| call.clause == clause && !call.is_closed)
             && let Some(guarantor) = subject.owner()
         {
-            let warning = party_effect(workspace, "consequence.guarantee-open", &PartyRef::Party(guarantor))?;
+            let warning = party_effect(workspace, code, &PartyRef::Party(guarantor))?;
             warnings.push(warning.with_value("number", names::number_of(&subject)));
         }
     }

@@ -219,7 +219,7 @@ pub(super) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) ->
 }
 
 /// The clause that a payment's private fields set off.
-pub(crate) fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
+pub fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
     serde_json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
 }
 

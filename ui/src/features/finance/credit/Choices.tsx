@@ -2,7 +2,7 @@
 // the debtor.
 
 import { Radio } from "@mantine/core";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { GuaranteeView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
@@ -149,6 +149,9 @@ export function Claims(props: CustomFieldProps) {
     const one = all.find(({ clause }) => String(clause) === next);
     props.set(one && { clause: one.clause, met: one.met, share: one.share });
   };
+  useEffect(() => {
+    if (!selected && options.length === 1) set(options[0]?.value);
+  });
   return (
     <RadioChoice {...props} value={selected?.clause} set={set} options={options} emptyText={t("credit.nothing-due")} />
   );

@@ -54,7 +54,7 @@ function Debt({ view, sheet, names, clause, debt, payer, payee, isOwed }: DebtPr
               onClick={() => openPrefilled(GUARANTEE_PAYMENT_KIND, { clause, payment: step }, { about: view.subject })}
               data-testid={`guarantee-${step}`}
             >
-              {t(`credit.payment.${step}`)}
+              {t(`credit.payment.${isOwed || reported ? step : "earlier"}`)}
             </Button>
           </ButtonRow>
         </WhenUnlocked>
@@ -80,6 +80,7 @@ function CallCard({ call, figures, ...page }: CallsProps & { call: CallView; fig
       {value && own && (value.amount !== own.amount || value.currency !== own.currency) && (
         <Warning>{t("credit.value-differs", { stated: f.money(value), own: f.money(own) })}</Warning>
       )}
+      {already_met && isOpen(claim) && <Hint>{t("credit.met-otherwise")}</Hint>}
       {!value && !is_closed && <Hint>{t("credit.value-unknown")}</Hint>}
       <Debt {...page} clause={clause} debt={claim} payer={guarantor} payee={creditor} isOwed={!is_closed} />
       {recourse && (isOpen(recourse) || recourse.confirmed) && (

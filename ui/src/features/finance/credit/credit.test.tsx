@@ -456,10 +456,9 @@ describe("guarantee", () => {
   });
 
   it("calls the outstanding amount within the cap", async () => {
-    const user = userEvent.setup();
     const transport = renderApp(freshSession, formUrl("credit.guarantee-called", GUARANTEE), { open });
     // 9% is due and 3% was already called, which leaves 6%, within the remaining cap of 7%. 1% is met.
-    await user.click(await screen.findByRole("radio", { name: /1\. Late/ }));
+    await screen.findByRole("radio", { name: /1\. Late/, checked: true });
     expect(await reviewedBody(transport)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
   });
 });
