@@ -4,7 +4,7 @@ use super::conformity::{at, certify, day, lot, product, ship, sign, solo};
 use crate::testing::network::Machine;
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::test_profile;
-use crate::testing::trade::place;
+use crate::testing::trade::{pieces, place};
 use serde_json::{Value, json};
 
 /// A firm with the shipments `S1` and `S2` of lot `L`, which is made from lot `W`.
@@ -168,4 +168,33 @@ fn a_reported_hold_ends_with_the_delivery() {
     assert_eq!(found(&firm), ["hold S1"]);
     assert_eq!(record("deliver", -1), ["consequence.concern-hold X-ray"]);
     assert_eq!(found(&firm), [""; 0]);
+}
+
+#[test]
+fn the_review_of_a_payment_shows_the_concerns_of_its_invoice() {
+    let firm = exporter();
+    let lamp = firm.subject("product", "Lamp");
+    let buyer = json!({ "partner": firm.subject("partner", "C") });
+    let due = at(&firm, 30)["time"].take();
+    let order = json!({ "number": "O", "buyer": buyer, "seller": { "party": firm.party },
+        "lines": [{ "product": lamp, "quantity": pieces(1) }],
+        "delivery": { "incoterm": "DAP", "place": place("Hamburg", "DEHAM"), "by": due } });
+    let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [100] } });
+    firm.sign("marketplace.order-entered.1", order, prices);
+    let amount = json!({ "amount": { "currency": "EUR", "amount": 100 } });
+    let invoice = json!({ "number": "I", "order": firm.subject("order", "O"), "buyer": buyer, "due": due });
+    firm.sign("marketplace.invoiced.1", invoice, amount.clone());
+    sign(
+        &firm,
+        "supply-chain.inspected",
+        json!({ "about": lamp, "outcome": "failed", "at": at(&firm, -1) }),
+    );
+
+    // Only the buyer could sign it, which does not affect the warnings.
+    let body = json!({ "invoice": firm.subject("invoice", "I"), "at": at(&firm, 0) });
+    let payloads = json!([{ "kind": "marketplace.paid.1", "body": body }]);
+    let review = firm.call(json!({ "call": "review", "payloads": payloads, "private": [amount] }));
+    let mut warnings = lines(&review["records"][0]["consequences"], "/code", "/values/number");
+    warnings.retain(|warning| warning.starts_with("consequence.concern"));
+    assert_eq!(warnings, ["consequence.concern-failed-inspection Lamp"]);
 }

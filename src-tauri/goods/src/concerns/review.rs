@@ -66,6 +66,7 @@ fn decision_of(payload: &Payload) -> Option<(Decision, Target<'_>)> {
         Payload::FilingAmended(body) => (Declaring, Whole(&body.filing)),
         Payload::CustomsDecided(body) if !body.decision.holds_goods() => (Releasing, Whole(&body.filing)),
         Payload::InvoiceAnswered(body) if body.owed => (AcceptingInvoice, Whole(&body.invoice)),
+        Payload::InvoicePaid(body) => (AcceptingInvoice, Whole(&body.invoice)),
         Payload::FinanceAsked(body) => (Financing, Whole(&body.invoice)),
         Payload::FinanceOffered(body) => (Financing, Whole(&body.finance)),
         Payload::FinanceAccepted(body) => (Financing, Whole(&body.invoice)),

@@ -116,6 +116,7 @@ pub enum Decision {
     Receiving,
     Declaring,
     Releasing,
+    /// Also paying it.
     AcceptingInvoice,
     Financing,
 }
