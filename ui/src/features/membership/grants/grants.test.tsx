@@ -121,5 +121,8 @@ describe("another firm's score", () => {
     renderApp(READY_SESSION, subjectUrl(BANK_VIEW.subject), { open, list, credit });
     expect(await screen.findByTestId(id)).toHaveTextContent(text);
     expect(screen.getByTestId("score-buyer")).toHaveTextContent("272");
+    expect(screen.queryByTestId("credit-headline")?.textContent?.includes("Score as a buyer 272") ?? false).toBe(
+      current,
+    );
   });
 });

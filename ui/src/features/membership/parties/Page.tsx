@@ -29,7 +29,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { Persons } from "../sealed/Persons";
 import { CustomerAccountSection } from "./CustomerAccount";
 import { Duplicates } from "./Duplicates";
-import { PartyActivity } from "./PartyActivity";
+import { CreditHeadline, PartyActivity } from "./PartyActivity";
 
 const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "at", "owner"];
 const ADD_PARTNER_KIND = "parties.partner-named";
@@ -103,6 +103,7 @@ export function PartyDetail({ detail }: DetailProps) {
         <Duplicates detail={detail} view={view} />
       </DetailTop>
       <SanctionsHits subject={detail.row.subject} />
+      {view.party && <CreditHeadline party={view.party} />}
       <CustomerAccountSection key={`account ${detail.row.subject}`} subject={detail.row.subject} />
       <CustomerTermsSection
         customer={view.party ? { party: view.party } : { partner: view.subject }}

@@ -5,7 +5,14 @@ import type { Table } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../../components/Blocks";
 import { CreditReportView } from "../../../shared/CreditReport";
-import { Attestation, NoScore } from "../../../shared/CreditScore";
+import {
+  Attestation,
+  NoScore,
+  ScorePoints,
+  UnpaidDebts,
+  UnratedReason,
+  useShownReport,
+} from "../../../shared/CreditScore";
 import { useLocale } from "../../../shared/format";
 import { Opinions } from "../../../shared/Opinions";
 import { Pager } from "../../../shared/Pager";
@@ -86,6 +93,30 @@ function CreditSection({ party }: { party: string }) {
         <NoScore party={party} error={credit.error} />
       )}
     </Section>
+  );
+}
+
+/** The scores and unpaid debts, for the top of the page. Their reasons follow in the credit section. */
+export function CreditHeadline({ party }: { party: string }) {
+  const { t } = useLocale();
+  const { shared } = useSession();
+  const credit = useCall({ call: "credit", about: party }, { enabled: shared });
+  const page = credit.isSuccess && credit.data.attested?.current ? credit.data : undefined;
+  const report = useShownReport(page?.report);
+  if (!report) return null;
+  return (
+    <div className="sr-scores" data-testid="credit-headline">
+      {(["merchant", "buyer"] as const).map((role) => (
+        <div key={role}>
+          <p>
+            {t(role === "buyer" ? "credit-proof.role.buyer" : "credit-proof.role.seller")}{" "}
+            <ScorePoints score={report[role].score} />
+          </p>
+          <UnpaidDebts score={report[role].score} />
+          <UnratedReason score={report[role].score} />
+        </div>
+      ))}
+    </div>
   );
 }
 
