@@ -42,6 +42,12 @@ impl Called {
         sign(&bank, "credit.guarantee-offered", offered);
         let taken = json!({ "guarantee": guarantee, "contract": contract });
         sign(&trade.buyer, "credit.guarantee-accepted", taken);
+        trade.open(&bank, &guarantee);
+        let assessed = call_ok(
+            &trade.app,
+            json!({ "call": "lending-assessment", "subject": guarantee }),
+        );
+        assert_eq!(assessed["firms"][0]["lacks_amounts"], true);
         let claim = json!({ "contract": contract, "clause": 0, "as_of": trade.days_from_now(-1), "share": 500 });
         sign(&trade.buyer, "contracts.claimed", claim);
         let due = trade.days_from_now(6).parse().unwrap();

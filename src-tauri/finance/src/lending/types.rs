@@ -282,6 +282,10 @@ pub struct AssessedFirm {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub under_correction: Option<Vec<String>>,
+    /// Set if its exposures leave out a position whose amount is not known here.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub lacks_amounts: Option<bool>,
     /// Its payments to us.
     pub payments: PaymentRecord,
     /// Our exposure to it, also in the request's currency if we have none in that.

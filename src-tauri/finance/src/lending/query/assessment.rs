@@ -45,6 +45,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
             exposures.insert(0, no_exposure(&firm, &asked.currency));
         }
         firms.push(AssessedFirm {
+            lacks_amounts: all.unknown.contains(&firm.id).then_some(true),
             under_correction: under_correction::numbers(&pending, Some(&firm.id))?,
             payments: payment_record(workspace, &firm.id)?,
             inquiry: ANSWERED_INQUIRY

@@ -57,7 +57,7 @@ pub(crate) struct Exposures<'a> {
     /// Without names, which are read only for those that are shown.
     all: BTreeMap<(PartyRef, String), LendingExposure>,
     /// The firms with a position whose amount is not known here.
-    unknown: BTreeSet<PartyRef>,
+    pub(super) unknown: BTreeSet<PartyRef>,
     /// Whether our limits could be read. A device without them can still open Home and sign.
     pub(crate) has_limits: bool,
 }

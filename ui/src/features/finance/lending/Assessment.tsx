@@ -145,6 +145,7 @@ function FirmCard({ assessed, asked }: { assessed: AssessedFirm; asked: Money | 
       )}
       <UnderCorrection numbers={assessed.under_correction} />
       <Facts items={[[t("lending.pays-us"), <OwnPayments key="p" payments={assessed.payments} />]]} />
+      {assessed.lacks_amounts && <Warning role="status">{t("lending.lacks-amounts")}</Warning>}
       {assessed.exposures.map((exposure) => (
         <Exposure key={exposure.currency} exposure={exposure} all={assessed.exposures} asked={asked} />
       ))}
