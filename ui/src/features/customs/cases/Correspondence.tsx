@@ -25,7 +25,11 @@ function RequestItem(props: { request: FilingRequestView; sent: FilingDocuments 
       </p>
       <Soft>{answer ? joinParts(t("customs.answered"), f.stamp(answer.at)) : t("customs.unanswered")}</Soft>
       {text !== undefined && <p>{text ?? t("notes.not-here")}</p>}
-      {answer && answer.certificates.length > 0 && <SubjectLinks ids={answer.certificates} names={props.names} />}
+      {answer && answer.certificates.length > 0 && (
+        <div>
+          <SubjectLinks ids={answer.certificates} names={props.names} />
+        </div>
+      )}
       <NoteFiles documents={props.sent?.documents.filter((file) => file.record === answer?.record) ?? []} />
     </li>
   );

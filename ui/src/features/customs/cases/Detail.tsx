@@ -109,7 +109,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         <SubjectLink id={view.shipment} names={names} />
       </StateRow>
       <Concerns subject={view.subject} showsClear={isAuthority} />
-      {!locked && <SettleConcerns filing={view.subject} />}
+      {!locked && <SettleConcerns filing={view.subject} hasReleased={isAuthority && view.status === "released"} />}
       <AwaitingAction detail={detail} />
       {one?.outdated && (
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />

@@ -1,11 +1,11 @@
 // Takes the concerns about a filing's goods off Home once somebody has dealt with them.
 
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 
-export function SettleConcerns({ filing }: { filing: string }) {
+export function SettleConcerns({ filing, hasReleased }: { filing: string; hasReleased: boolean }) {
   const { t, f } = useLocale();
   const { data, error } = useCall({ call: "filing-concerns", filing });
   const mutation = useRefreshingMutation<"filing-concerns-settle">();
@@ -13,6 +13,7 @@ export function SettleConcerns({ filing }: { filing: string }) {
   const settle = (alike: boolean) => mutation.mutate({ call: "filing-concerns-settle", filing, alike });
   return (
     <div>
+      {hasReleased && <Paragraph>{t("customs.after-release")}</Paragraph>}
       <ButtonRow>
         <SecondaryButton loading={mutation.isPending} onClick={() => settle(false)} data-testid="concerns-settle">
           {t("customs.concerns-settle")}

@@ -31,7 +31,11 @@ function Reasons({ one, common }: { one: OfficerCase; common: ReturnType<typeof 
     <>
       {own.slice(0, SHOWN_REASONS).map((reason, n) => (
         <span key={n} className={n ? "sr-block sr-soft" : "sr-block"}>
-          {f.local(reason.text)}
+          {reason.source === "concern" && reason.points > 0 ? (
+            <strong className="sr-warn">{f.local(reason.text)}</strong>
+          ) : (
+            f.local(reason.text)
+          )}
         </span>
       ))}
       {more > 0 && <Subline>{t("risk.more-reasons", { number: more })}</Subline>}
