@@ -14,11 +14,15 @@ use workspace::query::timeline::{self, DecodedRecord};
 const SHORT_HISTORY: u64 = 16;
 /// The same for [`LOT_DETAILS`], which one row of a list asks for several times.
 const SHORT_LOT_HISTORY: u64 = 2;
-/// The kinds that give a lot its number, expiry, maker and counts. One search finds them all.
+/// The kinds that give a lot its number, expiry, maker, counts and concerns. One search finds them all.
 const LOT_DETAILS: &[KindId] = &[
+    KindId::CertificateRevoked,
+    KindId::Certified,
     KindId::GoodsCorrected,
     KindId::Inspected,
     KindId::Published,
+    KindId::RecallEnded,
+    KindId::Recalled,
     KindId::StockAdjusted,
     KindId::SupplyChainVoided,
 ];
