@@ -375,6 +375,21 @@ pub struct InvoiceSheet {
     #[serde(skip)]
     #[ts(skip)]
     pub(crate) late_after: chrono::NaiveDate,
+    /// What `payments` does not tell about its set-offs.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub(crate) set_offs: SetOffFacts,
+}
+
+/// What an invoice's records tell about its set-offs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SetOffFacts {
+    /// Unconfirmed set-offs whose report was cited for another amount. The rules let no record cite it again.
+    pub(crate) displaced: Vec<PaymentLine>,
+    /// Whether a confirmation itself names a set-off, which shows that the seller's release knows them.
+    pub(crate) is_named_by_seller: bool,
+    /// Whether this device cannot read a reported payment, which may be a set-off.
+    pub(crate) has_unread_report: bool,
 }
 
 impl InvoiceSheet {

@@ -189,3 +189,21 @@ fn set_off_by_both_sides_at_once_is_reported_and_can_be_voided() {
     assert!(deal.demands(&deal.buyer).is_empty());
     assert_eq!(deal.open_amount("R-1"), 980_000);
 }
+
+#[test]
+fn set_off_survives_a_bank_receipt_that_cites_its_report() {
+    let deal = ContractFixture::with_penalty_due();
+    deal.invoice("R-1", 100, false);
+    deal.sign_call(&deal.buyer, deal.set_off_call());
+    let confirmation = deal.call_as(&deal.seller, deal.set_off_call())["records"][0].take();
+    deal.sign_as(
+        &deal.seller,
+        "marketplace.payment-confirmed",
+        &confirmation["payload"]["body"],
+        &json!({ "amount": { "amount": 980_000, "currency": "EUR" } }),
+    );
+    assert_eq!(deal.penalty(&deal.seller), json!([0, 20_000, "confirm"]));
+    deal.sign_call(&deal.seller, deal.set_off_call());
+    assert_eq!(deal.open_amount("R-1"), 0);
+    assert_eq!(deal.penalty(&deal.seller), json!([0, 20_000, null]));
+}

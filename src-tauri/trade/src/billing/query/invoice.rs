@@ -4,7 +4,7 @@
 use super::due::due_by_departure;
 use super::view_and_records;
 use crate::billing::entries::{self, Entry, EntryKind};
-use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine};
+use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine, SetOffFacts};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -115,7 +115,7 @@ fn on_day(day: NaiveDate) -> BankTransfer {
 pub(crate) struct AnnotatedPayments {
     pub(crate) lines: Vec<(ledger::Time, PaymentLine)>,
     /// Whether there are others, whose amounts this device lacks.
-    pub(super) is_incomplete: bool,
+    pub(crate) is_incomplete: bool,
 }
 
 /// The payments that a seller has recorded in annotations: deposits on an order, and refunds.
@@ -191,6 +191,7 @@ fn sheet_without_balance(view: &InvoiceView, billed: Option<Billed>) -> InvoiceS
         is_incomplete: None,
         entries: Vec::new(),
         late_after: day_of_text(&view.due),
+        set_offs: SetOffFacts::default(),
     }
 }
 
@@ -283,6 +284,7 @@ fn apply(
     match &decoded.payload {
         Payload::InvoicePaid(paid) => {
             let line = read_payment(workspace, &id, &balance.currency, day_of_event(&paid.at))?;
+            sheet.set_offs.has_unread_report |= line.is_none() && lacks_amount(workspace, &decoded.stored.record)?;
             sheet.payments.extend(line.map(|line| PaymentLine {
                 confirmed: false,
                 ..line
@@ -356,10 +358,7 @@ fn confirm(
         transfer: on_day(day_of_event(&record.at)),
         confirmed: true,
     });
-    // A script or an earlier release confirms a set-off like any payment.
-    if let Some(report) = reported.filter(|report| report.amount == line.amount && line.transfer.set_off.is_none()) {
-        line.transfer.set_off = report.transfer.set_off;
-    }
+    match_set_off(&mut sheet.set_offs, &mut line, reported);
     let day = line.transfer.day.clone();
     add_payment(sheet, balance, line);
     if record.whole {
@@ -369,6 +368,26 @@ fn confirm(
         sheet
             .entries
             .push(EntryKind::Waiver.entry(&id.to_string(), &day, -balance.written_off));
+    }
+}
+
+/// A script or an earlier release confirms a set-off like any payment, and may cite its report for a bank receipt.
+fn match_set_off(facts: &mut SetOffFacts, line: &mut PaymentLine, reported: Option<PaymentLine>) {
+    let is_named = line.transfer.set_off.is_some();
+    facts.is_named_by_seller |= is_named;
+    let reported = reported.or_else(|| {
+        let index = facts.displaced.iter().position(|report| {
+            report.amount == line.amount && (!is_named || report.transfer.set_off == line.transfer.set_off)
+        })?;
+        Some(facts.displaced.remove(index))
+    });
+    let Some(report) = reported.filter(|report| !is_named && report.transfer.set_off.is_some()) else {
+        return;
+    };
+    if report.amount == line.amount {
+        line.transfer.set_off = report.transfer.set_off;
+    } else {
+        facts.displaced.push(report);
     }
 }
 
@@ -388,7 +407,8 @@ fn close_balance(
     mut balance: InvoiceBalance,
 ) -> Result<InvoiceBalance> {
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
-    let unconfirmed = sheet.payments.iter().filter(|line| !line.confirmed && !is_settled);
+    let lines = sheet.payments.iter().chain(&sheet.set_offs.displaced);
+    let unconfirmed = lines.filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();
     let received = sheet.payments.iter().filter(|line| line.confirmed && line.amount > 0);
     let last = received.filter_map(|line| line.transfer.day.parse::<NaiveDate>().ok());

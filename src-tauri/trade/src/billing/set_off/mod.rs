@@ -124,7 +124,8 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
             payment.transfer.day.clone_from(&report.transfer.day);
             payment.transfer.set_off.clone_from(&report.transfer.set_off);
             let id = report.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
-            confirm(invoice, &payment, Some(id))
+            let can_be_cited = invoice.payments.iter().any(|line| line.record == report.record);
+            confirm(invoice, &payment, can_be_cited.then_some(id))
         }
         Next::Declare { invoice, amount } => {
             let payment = Payment::today(workspace, penalty, amount);
@@ -135,7 +136,7 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
                 invoice: parse_subject(&invoice.subject)?,
                 at: days::start_of(days::today(workspace))?,
             });
-            let mut changes = Vec::from_iter((amount == penalty.open()).then_some(met));
+            let mut changes = Vec::from_iter((penalty.may_mark_met && amount == penalty.open()).then_some(met));
             changes.push((report, payment.fields()));
             Ok(changes)
         }

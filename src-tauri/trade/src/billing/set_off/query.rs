@@ -7,12 +7,12 @@ use crate::billing::types::{InvoiceSheet, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
-use systems::State;
 use systems::contracts::records::{ClauseAmount, Condition, Side};
 use systems::contracts::state::Term;
 use systems::contracts::wording;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::money::{Bps, Money};
+use systems::{Payload, RuleSet, State};
 use workspace::hooks::effects::order_total;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -31,6 +31,8 @@ pub(crate) struct Penalty<'a> {
     lines: Vec<PaymentLine>,
     /// Whether this device lacks an amount, which may be a set-off.
     is_incomplete: bool,
+    /// False while the seller may run a release that knows no set-off and deducts all that is met from its next invoice.
+    pub(super) may_mark_met: bool,
 }
 
 /// None for a firm that is no side of the contract or does not know its value.
@@ -58,8 +60,16 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
         &Subject::party(&contract.buyer),
         &value.currency,
     )?;
-    let on_invoices = book.invoices.iter().flat_map(|sheet| &sheet.payments);
+    let on_invoices = book
+        .invoices
+        .iter()
+        .flat_map(|sheet| sheet.payments.iter().chain(&sheet.set_offs.displaced));
     let payments = Vec::from_iter(on_invoices.chain(on_account.lines.iter().map(|(_, line)| line)));
+    let lacks_amount = |sheet: &InvoiceSheet| sheet.is_incomplete.is_some() || sheet.set_offs.has_unread_report;
+    let is_incomplete = on_account.is_incomplete || book.invoices.iter().any(lacks_amount);
+    let may_mark_met = workspace.node.rule_status().current >= RuleSet::Four
+        || book.invoices.iter().any(|sheet| sheet.set_offs.is_named_by_seller)
+        || on_account.lines.iter().any(|(_, line)| line.transfer.set_off.is_some());
     let facts = state.contract();
     let mut found = Vec::new();
     for (clause, term) in (0_u8..).zip(&contract.terms) {
@@ -69,7 +79,7 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
         let source = SetOffClause {
             contract: subject.clone(),
             clause,
-            met: term.met_by_debtor(),
+            met: marked_met(pending, &subject, clause, term)?,
         };
         let due = facts
             .as_ref()
@@ -87,10 +97,30 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
             book,
             term: term.clone(),
             due: due.map_or(Bps(0), |due| due.share),
-            is_incomplete: book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some()),
+            is_incomplete,
+            may_mark_met,
         });
     }
     Ok(found)
+}
+
+/// The share that the buyer has marked as met. It does not fall when a guarantor is later named as the payer.
+fn marked_met(pending: &PendingView<'_>, contract: &Subject, clause: u8, term: &Term) -> Result<Bps> {
+    let mut share = term.met_by_debtor();
+    if term.guaranteed.is_some()
+        && let Some(found) = pending.find_with_outbox(contract)?
+    {
+        for decoded in &found.records {
+            if let Payload::GuaranteePayment(payment) = &decoded.payload
+                && payment.already_met
+                && payment.contract == *contract
+                && payment.clause == clause
+            {
+                share = Bps(share.0.saturating_add(payment.share.0));
+            }
+        }
+    }
+    Ok(share)
 }
 
 impl SetOffClause {
@@ -142,7 +172,7 @@ impl<'a> Penalty<'a> {
 
     /// What is set off beyond all that was ever due, as when both sides did it at once.
     fn excess(&self) -> i64 {
-        let owed = Bps(self.source.met.0 + self.due.0).of(self.value.amount);
+        let owed = Bps(self.term.met_by_debtor().0 + self.due.0).of(self.value.amount);
         let excess = self.total_set_off() - owed;
         // Each claim is rounded by itself.
         let is_rounding = usize::try_from(excess).is_ok_and(|excess| excess < self.lines.len());
@@ -156,10 +186,10 @@ impl<'a> Penalty<'a> {
     /// What the buyer has confirmed as met without a set-off, and a new invoice therefore proposes as a reduction.
     /// Missing and rejected goods are not billed anyway.
     pub(crate) fn met_otherwise(&self) -> i64 {
-        if self.is_for_goods() || matches!(self.term.clause.when, Condition::Due { .. }) {
+        if self.is_incomplete || self.is_for_goods() || matches!(self.term.clause.when, Condition::Due { .. }) {
             return 0;
         }
-        (self.source.met.of(self.value.amount) - (self.total_set_off() - self.covered())).max(0)
+        (self.term.met_by_debtor().of(self.value.amount) - (self.total_set_off() - self.covered())).max(0)
     }
 
     /// Our step on this invoice, or else on the oldest that allows one.
@@ -171,12 +201,12 @@ impl<'a> Penalty<'a> {
             is_open && only.is_none_or(|only| only == sheet.subject)
         }));
         for &invoice in invoices.iter().filter(|_| self.is_seller && self.excess() == 0) {
-            let mut lines = invoice.payments.iter();
+            let mut lines = invoice.payments.iter().chain(&invoice.set_offs.displaced);
             if let Some(report) = lines.find(|line| !line.confirmed && self.source.is_set_off_by(line)) {
                 return Some(Next::Confirm { invoice, report });
             }
         }
-        if !self.is_seller && self.is_covered() {
+        if !self.is_seller && self.may_mark_met && self.is_covered() {
             return Some(Next::Acknowledge);
         }
         invoices.into_iter().find_map(|invoice| {

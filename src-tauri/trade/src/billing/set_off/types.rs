@@ -14,7 +14,7 @@ pub struct SetOffClause {
     pub contract: Subject,
     /// Index of the clause, from 0.
     pub clause: u8,
-    /// The share that the seller itself had met before. Once that is higher, the ledger counts this set-off.
+    /// The share that the buyer had marked as met before. Once that is higher, the ledger counts this set-off.
     pub met: Bps,
 }
 
