@@ -188,6 +188,10 @@ impl Lane<'_> {
             "attached": [attach(&self.maker, "emc.pdf")] });
         self.maker.call(json!({ "call": "conformity-change", "input": input }));
         self.pass_files_to_broker(2);
+        let scan = wait_for_files(&self.maker, &self.shipment(), 2).remove(1);
+        assert_eq!(json!([scan["internal"], scan["sent"]]), json!([true, false]));
+        self.maker
+            .call(json!({ "call": "certificate-files-send", "subject": self.shipment(), "scans": [scan["id"]] }));
         let files = wait_for_files(&self.broker, &self.filing(), 2);
         assert_eq!(files.iter().filter(|file| file["sent"] == true).count(), 1);
         self.broker

@@ -95,8 +95,10 @@ calls!(
         workspace: &Workspace,
         /// A shipment, or our filing.
         subject: String,
+        /// The ids of the internal scans to send too; none by default.
+        scans: Option<Vec<String>>,
     ) -> Result<Done> {
-        certificate_files::send(workspace, &parse_subject(&subject)?)
+        certificate_files::send(workspace, &parse_subject(&subject)?, &scans.unwrap_or_default())
     }
 
     /// Messages of a filing for China's customs client.

@@ -101,8 +101,14 @@ fn files_of(workspace: &Workspace, records: impl IntoIterator<Item = Hash>) -> R
     Ok(files)
 }
 
+struct Originals {
+    files: Vec<DocumentLine>,
+    /// The ids of those that are our own scans.
+    scans: Vec<String>,
+}
+
 /// The files of a shipment's valid certificates that we have at first hand. Internal notes on a certificate stay so.
-fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLine>> {
+fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
     let cargo = Cargo::find(
         workspace,
         shipment.as_str(),
@@ -110,7 +116,8 @@ fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLi
         &EnclosedFields::default(),
     )?;
     let today = Day::from_time(workspace.clock.now());
-    let mut records = BTreeSet::new();
+    let mut records = BTreeSet::<String>::new();
+    let mut scan_notes = BTreeSet::<String>::new();
     for certificate in cargo.documents.certificates.iter().filter(|one| one.is_valid_on(today)) {
         let number = certificate.number.as_deref().unwrap_or_default();
         let signed = number.parse::<Subject>().ok();
@@ -120,10 +127,14 @@ fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLi
         } else {
             let title = format!("{} {number}", certificate.standard.as_deref().unwrap_or_default());
             let scans = SCANS.page(workspace, &title, 0, u32::MAX)?.rows;
-            records.extend(scans.into_iter().filter_map(|scan| scan.data));
+            scan_notes.extend(scans.into_iter().filter_map(|scan| scan.data));
         }
     }
-    files_of(workspace, records.iter().filter_map(|id| id.parse::<Hash>().ok()))
+    let mut files = files_of(workspace, records.iter().filter_map(|id| id.parse::<Hash>().ok()))?;
+    let scanned = files_of(workspace, scan_notes.iter().filter_map(|id| id.parse::<Hash>().ok()))?;
+    let scans = scanned.iter().map(forwarding_id).collect();
+    files.extend(scanned);
+    Ok(Originals { files, scans })
 }
 
 /// The notes in which a firm has passed certificates on to a shipment's other parties.
@@ -143,13 +154,14 @@ fn received(workspace: &Workspace, shipment: &Subject) -> Result<Vec<DocumentLin
 }
 
 /// Each copy is encrypted anew, so it is recognised by name and size. Files that agree in both are counted.
-fn compare(offered: &[DocumentLine], sent: &[DocumentLine]) -> Vec<CertificateFile> {
+fn compare(offered: &[DocumentLine], sent: &[DocumentLine], scans: &[String]) -> Vec<CertificateFile> {
     let describe = |document: &DocumentLine| {
         let is_same = |other: &&DocumentLine| other.name == document.name && other.size == document.size;
         CertificateFile {
             id: forwarding_id(document),
             document: document.clone(),
             sent: sent.iter().filter(is_same).count() >= offered.iter().filter(is_same).count(),
+            internal: scans.contains(&forwarding_id(document)),
         }
     };
     offered.iter().map(describe).collect()
@@ -162,9 +174,10 @@ fn of_shipment(workspace: &Workspace, shipment: &Subject, readers: &[Party]) -> 
             for_all.push(note.id());
         }
     }
-    let mut files = compare(&originals(workspace, shipment)?, &files_of(workspace, for_all)?);
+    let ours = originals(workspace, shipment)?;
+    let mut files = compare(&ours.files, &files_of(workspace, for_all)?, &ours.scans);
     let theirs = received(workspace, shipment)?;
-    files.extend(compare(&theirs, &theirs));
+    files.extend(compare(&theirs, &theirs, &[]));
     Ok(files)
 }
 
@@ -174,11 +187,12 @@ fn of_filing(workspace: &Workspace, filing: &Subject) -> Result<Vec<CertificateF
         return Ok(Vec::new());
     }
     let shipment = parse_subject(&view.shipment)?;
-    let mut offered = originals(workspace, &shipment)?;
+    let ours = originals(workspace, &shipment)?;
+    let mut offered = ours.files;
     offered.extend(received(workspace, &shipment)?);
     let mut sent = documents::of_filing(workspace, &view)?.documents;
     sent.retain(|document| !document.readers.is_empty());
-    Ok(compare(&offered, &sent))
+    Ok(compare(&offered, &sent, &ours.scans))
 }
 
 /// The certificates' files of a shipment or of our filing.
@@ -195,14 +209,17 @@ pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Certifica
     })
 }
 
-/// Sends the files that the subject's other parties lack, as shared notes.
-pub(super) fn send(workspace: &Workspace, subject: &Subject) -> Result<Done> {
-    let unsent = list(workspace, subject)?.files.into_iter().filter(|file| !file.sent);
-    let mut ids: Vec<String> = unsent.map(|file| file.id).collect();
+/// Sends the files that the subject's other parties lack, as shared notes. Of our scans, only the chosen ones go.
+pub(super) fn send(workspace: &Workspace, subject: &Subject, scans: &[String]) -> Result<Done> {
+    let mut allowed = list(workspace, subject)?.files;
+    allowed.retain(|file| !file.internal || file.sent || scans.contains(&file.id));
+    let unsent = allowed.iter().filter(|file| !file.sent);
+    let mut ids: Vec<String> = unsent.map(|file| file.id.clone()).collect();
     let mut changes = Vec::new();
     // The new notes replace the earlier ones, or a broker would get each file twice.
     if subject.type_name() == "shipment" && !ids.is_empty() {
-        ids = originals(workspace, subject)?.iter().map(forwarding_id).collect();
+        ids = originals(workspace, subject)?.files.iter().map(forwarding_id).collect();
+        ids.retain(|id| allowed.iter().any(|file| file.id == *id));
         for note in passed_on(workspace, &workspace.party(), subject)? {
             changes.push(notes::removal(workspace, subject, &note.id(), true)?);
         }

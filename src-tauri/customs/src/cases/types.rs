@@ -231,6 +231,8 @@ pub struct CertificateFile {
     pub document: DocumentLine,
     /// False if we have yet to send it to one of the readers.
     pub sent: bool,
+    /// Our own scan of a paper certificate, which is sent only if the user chooses it.
+    pub internal: bool,
 }
 
 /// Whether Home shows concerns about a filing's goods.

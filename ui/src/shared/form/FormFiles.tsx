@@ -19,12 +19,12 @@ export function useFormFiles(form: Form, body: Body, values: FormValues, attache
   const query = useCertificateFiles(subject);
   // What a shipment's parties have, its authority still lacks.
   const proposed = query.data?.files.filter((file) => !file.sent || subject?.startsWith("shipment:")) ?? [];
-  const withheld = (values.withheldFiles ?? []) as string[];
-  const wanted = proposed.filter((file) => !withheld.includes(file.id));
+  const choices = (values.fileChoices ?? {}) as Record<string, boolean>;
+  const wanted = proposed.filter((file) => choices[file.id] ?? !file.internal);
   const ready = wanted.filter((file) => file.document.standing === "here");
   const ids = [...attached, ...ready].slice(0, MAX_FILES).map(({ id }) => id);
   const hasLater = wanted.some((file) => !ids.includes(file.id));
-  return { attached, proposed, withheld, ids, hasLater, hasNone: query.data?.files.length === 0, error: query.error };
+  return { attached, proposed, choices, ids, hasLater, hasNone: query.data?.files.length === 0, error: query.error };
 }
 
 interface FormFilesProps {
@@ -40,17 +40,20 @@ function ProposedFiles({ files, values, change }: Pick<FormFilesProps, "files" |
   if (files.hasNone) return <Hint>{t("customs.files-none")}</Hint>;
   if (!files.proposed.length) return <ErrorBanner error={files.error} />;
   const choose = (id: string, isWanted: boolean) => {
-    const others = files.withheld.filter((other) => other !== id);
-    change({ ...values, withheldFiles: isWanted ? others : [...others, id] });
+    change({ ...values, fileChoices: { ...files.choices, [id]: isWanted } });
   };
   return (
     <Section title={t("customs.certificate-files")} id="proposed-files">
       <Hint>{t("customs.files-proposed")}</Hint>
       <Stack gap="xs">
-        {files.proposed.map(({ id, document }) => (
+        {files.proposed.map(({ id, document, internal }) => (
           <Checkbox
             key={id}
-            label={joinParts(document.name, f.bytes(document.size), f.local(document.author))}
+            label={joinParts(
+              document.name,
+              f.bytes(document.size),
+              internal ? t("customs.files-internal") : f.local(document.author),
+            )}
             checked={files.ids.includes(id)}
             disabled={document.standing !== "here"}
             onChange={(event) => choose(id, event.currentTarget.checked)}

@@ -351,7 +351,12 @@ const pdfNamed = (name: string, record: string) =>
 it("encloses the certificates' files that stay ticked", async () => {
   const draft = structuredClone(filingDraft("eu-h1"));
   (draft.body as unknown as FilingView).declaration.authority = OFFICE;
-  const files = ["safety", "emc"].map((id) => ({ id, document: pdfNamed(`${id}.pdf`, id), sent: true }));
+  const files = ["safety", "emc", "scan-kept", "scan-chosen"].map((id) => ({
+    id,
+    document: pdfNamed(`${id}.pdf`, id),
+    sent: true,
+    internal: id.startsWith("scan"),
+  }));
   const address = `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`;
   const transport = renderApp({ ...READY_SESSION, shared: true }, address, {
     "filing-draft": () => draft,
@@ -360,8 +365,9 @@ it("encloses the certificates' files that stay ticked", async () => {
   });
   fireEvent.click(within(await screen.findByTestId("way-eu-h1")).getByRole("button"));
   fireEvent.click(within(await screen.findByTestId("proposed-files")).getByLabelText(/emc\.pdf/));
+  fireEvent.click(screen.getByLabelText(/scan-chosen\.pdf/));
   fireEvent.click(screen.getByTestId("review"));
-  await waitFor(() => expect(requestsOf(transport, "review")[0]?.attached).toEqual(["safety"]));
+  await waitFor(() => expect(requestsOf(transport, "review")[0]?.attached).toEqual(["safety", "scan-chosen"]));
 });
 
 it("shows a request with its answer and file, and marks a recalled lot", async () => {
