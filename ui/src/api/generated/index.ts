@@ -311,6 +311,10 @@ is_debtor: boolean,
  */
 under_correction?: Array<string>, 
 /**
+ * Set if its exposures leave out a position whose amount is not known here.
+ */
+lacks_amounts?: boolean, 
+/**
  * Its payments to us.
  */
 payments: PaymentRecord, 
