@@ -95,7 +95,12 @@ export const forms: Form[] = [
     home: ["network"],
     fields: [
       { path: "party", type: "text", wide: true },
-      { path: "trader", type: "yes-no", options: ["vouched", "unvouched"] },
+      {
+        path: "trader",
+        label: "fields.alliance.member-vouched.trader",
+        type: "yes-no",
+        options: ["vouched", "unvouched"],
+      },
       { path: "inspector", type: "yes-no", options: ["vouched", "unvouched"] },
     ],
     Extra: MemberVoteHint,
