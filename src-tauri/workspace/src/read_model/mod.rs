@@ -61,7 +61,7 @@ impl Role {
 /// A page of a table with the outbox applied. The query may use relations and documents.
 pub fn rows(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
     if query.needs_model() {
-        current(workspace, &Vec::from_iter(query.type_filter.iter().map(String::as_str)))?;
+        return refresh::current_page(workspace, query);
     }
     Ok(workspace.node.page(query)?)
 }

@@ -9,7 +9,7 @@ use base::error::{Result, UserError};
 use chrono::{DateTime, Local};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
-use node::{NodeError, Participation, Tables};
+use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -145,6 +145,40 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel
     }
     while refresher.collected.lock().derive_batch(workspace, types)? {}
     Ok(workspace.node.read_model())
+}
+
+/// A page that joins a table with the read model. A new subject's row gets another id when it is confirmed, so a
+/// confirmation between deriving and reading would hide it; the page is then read again.
+pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
+    const MAX_ATTEMPTS: usize = 4;
+    let types = Vec::from_iter(query.type_filter.iter().map(String::as_str));
+    let refresher = workspace.extension::<Refresher>();
+    let mut attempts = 0;
+    loop {
+        current(workspace, &types)?;
+        let outbox = Arc::clone(&refresher.collected.lock().outbox);
+        let page = workspace.node.page(query)?;
+        attempts += 1;
+        if attempts == MAX_ATTEMPTS || !is_overtaken(workspace, &outbox)? {
+            return Ok(page);
+        }
+        refresher.collected.lock().collect(workspace)?;
+    }
+}
+
+/// Whether a record of a short outbox has been confirmed since. A long one keeps draining, so repeating gains nothing.
+fn is_overtaken(workspace: &Workspace, outbox: &OutboxSnapshot) -> Result<bool> {
+    const MAX_RECORDS: usize = 500;
+    let records = outbox.records(&workspace.node)?;
+    if records.len() > MAX_RECORDS {
+        return Ok(false);
+    }
+    for record in records {
+        if workspace.node.record_position(&record.id())?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether making the subjects of these types current would take over a second.
