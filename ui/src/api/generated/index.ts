@@ -3816,7 +3816,11 @@ subject: string, }
 /**
  * A shipment, or our filing.
  */
-subject: string, }
+subject: string, 
+/**
+ * The ids of the internal scans to send too; none by default.
+ */
+scans: Array<string> | null, }
 | { "call": "ceb-export", 
 /**
  * The filing.
@@ -5480,7 +5484,11 @@ document: DocumentLine,
 /**
  * False if we have yet to send it to one of the readers.
  */
-sent: boolean, };
+sent: boolean, 
+/**
+ * Our own scan of a paper certificate, which is sent only if the user chooses it.
+ */
+internal: boolean, };
 
 export type CertificateFiles = { 
 /**
@@ -22290,7 +22298,7 @@ contract: string,
  */
 clause: number, 
 /**
- * The share that the seller itself had met before. Once that is higher, the ledger counts this set-off.
+ * The share that the buyer had marked as met before. Once that is higher, the ledger counts this set-off.
  */
 met: Bps, };
 
