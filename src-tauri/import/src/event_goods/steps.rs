@@ -315,7 +315,8 @@ fn find_problems(workspace: &Workspace, steps: &[Step]) -> Result<Vec<Option<Use
         }));
     }
     let records = sign_all(workspace, &identity, &drafts)?;
-    let (mut outcomes, mut start) = (check_guarded(workspace, &records)?.into_iter(), 0);
+    let mut outcomes = check_guarded(workspace, &records)?.into_iter();
+    let mut start = 0;
     let problem = |count: Result<usize>| -> Result<Option<UserError>> {
         let count = match count {
             Ok(count) => count,
