@@ -198,6 +198,14 @@ pub struct BankTransfer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub moved: Option<bool>,
+    /// Of moved money: the day on which it had passed the bank, if that is earlier. A delay ends then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub received: Option<String>,
+    /// Of a payment to a supplier: the cash discount or other rest that we deduct beside it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub discount: Option<i64>,
     /// What has arrived, if that was in another currency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -210,6 +218,24 @@ pub struct BankTransfer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub set_off: Option<SetOffClause>,
+}
+
+impl BankTransfer {
+    /// The day from which it counts as paid.
+    pub fn value_day(&self) -> &str {
+        self.received.as_ref().unwrap_or(&self.day)
+    }
+}
+
+/// The two sides of a firm's account. They are never netted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum AccountSide {
+    /// What it owes us.
+    #[default]
+    Customer,
+    /// What we owe it.
+    Supplier,
 }
 
 /// A payment in the currency in which it has arrived.

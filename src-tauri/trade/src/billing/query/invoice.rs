@@ -87,9 +87,11 @@ fn read_transfer(workspace: &Workspace, record: &Hash, day: NaiveDate) -> Result
             .flat_map(|foreign| [foreign.amount, foreign.charges]);
         foreign
             .chain(transfer.difference)
+            .chain(transfer.discount)
             .chain([transfer.charges])
             .all(is_amount)
             && transfer.day.parse::<NaiveDate>().is_ok()
+            && transfer.value_day().parse::<NaiveDate>().is_ok()
     };
     let transfer = take(&mut fields, TRANSFER_FIELD).filter(is_valid);
     Ok(take_money(&mut fields).map(|money| {
@@ -411,7 +413,7 @@ fn close_balance(
     let unconfirmed = lines.filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();
     let received = sheet.payments.iter().filter(|line| line.confirmed && line.amount > 0);
-    let last = received.filter_map(|line| line.transfer.day.parse::<NaiveDate>().ok());
+    let last = received.filter_map(|line| line.transfer.value_day().parse::<NaiveDate>().ok());
     let paid_on = last.max().filter(|_| is_settled);
     let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
     if let Some(until) = until.filter(|until| *until > sheet.late_after) {
