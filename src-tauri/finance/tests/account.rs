@@ -283,6 +283,33 @@ fn euros_pay_dollars_and_the_rest_is_used_once() {
 }
 
 #[test]
+fn money_allocated_late_counts_from_the_day_it_came() {
+    let seller = Seller::new();
+    let rhine = &seller.rhine;
+    let today = days::today(&seller.firm.app().workspace().unwrap());
+    let ago = |count: u64| (today - chrono::Days::new(count)).to_string();
+    let invoices = ["R1", "R2", "R3"].map(|number| {
+        let order = seller.order(rhine, &format!("SO-{number}"), 1, json!({}));
+        seller.sign(bill(
+            json!({ "about": order, "number": number, "day": ago(100), "due": ago(87) }),
+        ));
+        seller.firm.subject("invoice", number)
+    });
+    for (age, amount) in [(80, 10_000), (91, 15_000), (70, 5_000)] {
+        seller.sign(receipt(
+            json!({ "about": rhine, "amount": amount, "day": ago(age), "allocations": [] }),
+        ));
+    }
+    let first_two = json!([{ "subject": invoices[0] }, { "subject": invoices[1] }]);
+    seller.sign(receipt(
+        json!({ "about": rhine, "moves": true, "allocations": first_two }),
+    ));
+    seller.sign(receipt(json!({ "about": rhine, "moves": true })));
+    let delays = invoices.map(|invoice| seller.sheet(&invoice)["balance"]["days_late"].take());
+    assert_eq!(delays, [0, 7, 17]);
+}
+
+#[test]
 fn money_survives_moved_deposits_and_corrected_invoices() {
     let seller = Seller::new();
     let rhine = &seller.rhine;

@@ -112,6 +112,16 @@ impl CashReceiptDraft {
         }
     }
 
+    /// The day by which this much of the moved money had passed the bank, if that was before the move.
+    fn received_by(&self, used: i64) -> Option<String> {
+        let mut sum = 0;
+        let (day, _) = self.funds.iter().find(|(_, amount)| {
+            sum += amount;
+            sum >= used.max(1)
+        })?;
+        (*day < self.day).then(|| day.clone())
+    }
+
     fn part(&self, receipt: &str, subject: &str, gross: i64, charges: i64) -> Result<Part> {
         let transfer = BankTransfer {
             day: self.day.clone(),
@@ -170,6 +180,7 @@ impl CashReceiptDraft {
                 0
             };
             part.confirms = allocation.confirms.as_ref().and_then(|record| record.parse().ok());
+            part.line.transfer.received = self.received_by(gross_used);
             part.line.transfer.difference = (allocation.amount != value).then_some(allocation.amount - value);
             part.line.transfer.foreign = self.worth.as_ref().map(|_| ForeignAmount {
                 amount: gross - charges,
@@ -180,7 +191,9 @@ impl CashReceiptDraft {
             parts.extend(withdrawal(gross)?);
         }
         if self.rest > 0 && self.source.as_ref() != Some(&self.customer) {
-            parts.push(self.part(receipt, &self.customer, self.rest, charges_left)?);
+            let mut rest = self.part(receipt, &self.customer, self.rest, charges_left)?;
+            rest.line.transfer.received = self.received_by(self.gross());
+            parts.push(rest);
             parts.extend(withdrawal(self.rest)?);
         }
         Ok(parts)

@@ -163,7 +163,7 @@ impl Part {
                         .confirms
                         .filter(|id| reports.iter().any(|report| report.record == id.to_string())),
                     whole,
-                    at: days::start_of(days::parse_day(&self.line.transfer.day, "day")?)?,
+                    at: days::start_of(days::parse_day(self.line.transfer.value_day(), "day")?)?,
                 })),
             );
         }

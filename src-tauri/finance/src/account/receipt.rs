@@ -170,6 +170,23 @@ impl Basis<'_> {
         (self.about.free_in(currency) - parts.map(|part| part.line.gross().min(0)).sum::<i64>()).max(0)
     }
 
+    /// The same by the day on which it passed the bank. The oldest money was used first.
+    fn funds(&self, currency: &str) -> Vec<(String, i64)> {
+        let mut funds = Vec::new();
+        for (paid_in, line) in &self.about.lines {
+            if paid_in == currency && line.gross() > 0 {
+                funds.push((line.transfer.value_day().to_owned(), line.gross()));
+            }
+        }
+        funds.sort();
+        let mut left = self.available(currency);
+        for (_, amount) in funds.iter_mut().rev() {
+            *amount = left.min(*amount);
+            left -= *amount;
+        }
+        funds
+    }
+
     fn entered(&self, entered: &[AllocationInput]) -> Result<Vec<Allocation>> {
         let mut allocations = Vec::<Allocation>::new();
         for (at, input) in entered.iter().enumerate() {
@@ -270,6 +287,7 @@ impl Basis<'_> {
         if self.moves() {
             let is_own_account = self.about.item.is_none() && self.is_customers(&self.about);
             draft.source = Some(if is_own_account { &draft.customer } else { &input.about }.clone());
+            draft.funds = self.funds(&draft.currency);
             if draft.charges > 0 {
                 return Err(ErrorCode::BillingAmount.at("charges"));
             }

@@ -104,6 +104,10 @@ pub struct CashReceiptDraft {
     pub repeats: Option<String>,
     /// Why it cannot be signed.
     pub problems: Vec<UserError>,
+    /// Of moved money: the days on which it passed the bank with their amounts, oldest first.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub(super) funds: Vec<(String, i64)>,
 }
 
 /// What the rows of a sales report are.
