@@ -1,4 +1,4 @@
-//! The list of the business systems.
+//! The lists of the business systems and of their sealed details.
 
 use customs::cases::Customs;
 use finance::credit;
@@ -7,9 +7,11 @@ use membership::{alliance, grants, parties};
 use shipping::logistics;
 use trade::{contracts, marketplace};
 use workspace::hooks::system::BusinessSystem;
+use workspace::records::details::Declaration;
 
 /// All systems, in the order in which their actions and effects are shown.
 pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
+    &SealedDetails,
     &parties::Parties,
     &supply_chain::SupplyChain,
     &goods::concerns::GoodsConcerns,
@@ -53,3 +55,43 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &crate::home::answers::Answers,
     &crate::moving::root_key::KeptWhileMoving,
 ];
+
+/// Every type of sealed details and publications, by capability.
+pub(crate) const DETAILS: &[&[Declaration]] = &[
+    crate::concurrent_edits::DETAILS,
+    crate::export::DETAILS,
+    customs::cases::DETAILS,
+    customs::export_declaration::DETAILS,
+    customs::worklist::DETAILS,
+    finance::lending::DETAILS,
+    goods::conformity::DETAILS,
+    goods::labels::DETAILS,
+    goods::passport::DETAILS,
+    goods::serials::DETAILS,
+    goods::supply_chain::DETAILS,
+    parcels::after_sale::DETAILS,
+    parcels::declare::DETAILS,
+    parcels::page::DETAILS,
+    partner_files::DETAILS,
+    recall::cases::DETAILS,
+    shipping::receiving::DETAILS,
+    shipping::temperature::DETAILS,
+    shipping::tracking::DETAILS,
+    shipping::waybills::DETAILS,
+    trade::consumers::DETAILS,
+    trade::dispatches::DETAILS,
+    trade::marketplace::DETAILS,
+    trade::packing::DETAILS,
+    trade::papers::DETAILS,
+    trade::purchases::DETAILS,
+    trade::sales::DETAILS,
+    workspace::DETAILS,
+];
+
+struct SealedDetails;
+
+impl BusinessSystem for SealedDetails {
+    fn details(&self) -> &'static [&'static [Declaration]] {
+        DETAILS
+    }
+}

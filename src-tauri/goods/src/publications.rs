@@ -11,15 +11,26 @@ use systems::supply_chain::records::Published;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::Change;
+use workspace::records::details::{Change, Declaration, Merge};
 
 /// A type of published values. Its JSON has no floats or line breaks, at most 6 levels and 16 KB. Stored values must
 /// keep parsing. Any owner can publish any value under any topic, so a reader must not rely on its sense.
 pub trait Publication: Serialize + DeserializeOwned {
     /// The topic, or with a key the part of it before the first `/`.
     const TOPIC: &'static str;
+    /// What becomes of two versions that were made from the same one.
+    const MERGE: Merge;
     /// Whether the lots made from the goods show it too.
     const TRAVELS: bool = false;
+}
+
+/// A type's entry in its capability's `DETAILS`.
+pub const fn declaration<T: Publication>() -> Declaration {
+    Declaration {
+        name: T::TOPIC,
+        is_publication: true,
+        merge: T::MERGE,
+    }
 }
 
 /// The record that publishes a value, or with `None` withdraws it. `key` tells several values of one type apart, and is

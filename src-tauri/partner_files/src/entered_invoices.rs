@@ -15,7 +15,8 @@ use trade::billing::query::invoice::MAX_BILLED;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
@@ -73,7 +74,7 @@ pub(super) fn new_id() -> Result<String> {
 /// Those of one purchase. They name no supplier, so they follow a correction of it.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-struct EnteredInvoices {
+pub(super) struct EnteredInvoices {
     /// Colleagues' edits of a list with this name are merged as a set.
     entries: Vec<EnteredInvoice>,
 }
@@ -81,6 +82,7 @@ struct EnteredInvoices {
 impl Details for EnteredInvoices {
     const NAME: &'static str = "supplier_invoices";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[("entries", Shape::Set)]));
 }
 
 /// Held from reading to signing, so that two calls do not overwrite each other.

@@ -23,7 +23,7 @@ use trade::purchases::types::LotSource;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 
 /// What the last file of a shipment has added to our receipt.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -43,11 +43,12 @@ pub(super) struct LateLots {
 
 /// All lots of a late file, with our products, for when the receipt changes. In a link they would be nested too deep.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
-struct Statement(Vec<Lot>);
+pub(super) struct Statement(Vec<Lot>);
 
 impl Details for Statement {
     const NAME: &'static str = "exchange_late_lots";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The lots of all late files of a link.

@@ -53,8 +53,21 @@ use types::{PartnerFileChoices, PartnerFileReport};
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
+use workspace::records::details::Declaration;
 use workspace::signing::correction::Correction;
 use workspace::signing::review;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<entered_invoices::EnteredInvoices>(),
+    Declaration::of::<late_lots::Statement>(),
+    Declaration::of::<links::Links>(),
+    Declaration::of::<links::Target>(),
+    Declaration::of::<lots::OwnLotNumbers>(),
+    Declaration::of::<payables::PaidMark>(),
+    Declaration::of::<plans::Adopted>(),
+    Declaration::of::<senders::Pin>(),
+];
 
 /// Held from planning to signing, so that the window and the watched folder do not both find a file new.
 #[derive(Default)]

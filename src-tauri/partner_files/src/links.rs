@@ -16,7 +16,8 @@ use systems::supply_chain::records::Hazard;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::{Shape, Sides};
 
 /// What we know of one partner's copy of a subject.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -106,6 +107,16 @@ pub(super) struct Links {
 impl Details for Links {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[(
+        "by",
+        Shape::Map(&Shape::Computed(newer_link)),
+    )])));
+}
+
+/// A file states all that its sender knows, so the newer one counts, whichever computer took it in.
+fn newer_link([_, ours, theirs]: Sides<'_>) -> Value {
+    let is_outdated = !ours.is_null() && ours["as_of"].as_str() < theirs["as_of"].as_str();
+    if is_outdated { theirs.clone() } else { ours.clone() }
 }
 
 impl Links {
@@ -137,6 +148,7 @@ pub(super) struct Target(pub Subject);
 impl Details for Target {
     const NAME: &'static str = "exchange_target";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The partners that have a copy of a subject, and how old our knowledge of each is.

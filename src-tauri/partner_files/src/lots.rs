@@ -25,15 +25,16 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 
 /// Whether a supplier's lots get our own numbers, so that our customers do not learn its.
 #[derive(Serialize, Deserialize)]
-struct OwnLotNumbers(bool);
+pub(super) struct OwnLotNumbers(bool);
 
 impl Details for OwnLotNumbers {
     const NAME: &'static str = "exchange_own_lots";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> Result<()> {

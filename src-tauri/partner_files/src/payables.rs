@@ -25,7 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
@@ -41,13 +41,14 @@ const NOTICE: Days = Days::new(7);
 
 /// What was open when we marked an invoice as paid. It is unpaid again if the supplier asks for more.
 #[derive(Serialize, Deserialize)]
-struct PaidMark {
+pub(super) struct PaidMark {
     amount: i64,
 }
 
 impl Details for PaidMark {
     const NAME: &'static str = "supplier_invoice_paid";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The invoices of suppliers without a key on this ledger.

@@ -15,7 +15,8 @@ use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::{NO_VALUE, PackedContainer, PlanFields};
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::Shape;
 
 /// Those of [`FREIGHT_FIELDS`] that the plan or the packing has. A cleared one is empty.
 pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<PrivateValues> {
@@ -70,6 +71,7 @@ pub(super) struct Adopted(pub BTreeMap<String, Hash>);
 impl Details for Adopted {
     const NAME: &'static str = "exchange_adopted";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Map(&Shape::Atomic)));
 }
 
 fn hash(value: &Value) -> Hash {

@@ -19,7 +19,7 @@ use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, timeline};
 use workspace::read_model;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::correction::Correction;
 
@@ -39,6 +39,7 @@ pub(super) struct Pin {
 impl Details for Pin {
     const NAME: &'static str = "exchange_sender";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl Pin {

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::Cursor;
 use std::process::Command;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review;
 
 const SHEET: &[u8] = include_bytes!("../../../tests/fixtures/import/values/forwarder-shipments.xlsx");
@@ -295,6 +295,7 @@ struct OtherCounter {
 impl Details for OtherCounter {
     const NAME: &'static str = "sscc_counter";
     const KIND: fn(systems::shared::annotation::Annotation) -> systems::Payload = systems::Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 #[test]

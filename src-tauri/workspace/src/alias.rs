@@ -1,7 +1,7 @@
 //! The party that the firm was before it moved into an alliance with a replaced root key (decision 0094).
 
 use crate::open_ledger::Workspace;
-use crate::records::details::{self, Details};
+use crate::records::details::{self, Details, Merge};
 use base::error::Result;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -21,6 +21,7 @@ pub struct Alias {
 impl Details for Alias {
     const NAME: &'static str = NAME;
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The answer, once it is final.

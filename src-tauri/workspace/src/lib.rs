@@ -30,3 +30,11 @@ pub mod records;
 pub mod reference_calls;
 mod shifted_clock;
 pub mod signing;
+
+use records::details::Declaration;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<alias::Alias>(),
+    Declaration::of::<query::clerks::ClerkNames>(),
+];

@@ -6,7 +6,6 @@
 pub(crate) mod calls;
 pub(crate) mod notices;
 mod reversal;
-mod shapes;
 mod values;
 mod versions;
 
@@ -20,10 +19,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use systems::Payload;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::Change;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{Change, Declaration};
 use workspace::records::edits::{self, Edit, Target};
 use workspace::records::merge::Merger;
 use workspace::signing::review;
+
+/// The types of sealed details that are declared here.
+pub(crate) const DETAILS: &[Declaration] = &[Declaration::of::<notices::NoticeText>()];
 
 /// After this long a pass leaves the rest to the next, so that closing the ledger does not wait.
 const MAX_PASS: Duration = Duration::from_secs(1);
@@ -37,13 +40,18 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     // The outbox first, or a record that leaves it in between would be nowhere.
-    let pending: BTreeSet<Target> = workspace.node.outbox()?.iter().filter_map(Target::of).collect();
+    let view = PendingView::new(workspace);
+    let pending: BTreeSet<Target> = view
+        .outbox()?
+        .iter()
+        .filter_map(|record| Target::of(workspace, record))
+        .collect();
     noted.retain(|target, _| !pending.contains(target));
     let rejected = workspace.node.rejected_records()?.into_iter();
     let rejected: BTreeMap<Hash, Record> = rejected.map(|entry| (entry.record.id(), entry.record)).collect();
     let (started, mut settled, mut outcome) = (Instant::now(), Vec::new(), Ok(()));
     for (target, edits) in noted {
-        match settle(workspace, &target, edits, &rejected) {
+        match settle(&view, &target, edits, &rejected) {
             Ok(done) => settled.extend(done),
             Err(error) => outcome = Err(error),
         }
@@ -58,7 +66,9 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
 pub(crate) fn bases<'a>(workspace: &Workspace, records: &'a [Record]) -> Result<Vec<(&'a Record, Option<Hash>)>> {
     let (mut newest, mut edits) = (BTreeMap::new(), Vec::new());
     for record in records.iter().filter(|record| *record.party() == workspace.party()) {
-        let Some(target) = Target::of(record) else { continue };
+        let Some(target) = Target::of(workspace, record) else {
+            continue;
+        };
         let mut base = newest.insert(target.clone(), record.id());
         if base.is_none() {
             let history = versions::confirmed(workspace, &target)?;
@@ -81,13 +91,23 @@ struct LateEdit<'a> {
 
 /// Returns the edits that need no more attention.
 fn settle(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     target: &Target,
     mut edits: Vec<Edit>,
     rejected: &BTreeMap<Hash, Record>,
 ) -> Result<Vec<Edit>> {
-    let history = versions::confirmed(workspace, target)?;
-    let Some(late) = late_edits(target, &edits, &history, rejected)? else {
+    let workspace = pending.workspace;
+    let mut history = versions::confirmed(workspace, target)?;
+    // A merge must not bring back a voided version. One that an edit was made from is still needed as its base.
+    let voided = versions::voided(pending, target)?;
+    let standing: Vec<Edit> = edits
+        .iter()
+        .filter(|edit| !voided.contains(&edit.record))
+        .cloned()
+        .collect();
+    let is_base = |id: Hash| standing.iter().any(|edit| edit.base == Some(id));
+    history.retain(|version| !voided.contains(&version.id()) || is_base(version.id()));
+    let Some(late) = late_edits(target, &standing, &history, rejected)? else {
         return Ok(Vec::new());
     };
     if let Some(first) = late.first() {
@@ -107,7 +127,9 @@ fn settle(
             workspace.listeners.emit_session_changed();
         }
     }
-    let is_known = |id: Hash| rejected.contains_key(&id) || history.iter().any(|version| version.id() == id);
+    let is_known = |id: Hash| {
+        rejected.contains_key(&id) || voided.contains(&id) || history.iter().any(|version| version.id() == id)
+    };
     edits.retain(|edit| is_known(edit.record) || edit.signed.plus_millis(SUBMISSION_MILLIS) < workspace.clock.now());
     Ok(edits)
 }
@@ -168,6 +190,7 @@ struct Replay {
 
 fn replay(workspace: &Workspace, target: &Target, history: &[Record], late: &[LateEdit<'_>]) -> Result<Replay> {
     let (mut replay, mut bases) = (Replay::default(), BTreeMap::new());
+    let shape = target.rules(workspace)?.shape;
     let our_rows = late.iter().map(|edit| versions::row_id(workspace, target, edit.record));
     let our_rows = our_rows.collect::<Result<Vec<Value>>>()?;
     for version in history {
@@ -176,7 +199,7 @@ fn replay(workspace: &Workspace, target: &Target, history: &[Record], late: &[La
             false => replay.current.clone(),
         };
         if late.iter().all(|edit| edit.record.id() != version.id()) {
-            replay.theirs = Merger::default().merge(&replay.current, &replay.theirs, &fields);
+            replay.theirs = Merger::new(shape).merge(&replay.current, &replay.theirs, &fields);
         }
         if late.iter().any(|edit| edit.base == Some(version.id())) {
             bases.insert(version.id(), fields.clone());
@@ -212,21 +235,21 @@ fn sign_merged(
         versions::opened(workspace, last.record)?,
         replay(workspace, target, history, late)?,
     );
-    let about = match target.name().is_some_and(shapes::is_register) {
-        // A register has no page.
-        true => Subject::party(&workspace.party()),
-        false => Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone()),
-    };
+    let rules = target.rules(workspace)?;
+    let mut about = Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone());
+    // A register or a key has no page.
+    if workspace.try_state(&about)?.is_none() {
+        about = Subject::party(&workspace.party());
+    }
     // Two valid edits may break a rule together. Then theirs counts alone.
     for drops_ours in [false, true] {
-        let (mut merger, mut wanted) = (Merger::default(), replay.theirs.clone());
+        let mut wanted = replay.theirs.clone();
+        let mut merger = Merger::new(rules.shape);
         merger.drops_ours = drops_ours;
         for (base, ours) in &replay.ours {
             wanted = merger.merge(base, ours, &wanted);
         }
-        if let Some(name) = target.name().filter(|_| !drops_ours)
-            && !values::is_consistent(workspace, name, &about, &wanted)?
-        {
+        if !drops_ours && !values::is_consistent(workspace, &rules, &about, &wanted)? {
             continue;
         }
         if wanted != replay.current {
@@ -242,9 +265,9 @@ fn sign_merged(
                 .chain([last.record])
                 .map(|version| *version.key())
                 .collect(),
-            fields: merger.conflicts,
+            fields: notices::readable(merger.conflicts, target.name().unwrap_or_default(), &rules),
             at: Some(workspace.clock.now()),
-            reversal: Reversal::new(target, &replay.ours, &replay.theirs, wanted).filter(|_| !drops_ours),
+            reversal: Reversal::new(target, rules.shape, &replay.ours, &replay.theirs, wanted).filter(|_| !drops_ours),
         };
         return Ok(
             notice.fields.is_empty() || sign_if_allowed(workspace, vec![notice.change(workspace, &edit.kind())?])?

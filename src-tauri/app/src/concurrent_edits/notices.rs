@@ -1,7 +1,6 @@
 //! Tells the computers whose edits conflicted which value counts and which does not.
 
 use super::reversal::Reversal;
-use super::shapes;
 use base::error::{ErrorCode, Result, UserError};
 use goods::labels::mentions;
 use ledger::{Hash, Kind, PublicKey, Subject, Time};
@@ -15,7 +14,7 @@ use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::keys::local_keys;
 use workspace::open_ledger::Workspace;
 use workspace::query::{clerks, names};
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge, MergeRules};
 use workspace::records::merge::Conflict;
 use workspace::records::private::{find_record, read_private_field};
 use workspace::signing::review;
@@ -40,15 +39,28 @@ pub(super) struct Notice {
 
 /// A notice as JSON text, because a text that names a person can be erased.
 #[derive(Serialize, Deserialize)]
-struct NoticeText(String);
+pub(super) struct NoticeText(String);
 
 impl Details for NoticeText {
     const NAME: &'static str = "edit_conflict";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 fn register(workspace: &Workspace) -> Result<Subject> {
     Subject::owned("conflicts", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+}
+
+/// Conflicts as a notice shows them. One that is in no member is named after the details.
+pub(super) fn readable(mut conflicts: Vec<Conflict>, name: &str, rules: &MergeRules) -> Vec<Conflict> {
+    for conflict in &mut conflicts {
+        if conflict.name.is_empty() {
+            name.clone_into(&mut conflict.name);
+        }
+        conflict.kept = (rules.readable)(&conflict.name, &conflict.kept);
+        conflict.dropped = (rules.readable)(&conflict.name, &conflict.dropped);
+    }
+    conflicts
 }
 
 impl Notice {
@@ -57,7 +69,6 @@ impl Notice {
         let share = (MAX_LISTS_BYTES / (2 * self.fields.len()).max(1)).max(MAX_VALUE_BYTES);
         for field in &mut self.fields {
             for value in [&mut field.kept, &mut field.dropped] {
-                *value = shapes::readable(&field.name, value);
                 let most = if value.is_string() { MAX_VALUE_BYTES } else { share };
                 if value.to_string().len() > most {
                     *value = json!("…");

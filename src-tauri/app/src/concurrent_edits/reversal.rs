@@ -1,6 +1,6 @@
 //! Makes the values that lost a conflict count after all, as a new version.
 
-use super::{shapes, values, versions};
+use super::{values, versions};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,7 @@ use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::records::edits::Target;
 use workspace::records::merge::{Merger, rows};
+use workspace::records::shape::Shape;
 
 /// A larger one, as of two pictures, is left out of its notice.
 const MAX_BYTES: usize = 100_000;
@@ -25,13 +26,22 @@ pub(super) struct Reversal {
 
 impl Reversal {
     /// `kept` is the merge of `ours` into `theirs`.
-    pub(super) fn new(target: &Target, ours: &[(Value, Value)], theirs: &Value, mut kept: Value) -> Option<Self> {
-        let (mut merger, mut dropped) = (Merger::default(), theirs.clone());
+    pub(super) fn new(
+        target: &Target,
+        shape: Shape,
+        ours: &[(Value, Value)],
+        theirs: &Value,
+        mut kept: Value,
+    ) -> Option<Self> {
+        let mut dropped = theirs.clone();
+        let mut merger = Merger::new(shape);
         merger.prefers_ours = true;
         for (base, edited) in ours {
             dropped = merger.merge(base, edited, &dropped);
         }
-        if let (Some(kept), Some(dropped)) = (kept.as_object_mut(), dropped.as_object_mut()) {
+        if matches!(shape, Shape::Group(_))
+            && let (Some(kept), Some(dropped)) = (kept.as_object_mut(), dropped.as_object_mut())
+        {
             kept.retain(|name, value| {
                 let differs = dropped.get(name) != Some(&*value);
                 if !differs {
@@ -51,31 +61,40 @@ impl Reversal {
     /// Its records; `None` if the fields have changed again, or the values do not fit the others.
     pub(super) fn changes(&self, workspace: &Workspace, about: &Subject) -> Result<Option<Vec<Change>>> {
         let target = &self.target;
+        let rules = target.rules(workspace)?;
         let mut pending = workspace.node.outbox()?;
         let mut history = versions::confirmed(workspace, target)?;
         pending.retain(|record| {
-            Target::of(record).as_ref() == Some(target) && history.iter().all(|known| known.id() != record.id())
+            Target::of(workspace, record).as_ref() == Some(target)
+                && history.iter().all(|known| known.id() != record.id())
         });
         history.extend(pending);
+        let voided = versions::voided(&PendingView::new(workspace), target)?;
+        history.retain(|version| !voided.contains(&version.id()));
         let newest = history.last().ok_or(ErrorCode::DetailsNotHere)?;
         if !versions::has_arrived(workspace, newest)? {
             return Err(ErrorCode::DetailsNotHere.into());
         }
-        let (our_rows, mut current) = (rows(&self.kept[target.name().unwrap_or_default()]), Value::Null);
+        let mut our_rows = Vec::new();
+        if let Shape::Register(list) = rules.shape {
+            let kept = rows(&self.kept[target.name().unwrap_or_default()]);
+            our_rows.extend(kept.iter().map(|row| list.key_of(row)));
+        }
+        let mut current = Value::Null;
         for version in &history {
             let id = versions::row_id(workspace, target, version)?;
-            if id.is_null() || our_rows.iter().any(|row| shapes::row_id(row) == id) {
+            if id.is_null() || our_rows.contains(&id) {
                 current = versions::fields(workspace, target, version, &current)?;
             }
         }
-        let mut merger = Merger::default();
+        let mut merger = Merger::new(rules.shape);
         let wanted = merger.merge(&self.kept, &self.dropped, &current);
         if !merger.conflicts.is_empty() || versions::is_erased(workspace, newest)? {
             return Ok(None);
         }
         let edit = match target.name() {
             _ if wanted == current => return Ok(Some(Vec::new())),
-            Some(name) if !values::is_consistent(workspace, name, about, &wanted)? => return Ok(None),
+            Some(_) if !values::is_consistent(workspace, &rules, about, &wanted)? => return Ok(None),
             Some(_) => versions::opened(workspace, newest)?,
             None => {
                 let found = PendingView::new(workspace).find(&target.subject)?;

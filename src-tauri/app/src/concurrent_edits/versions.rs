@@ -1,11 +1,13 @@
 //! Turns the versions of a product, partner, shipment, sealed details or publication into fields to merge, and back.
 
-use super::{shapes, values};
+use super::values;
 use base::error::{ErrorCode, Result, UserError};
-use ledger::Record;
+use ledger::{Hash, Record};
 use node::ATTACHMENT_PREFIX;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use systems::parties::sealed::is_sealed_field;
+use systems::shared::void::voided_by;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
@@ -14,6 +16,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::edits::Target;
 use workspace::records::private::readable_fields;
+use workspace::records::shape::Shape;
 use workspace::records::{pieces, profiles};
 
 const VERSION_KINDS: [KindId; 6] = [
@@ -32,7 +35,8 @@ pub(super) fn confirmed(workspace: &Workspace, target: &Target) -> Result<Vec<Re
         Some(_) => workspace.node.history(&target.subject, 0, u32::MAX)?,
         None => workspace.node.history_of_kinds(&target.subject, &VERSION_KINDS)?,
     };
-    let is_version = |record: &Record| target.details.is_none() || Target::of(record).as_ref() == Some(target);
+    let is_version =
+        |record: &Record| target.details.is_none() || Target::of(workspace, record).as_ref() == Some(target);
     // A shipment that is created again counts its revisions afresh.
     let created = stored
         .iter()
@@ -43,6 +47,17 @@ pub(super) fn confirmed(workspace: &Workspace, target: &Target) -> Result<Vec<Re
         .map(|stored| stored.record)
         .filter(is_version)
         .collect())
+}
+
+/// The versions of sealed details that have been voided, unconfirmed voids included.
+pub(super) fn voided(pending: &PendingView<'_>, target: &Target) -> Result<BTreeSet<Hash>> {
+    let mut voided = BTreeSet::new();
+    if target.details.is_some() && !target.is_publication() {
+        voided.extend(pending.outbox_of(&target.subject)?.iter().filter_map(voided_by));
+        let history = pending.workspace.node.history(&target.subject, 0, u32::MAX)?;
+        voided.extend(history.iter().filter_map(|stored| voided_by(&stored.record)));
+    }
+    Ok(voided)
 }
 
 /// The payload of a version, with its sealed profile opened.
@@ -77,12 +92,12 @@ pub(super) fn is_erased(workspace: &Workspace, record: &Record) -> Result<bool> 
 
 /// The row that a version of a register holds; null for any other version.
 pub(super) fn row_id(workspace: &Workspace, target: &Target, record: &Record) -> Result<Value> {
-    let Some(name) = target.name().filter(|name| shapes::is_register(name)) else {
+    let Shape::Register(list) = target.rules(workspace)?.shape else {
         return Ok(Value::Null);
     };
     Ok(readable_fields(workspace, &record.id())?
-        .get(name)
-        .map_or(Value::Null, shapes::row_id))
+        .get(target.name().unwrap_or_default())
+        .map_or(Value::Null, |row| list.key_of(row)))
 }
 
 /// The fields of a version. An amendment signs only the private fields that it changes, and has the others of `before`.
@@ -93,7 +108,7 @@ pub(super) fn fields(workspace: &Workspace, target: &Target, record: &Record, be
             Payload::Published(published) => published.value,
             _ => signed.remove(name).unwrap_or_default(),
         };
-        return Ok(shapes::to_fields(name, value, before));
+        return Ok(values::to_fields(name, &target.rules(workspace)?, value, before));
     }
     let body = opened(workspace, record)?.body();
     let mut fields = body
@@ -123,7 +138,7 @@ pub(super) fn changes(
     revision: usize,
 ) -> Result<Vec<Change>> {
     if let Some(name) = target.name() {
-        return values::changes(workspace, name, ours, current, wanted);
+        return values::changes(workspace, name, &target.rules(workspace)?, ours, current, wanted);
     }
     let found = PendingView::new(workspace).find(&target.subject)?;
     let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));

@@ -31,8 +31,12 @@ use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
 use workspace::query::evidence::{build_named, verify_subject};
 use workspace::query::timeline::{self, DecodedRecord};
+use workspace::records::details::Declaration;
 use workspace::records::private;
 use workspace::records::subjects::display_subject;
+
+/// The types of sealed details that are declared here.
+pub(crate) const DETAILS: &[Declaration] = &[Declaration::of::<partner_file::SentAdvice>()];
 
 /// Exports a subject or record, for an audience or else in full, and reports what the file discloses.
 pub(crate) fn export(

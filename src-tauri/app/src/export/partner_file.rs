@@ -26,7 +26,7 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{disclosures, names, recalls};
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private;
 use workspace::records::submit::POLL_INTERVAL;
 use workspace::signing::correction::Correction;
@@ -37,11 +37,12 @@ const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Details about a partner: the record of an advice that names it.
 #[derive(Serialize, Deserialize)]
-struct SentAdvice(Hash);
+pub(super) struct SentAdvice(Hash);
 
 impl Details for SentAdvice {
     const NAME: &'static str = "advice_sent";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// Erases a partner's name from the advices that we have sent.

@@ -5,12 +5,12 @@ use ledger::{Hash, Opening, Record, Subject};
 use node::RejectedRecord;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::records::OrderEntered;
+use systems::shared::amendment::amended_subject;
 use systems::shared::goods::PartyRef;
 use systems::{Access, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::records::compose::SaltedFields;
-use workspace::records::edits::Target;
 
 /// A rejected record.
 pub(super) struct Original {
@@ -161,8 +161,8 @@ fn find_needs(originals: &mut [Original]) {
             .seen()
             .iter()
             .filter_map(|(subject, turn)| turns.get(&(subject.clone(), *turn)));
-        let amended = Target::of(record).filter(|target| target.details.is_none());
-        let previous = amended.and_then(|target| amendments.insert(target, record.id()));
+        let amended = amended_subject(record).cloned();
+        let previous = amended.and_then(|subject| amendments.insert(subject, record.id()));
         let needs = referred.chain(created).chain(before).copied().chain(previous);
         original.needs = needs.filter(|id| *id != record.id()).collect();
     }

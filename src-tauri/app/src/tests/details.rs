@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
@@ -15,6 +15,7 @@ struct Remarks(Vec<String>);
 impl Details for Remarks {
     const NAME: &'static str = "remarks";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
@@ -23,6 +24,7 @@ struct Count(u32);
 impl Details for Count {
     const NAME: &'static str = "count";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 #[test]

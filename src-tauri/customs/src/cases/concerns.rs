@@ -19,7 +19,8 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 
 /// The cases on our desk that have [`DeskConcerns`], under the empty target.
@@ -42,13 +43,14 @@ pub(crate) struct DeskConcerns {
 
 /// The concerns of a filing that somebody in our firm has dealt with.
 #[derive(Default, Serialize, Deserialize)]
-struct Settled {
+pub(super) struct Settled {
     keys: BTreeSet<String>,
 }
 
 impl Details for Settled {
     const NAME: &'static str = "settled_concerns";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[("keys", Shape::Set)]));
 }
 
 /// Our part in a filing.

@@ -58,9 +58,16 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
+use workspace::records::details::Declaration;
 use workspace::records::subjects::created_subjects;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::SigningEffect;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<concerns::Settled>(),
+    Declaration::of::<outdated::Differences>(),
+];
 
 /// The customs system.
 pub struct Customs;

@@ -33,7 +33,7 @@ use workspace::query::timeline::DecodedRecord;
 use workspace::query::{names, shipments, timeline};
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
@@ -41,7 +41,7 @@ use workspace::signing::types::{SignResult, SigningEffect};
 
 /// What is declared, and what the records give now. As details of the filing, it is what was settled with customs.
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Differences {
+pub(super) struct Differences {
     /// By article number.
     quantities: Vec<(String, Option<Quantity>, Option<Quantity>)>,
     /// With the invoiced freight.
@@ -53,6 +53,8 @@ struct Differences {
 impl Details for Differences {
     const NAME: &'static str = "settled_differences";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    // If the wrong one stays, the filing is reported again.
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl Differences {

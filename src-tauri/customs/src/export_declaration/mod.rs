@@ -34,7 +34,13 @@ use systems::{Payload, RuleSet};
 use types::{DeclarationDraft, DeclarationForm, DeclarationFormat, DeclarationInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::details::{self, Change};
+use workspace::records::details::{self, Change, Declaration};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<remembered::ProductDeclaration>(),
+    Declaration::of::<remembered::FirmDeclaration>(),
+];
 
 /// What is wrong with a draft.
 #[derive(Default)]

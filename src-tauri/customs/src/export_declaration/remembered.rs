@@ -4,7 +4,8 @@ use crate::cases::form_details::{Boxes, Cells};
 use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
-use workspace::records::details::Details;
+use workspace::records::details::{Details, Merge, MergeRules};
+use workspace::records::shape::Shape;
 
 /// How a product is declared.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,6 +19,16 @@ pub(super) struct ProductDeclaration {
 impl Details for ProductDeclaration {
     const NAME: &'static str = "export_goods";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        readable: |_, value| match value["cells"].as_object() {
+            Some(cells) => cells.values().cloned().collect(),
+            None => value.clone(),
+        },
+        ..MergeRules::of(Shape::IfSame(
+            "basis",
+            &Shape::Group(&[("cells", Shape::Map(&Shape::Atomic))]),
+        ))
+    });
 }
 
 /// Our firm's own boxes.
@@ -32,6 +43,11 @@ pub(super) struct FirmDeclaration {
 impl Details for FirmDeclaration {
     const NAME: &'static str = "export_boxes";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    // Two declarations may rightly differ, and each keeps its own boxes.
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[
+        ("boxes", Shape::FLAT),
+        ("exits", Shape::Pairs(&Shape::FLAT)),
+    ])));
 }
 
 /// The name of a box, cell or cost in the path of a field.

@@ -35,7 +35,11 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::list_types::ListFormat;
 use workspace::records::details;
+use workspace::records::details::Declaration;
 use workspace::signing::review;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<numbers::Acceptance>()];
 
 /// Cases of one page.
 const MAX_PAGE_CASES: u32 = 2_000;

@@ -11,7 +11,8 @@ use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{Details, DetailsReader};
+use workspace::records::details::{Details, DetailsReader, Merge};
+use workspace::records::shape::Shape;
 
 /// The number under which customs accepted a declaration.
 #[derive(Serialize, Deserialize)]
@@ -22,6 +23,7 @@ pub(super) struct Acceptance {
 impl Details for Acceptance {
     const NAME: &'static str = "customs_acceptance";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
     const IS_SHARED: bool = true;
 }
 

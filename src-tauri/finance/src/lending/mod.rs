@@ -37,8 +37,12 @@ use workspace::query::pending::PendingView;
 use workspace::query::{days, numbering};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
+use workspace::records::details::Declaration;
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<query::exposure::Limits>()];
 
 /// Days for which a proposal can be accepted.
 const PROPOSAL_DAYS: u64 = 14;

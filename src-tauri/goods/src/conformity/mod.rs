@@ -26,9 +26,20 @@ use types::{CertificateTerms, ConformityChange};
 use unicode_normalization::UnicodeNormalization as _;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Change};
+use workspace::records::details::{self, Change, Declaration};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
+
+/// The types of sealed details and publications that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    crate::publications::declaration::<claim_types::SupplierFigures>(),
+    crate::publications::declaration::<query::claims::ClaimDigest>(),
+    Declaration::of::<claim_types::SupplierClaimSet>(),
+    crate::publications::declaration::<types::CertificateTerms>(),
+    Declaration::of::<query::rules::CustomPack>(),
+    Declaration::of::<query::rules::Choices>(),
+    Declaration::of::<ticket_types::ServiceTicket>(),
+];
 
 /// Goods that one entry of a certificate names.
 const MAX_COVERED: usize = 400;

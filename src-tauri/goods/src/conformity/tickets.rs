@@ -14,6 +14,7 @@ use chrono::{Months, NaiveDate};
 use formats::day::Day;
 use formats::serial_ranges::run_contains;
 use ledger::Subject;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::view::Stage;
@@ -27,8 +28,9 @@ use workspace::query::days::day_of_event;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
+use workspace::records::shape::{Rows, Shape, Sides};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
@@ -40,6 +42,20 @@ const OPEN_TICKETS: Role = Role::new("open-tickets", &["party"]);
 impl Details for ServiceTicket {
     const NAME: &'static str = "service_ticket";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
+        row: Shape::Group(&[("revision", Shape::Computed(higher_revision))]),
+        label: Some(serial_or_goods),
+        ..Rows::by(&["id"])
+    }));
+}
+
+fn higher_revision([_, ours, theirs]: Sides<'_>) -> Value {
+    json!(ours.as_u64().max(theirs.as_u64()))
+}
+
+fn serial_or_goods(ticket: &Value) -> Value {
+    let member = if ticket["serial"].is_null() { "goods" } else { "serial" };
+    ticket[member].clone()
 }
 
 /// The subject that all our tickets are about, so that the ledger does not show which lots have faults.

@@ -24,20 +24,22 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::records::shape::Shape;
 
 /// Maximum length of a base URL, which keeps codes small enough to print.
 const MAX_BASE_LENGTH: usize = 100;
 
 /// Where the firm's passports are on the web.
 #[derive(Serialize, Deserialize)]
-struct BaseUrl {
+pub(super) struct BaseUrl {
     url: String,
 }
 
 impl Details for BaseUrl {
     const NAME: &'static str = "base_url";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 /// The firm's base URL, without a closing slash; `None` until one was given.

@@ -15,7 +15,8 @@ use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::Shape;
 
 /// The past of one of our products or lots.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -36,6 +37,12 @@ pub struct FormerLabels {
 impl Details for FormerLabels {
     const NAME: &'static str = "former_labels";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Group(&[
+        ("owners", Shape::Set),
+        ("gtins", Shape::Set),
+        ("serials", Shape::Map(&Shape::SerialRuns)),
+        ("labelled_lots", Shape::Set),
+    ])));
 }
 
 /// The names by which the passports of our old ledgers know the firm.
@@ -45,11 +52,13 @@ pub struct FormerNames(pub BTreeSet<String>);
 impl Details for FormerNames {
     const NAME: &'static str = "former_names";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Set);
 }
 
 /// A series of the old ledger. It is no series record, as it also covers units that are not in the lot's quantity here.
 impl Publication for AttestedSeries {
     const TOPIC: &'static str = "former-series";
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// A recall of single items of a lot that was open on its old ledger.
@@ -64,6 +73,7 @@ pub struct FormerRecall {
 
 impl Publication for FormerRecall {
     const TOPIC: &'static str = "former-recall";
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The recalls that the unit of a label had on its old ledger.

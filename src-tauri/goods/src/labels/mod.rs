@@ -31,7 +31,18 @@ use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::details;
+use workspace::records::details::Declaration;
 use workspace::signing::review::sign_changes;
+
+/// The types of sealed details and publications that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<address::BaseUrl>(),
+    Declaration::of::<former::FormerLabels>(),
+    Declaration::of::<former::FormerNames>(),
+    crate::publications::declaration::<systems::projection::AttestedSeries>(),
+    crate::publications::declaration::<former::FormerRecall>(),
+    Declaration::of::<sscc::IssuedSsccs>(),
+];
 
 /// Labels in one PDF or ZPL file.
 const MAX_LABELS: u32 = 5_000;

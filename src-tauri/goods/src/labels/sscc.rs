@@ -3,13 +3,16 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use systems::Payload;
 use systems::logistics::records::{MAX_PACKED_PACKAGES, Package};
 use systems::shared::annotation::Annotation;
 use systems::shared::codes::{Sscc, mod10_check_digit};
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge, MergeRules};
+use workspace::records::merge::rows;
+use workspace::records::shape::Shape;
 
 /// Consecutive SSCCs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +35,11 @@ pub struct IssuedSsccs {
 impl Details for IssuedSsccs {
     const NAME: &'static str = "ssccs";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| json!({ "package_ssccs": value["packages"], "pallet_ssccs": value["pallets"] }),
+        to_value: |all| json!({ "packages": rows(&all["package_ssccs"]), "pallets": rows(&all["pallet_ssccs"]) }),
+        ..MergeRules::of(Shape::FLAT)
+    });
     const IS_SHARED: bool = true;
 }
 

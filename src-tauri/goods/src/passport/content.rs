@@ -7,7 +7,7 @@ use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
@@ -15,7 +15,9 @@ use unicode_normalization::UnicodeNormalization as _;
 use workspace::firm_data::namespaces::PASSPORT_DEFAULTS;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, views};
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge, MergeRules, parse_merged};
+use workspace::records::private::read_private_field;
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
@@ -38,6 +40,49 @@ pub struct PublishedContent {
 
 impl Publication for PublishedContent {
     const TOPIC: &'static str = "passport";
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        changes: Some(publish_merged),
+        readable: |field, value| {
+            if field == "picture" && !value.is_null() {
+                json!("…")
+            } else {
+                value.clone()
+            }
+        },
+        ..MergeRules::of(Shape::Group(&[
+            ("about", Shape::TRANSLATED),
+            ("warnings", Shape::TRANSLATED),
+        ]))
+    });
+}
+
+fn publish_merged(workspace: &Workspace, product: &Subject, merged: &Value) -> Result<Vec<Change>> {
+    let content: Option<PublishedContent> = parse_merged(merged)?;
+    let mut changes = Vec::from_iter(restore_picture(workspace, product, &merged["picture"])?);
+    changes.push(publications::change(product, "", content.as_ref()));
+    Ok(changes)
+}
+
+/// The record that brings back the picture whose hash a passport names, unless that is the current one.
+fn restore_picture(workspace: &Workspace, product: &Subject, hash: &Value) -> Result<Option<Change>> {
+    let is_named = |base64: &str| -> Result<bool> {
+        let bytes = decode_base64(base64, "picture")?;
+        Ok(json!((!bytes.is_empty()).then(|| Hash::of(&bytes))) == *hash)
+    };
+    if is_named(&picture(workspace, Some(product))?)? {
+        return Ok(None);
+    }
+    for record in DetailsReader::new(workspace)?.versions::<Picture>(product)? {
+        if let Some(picture) = read_private_field::<Picture>(workspace, &record, Picture::NAME)?
+            && is_named(&picture.base64)?
+        {
+            return details::change(workspace, product, &picture).map(Some);
+        }
+    }
+    if !hash.is_null() {
+        return Err(ErrorCode::DetailsNotHere.into());
+    }
+    details::change(workspace, product, &Picture { base64: String::new() }).map(Some)
 }
 
 #[derive(Serialize, Deserialize)]
@@ -48,6 +93,8 @@ pub struct Picture {
 impl Details for Picture {
     const NAME: &'static str = "passport_picture";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // A merged passport brings back the picture that it names.
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The content of a product, if any was saved.

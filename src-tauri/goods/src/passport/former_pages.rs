@@ -11,7 +11,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
 use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::review::sign_changes;
 
@@ -44,11 +44,12 @@ pub struct Page {
 
 /// Each version adds to the earlier ones, so that two migrations do not overwrite each other.
 #[derive(Serialize, Deserialize)]
-struct Batch(Vec<(String, Page)>);
+pub(super) struct Batch(Vec<(String, Page)>);
 
 impl Details for Batch {
     const NAME: &'static str = "former_pages";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// The pages with the records that they were read from, since `passport serve` needs them for each request.

@@ -21,7 +21,8 @@ use systems::shared::places::localised_name;
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
@@ -31,12 +32,13 @@ const MAX_ROUTES: usize = 5;
 const MAX_STOPS: usize = 30;
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
-struct Journey {
+pub(super) struct Journey {
     routes: Vec<Vec<Stop>>,
 }
 
 impl Publication for Journey {
     const TOPIC: &'static str = "passport-journey";
+    const MERGE: Merge = Merge::Latest;
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
@@ -50,13 +52,14 @@ struct Stop {
 
 /// Which shipments the routes are of.
 #[derive(Default, Serialize, Deserialize)]
-struct Chosen {
+pub(super) struct Chosen {
     shipments: BTreeSet<Subject>,
 }
 
 impl Details for Chosen {
     const NAME: &'static str = "passport_shipments";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 fn chosen(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<Subject>> {

@@ -29,8 +29,18 @@ use systems::shared::context::type_of;
 use types::PassportStatus;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::records::details::Declaration;
 use workspace::records::submit::POLL_INTERVAL;
 use workspace::signing::review::sign_changes;
+
+/// The types of sealed details and publications that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    crate::publications::declaration::<content::PublishedContent>(),
+    Declaration::of::<content::Picture>(),
+    Declaration::of::<former_pages::Batch>(),
+    crate::publications::declaration::<journey::Journey>(),
+    Declaration::of::<journey::Chosen>(),
+];
 
 /// How often the outbox is polled for records that a passport must include: five seconds.
 const CONFIRMATION_POLLS: u32 = 250;

@@ -31,9 +31,17 @@ use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::DetailsReader;
+use workspace::records::details::{Declaration, DetailsReader};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
+
+/// The types of sealed details and publications that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<query::CodeSecret>(),
+    Declaration::of::<query::Labelled>(),
+    Declaration::of::<shipped_query::ShippedSerials>(),
+    crate::publications::declaration::<warnings::SerialWarnings>(),
+];
 
 /// Characters of a random serial number: 60 bits.
 const RANDOM_LENGTH: usize = 12;

@@ -20,7 +20,7 @@ use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{Details, DetailsReader};
+use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::documents;
 use workspace::records::private::read_private_field;
 use workspace::records::subjects::created_subjects;
@@ -230,6 +230,7 @@ pub struct CodeSecret {
 impl Details for CodeSecret {
     const NAME: &'static str = "code_secret";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 impl CodeSecret {
@@ -396,6 +397,7 @@ pub struct Labelled {}
 impl Details for Labelled {
     const NAME: &'static str = "labelled";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// Whether we have made labels of a product or lot.

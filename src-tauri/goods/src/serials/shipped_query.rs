@@ -1,14 +1,18 @@
 //! Reads which serial numbers went into a shipment. They are known only if somebody has entered them.
 
+use super::shipped::are_packed;
 use base::error::Result;
-use formats::serial_ranges::expand;
+use formats::serial_ranges::{expand, run_text};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge, MergeRules, parse_merged};
+use workspace::records::merge::rows;
+use workspace::records::shape::{Rows, Shape};
 
 /// For each lot, runs of consecutive serial numbers: the first and how many.
 #[derive(Default, Serialize, Deserialize)]
@@ -19,6 +23,39 @@ pub struct ShippedSerials {
 impl Details for ShippedSerials {
     const NAME: &'static str = "serials";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields,
+        to_value,
+        is_consistent: |workspace, shipment, value| are_packed(workspace, shipment, &parse_merged(value)?),
+        readable,
+        ..MergeRules::of(Shape::Group(&[("lots", Shape::Rows(&LOTS))]))
+    });
+}
+
+const LOTS: Rows = Rows {
+    row: Shape::Group(&[("runs", Shape::SerialRuns)]),
+    ..Rows::by(&["lot"])
+};
+
+fn to_fields(value: Value) -> Value {
+    let lots = rows(&value["lots"])
+        .iter()
+        .map(|lot| json!({ "lot": lot[0], "runs": lot[1] }));
+    json!({ "lots": Value::from_iter(lots) })
+}
+
+fn to_value(fields: Value) -> Value {
+    let lots = rows(&fields["lots"])
+        .iter()
+        .filter(|lot| !rows(&lot["runs"]).is_empty());
+    json!({ "lots": Value::from_iter(lots.map(|lot| json!([lot["lot"], lot["runs"]]))) })
+}
+
+fn readable(field: &str, value: &Value) -> Value {
+    let runs = if field == "lots" { &value["runs"] } else { value };
+    let text =
+        |run: &Value| <(String, u32)>::deserialize(run).map_or_else(|_| run.clone(), |run| run_text(&run, "..").into());
+    rows(runs).iter().map(text).collect()
 }
 
 /// The serial numbers that we have entered for a shipment, by lot.

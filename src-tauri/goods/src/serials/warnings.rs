@@ -6,9 +6,12 @@ use crate::sightings::types::LotWarnings;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use std::collections::BTreeSet;
 use systems::shared::context::type_of;
 use workspace::open_ledger::Workspace;
+use workspace::records::details::{Merge, MergeRules};
+use workspace::records::shape::Shape;
 
 /// Serials of a lot that a buyer should not accept as they are. A long list is split over several keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,6 +27,14 @@ pub struct SerialWarnings {
 
 impl Publication for SerialWarnings {
     const TOPIC: &'static str = "serial-warnings";
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| if value.is_null() { json!({}) } else { value },
+        ..MergeRules::of(Shape::Group(&[
+            ("copied", Shape::Set),
+            ("destroyed", Shape::Set),
+            ("never_made", Shape::Set),
+        ]))
+    });
 }
 
 impl FromIterator<Self> for SerialWarnings {

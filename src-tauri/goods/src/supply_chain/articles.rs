@@ -16,27 +16,30 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::{parties, twins};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
+use workspace::records::shape::Shape;
 
 /// Our article number for one product of a member; none if the tie was removed. It overrides what the member's files
 /// have left. Each product has details of its own, so that two computers keep each other's entries.
 #[derive(Serialize, Deserialize)]
-struct OurArticle {
+pub(super) struct OurArticle {
     number: Option<String>,
 }
 
 impl Details for OurArticle {
     const NAME: &'static str = "our_article";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The product that we last ordered from one member for one of ours.
 #[derive(Serialize, Deserialize)]
-struct OrderedAs(Subject);
+pub(super) struct OrderedAs(Subject);
 
 impl Details for OrderedAs {
     const NAME: &'static str = "ordered_as";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// Details about a shipment: other firms' goods, each with the product as which the consignor sells it.
@@ -46,6 +49,7 @@ pub struct PackedAs(pub Vec<(Subject, Subject)>);
 impl Details for PackedAs {
     const NAME: &'static str = "packed_as";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Pairs(&Shape::Atomic)));
     const IS_SHARED: bool = true;
 }
 

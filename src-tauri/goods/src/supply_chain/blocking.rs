@@ -20,7 +20,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::recalls;
 use workspace::query::view_types::View;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::records::subjects::parse_payload;
 
 /// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
@@ -33,6 +33,7 @@ pub struct CarriesRecalled(pub bool);
 impl Details for CarriesRecalled {
     const NAME: &'static str = "carries_recalled";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The refusal of a record that would move recalled goods on. `earlier` are the records signed together with it.

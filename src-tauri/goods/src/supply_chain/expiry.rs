@@ -21,7 +21,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::signing::types::SigningEffect;
 
 /// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
@@ -36,6 +36,7 @@ pub struct Expiry {
 
 impl Publication for Expiry {
     const TOPIC: &'static str = "expiry";
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The record that gives one of our lots its expiry date, or with `None` removes it.
@@ -46,13 +47,14 @@ pub fn change(lot: &Subject, day: Option<NaiveDate>) -> Change {
 
 /// The date that we have read on the cartons of another firm's lot. It counts while that firm publishes none.
 #[derive(Serialize, Deserialize)]
-struct CartonExpiry {
+pub(super) struct CartonExpiry {
     day: Option<String>,
 }
 
 impl Details for CartonExpiry {
     const NAME: &'static str = "carton_expiry";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 fn carton_key(workspace: &Workspace, lot: &Subject) -> Result<Subject> {

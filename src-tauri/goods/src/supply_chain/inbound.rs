@@ -18,7 +18,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
-use workspace::records::details::{Details, DetailsReader};
+use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::signing::types::SigningEffect;
 
 /// Details about a lot: our shipment that brings it.
@@ -28,6 +28,7 @@ pub struct ArrivesIn(pub Subject);
 impl Details for ArrivesIn {
     const NAME: &'static str = "arrives_in";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The shipment that brings a lot, until it is delivered or the lot is received.

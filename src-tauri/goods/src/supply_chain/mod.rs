@@ -48,7 +48,30 @@ use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
+use workspace::records::details::Declaration;
 use workspace::signing::types::SigningEffect;
+
+/// The types of sealed details and publications that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<articles::OurArticle>(),
+    Declaration::of::<articles::OrderedAs>(),
+    Declaration::of::<articles::PackedAs>(),
+    Declaration::of::<blocking::CarriesRecalled>(),
+    crate::publications::declaration::<expiry::Expiry>(),
+    Declaration::of::<expiry::CartonExpiry>(),
+    Declaration::of::<inbound::ArrivesIn>(),
+    crate::publications::declaration::<lot_identity::numbers::LotNumber>(),
+    Declaration::of::<lot_identity::supplier_lots::SupplierLots>(),
+    Declaration::of::<recall_cases::CaseDetails>(),
+    Declaration::of::<recall_cases::ProgressDetails>(),
+    Declaration::of::<recall_cases::FiledAnswer>(),
+    Declaration::of::<receipts::StoredReceipt>(),
+    Declaration::of::<receipts::ReceivedWith>(),
+    Declaration::of::<rejected::DisposalNote>(),
+    Declaration::of::<suppliers::Articles>(),
+    Declaration::of::<suppliers::Deliveries>(),
+    Declaration::of::<suppliers::SupplierNotice>(),
+];
 
 /// The supply chain system.
 pub struct SupplyChain;

@@ -7,13 +7,16 @@ use super::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStat
 use base::error::{ErrorCode, Result};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::records::merge::rows;
 use workspace::records::private::read_private_field;
+use workspace::records::shape::{Rows, Shape, Sides};
 
 /// One of our recalls.
 #[derive(Clone, Serialize, Deserialize)]
@@ -33,6 +36,27 @@ pub struct CaseDetails {
 impl Details for CaseDetails {
     const NAME: &'static str = "recall_case";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
+        row: Shape::Computed(wider_case),
+        ..Rows::by(&["id"])
+    }));
+}
+
+/// A recall covers the goods that either has added. It ends only if the one who ended it knew of them all.
+fn wider_case([_, ours, theirs]: Sides<'_>) -> Value {
+    let named = [ours, theirs]
+        .into_iter()
+        .flat_map(|case| rows(&case["scope"]["subjects"]));
+    let subjects: BTreeSet<&str> = named.filter_map(Value::as_str).collect();
+    for case in [ours, theirs] {
+        if !case["closing"].is_null() && rows(&case["scope"]["subjects"]).len() >= subjects.len() {
+            return case.clone();
+        }
+    }
+    let mut merged = if ours.is_null() { theirs.clone() } else { ours.clone() };
+    merged["scope"]["subjects"] = json!(subjects);
+    merged["closing"] = Value::Null;
+    merged
 }
 
 /// What we have entered about one holder in one recall.
@@ -46,6 +70,10 @@ pub struct ProgressDetails {
 impl Details for ProgressDetails {
     const NAME: &'static str = "recall_progress";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
+        row: Shape::Group(&[("progress", Shape::FLAT)]),
+        ..Rows::by(&["holder", "recall"])
+    }));
 }
 
 /// What a customer on another ledger has reported by file.
@@ -61,6 +89,7 @@ pub struct FiledAnswer {
 impl Details for FiledAnswer {
     const NAME: &'static str = "recall_answer";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// A recall with its progress.

@@ -21,7 +21,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 
 /// What arrived of one stock.
@@ -52,7 +52,7 @@ pub struct Receipt {
 
 /// Each record replaces only the receipt of its own order, so two clerks do not overwrite each other.
 #[derive(Serialize, Deserialize)]
-struct StoredReceipt {
+pub(super) struct StoredReceipt {
     receipt: Receipt,
     /// When its first version was entered, which places it among the moves of its day.
     entered: Time,
@@ -63,15 +63,17 @@ struct StoredReceipt {
 impl Details for StoredReceipt {
     const NAME: &'static str = "receipt_lines";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// Details about a lot of ours that no file has advised: the shipment whose receipt names it.
 #[derive(Serialize, Deserialize)]
-struct ReceivedWith(Subject);
+pub(super) struct ReceivedWith(Subject);
 
 impl Details for ReceivedWith {
     const NAME: &'static str = "received_with";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// Every standing version of our details about a subject, oldest first.

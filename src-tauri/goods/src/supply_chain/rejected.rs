@@ -20,7 +20,7 @@ use systems::supply_chain::records::AdjustmentReason;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::parts;
 use workspace::records::subjects::parse_payload;
 
@@ -36,7 +36,7 @@ pub enum Disposal {
 
 /// Details about the shipment that brought the goods. Every version counts.
 #[derive(Serialize, Deserialize)]
-struct DisposalNote {
+pub(super) struct DisposalNote {
     lot: Subject,
     disposal: Disposal,
     millionths: i64,
@@ -45,6 +45,7 @@ struct DisposalNote {
 impl Details for DisposalNote {
     const NAME: &'static str = "rejected_disposal";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// The record that must precede the packing or scrap of rejected goods from a delivery.

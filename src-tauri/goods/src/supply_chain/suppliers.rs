@@ -15,8 +15,9 @@ use workspace::alias::{Alias, as_before};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::private::read_private_field;
+use workspace::records::shape::Shape;
 
 /// The type of the subjects under which foreign ids are looked up.
 pub const FOREIGN_TYPE: &str = "foreign";
@@ -63,6 +64,7 @@ pub struct Articles(pub Vec<(String, String)>);
 impl Details for Articles {
     const NAME: &'static str = "exchange_products";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Pairs(&Shape::Atomic));
 }
 
 impl Articles {
@@ -78,6 +80,7 @@ pub struct Deliveries(pub BTreeMap<String, Subject>);
 impl Details for Deliveries {
     const NAME: &'static str = "supplier_deliveries";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Map(&Shape::Atomic)));
 }
 
 impl Deliveries {
@@ -228,6 +231,7 @@ pub struct SupplierNotice {
 impl Details for SupplierNotice {
     const NAME: &'static str = "supplier_notice";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 fn register(workspace: &Workspace) -> Result<Subject> {

@@ -20,7 +20,14 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
+use workspace::records::details::Declaration;
 use workspace::signing::correction::{Correction, Step};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<retention::Period>(),
+    Declaration::of::<types::ParcelReturn>(),
+];
 
 /// Lists consumers for erasure, and takes the goods of a void return out of stock.
 pub struct AfterSale;

@@ -18,7 +18,8 @@ use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of, today};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 
 /// A shorter period would erase parcels that are under way.
@@ -30,11 +31,12 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(300);
 
 /// Details about our firm: the period in days, or 0.
 #[derive(Serialize, Deserialize)]
-struct Period(u32);
+pub(super) struct Period(u32);
 
 impl Details for Period {
     const NAME: &'static str = "consumer_retention";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 
 fn saved(workspace: &Workspace) -> Result<u32> {

@@ -20,7 +20,7 @@ use trade::consumers::{RETURN_FIELD, elsewhere};
 use trade::dispatches::unknown;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::review;
@@ -30,6 +30,7 @@ use workspace::signing::types::SignResult;
 impl Details for ParcelReturn {
     const NAME: &'static str = RETURN_FIELD;
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// The returns of an order with their records, oldest first.

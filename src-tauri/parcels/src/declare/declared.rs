@@ -23,7 +23,8 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
+use workspace::records::shape::Shape;
 
 const TYPES: &[&str] = &["order"];
 /// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
@@ -32,6 +33,7 @@ pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", TYPES);
 impl Details for ParcelDeclared {
     const NAME: &'static str = "parcel_declared";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::FLAT));
 }
 
 impl ParcelDeclared {

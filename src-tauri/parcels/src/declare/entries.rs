@@ -12,6 +12,7 @@ use formats::decimal::Decimal;
 use formats::spelling::is_han;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
@@ -20,7 +21,8 @@ use trade::consumers::{self, is_ioss_number};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge, MergeRules};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 
 const SIGNED_TOGETHER: usize = 50;
@@ -36,13 +38,18 @@ const OPTION_LABELS: [&str; 3] = ["parcel-customs.codes", "filings.codes", "decl
 
 /// Names and values about our firm, a shop or a product. After a dot, a name says which carrier, country or currency.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
-struct Stored {
+pub(super) struct Stored {
     entries: Vec<(String, String)>,
 }
 
 impl Details for Stored {
     const NAME: &'static str = "parcel_customs";
     const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| value["entries"].clone(),
+        to_value: |entries| json!({ "entries": entries }),
+        ..MergeRules::of(Shape::Pairs(&Shape::Atomic))
+    });
 }
 
 /// Whom an entry is about.

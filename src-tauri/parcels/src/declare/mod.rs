@@ -27,9 +27,15 @@ use types::{ParcelDeclarations, ParcelDeclareMode};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::Composer;
-use workspace::records::details::Change;
+use workspace::records::details::{Change, Declaration};
 use workspace::records::private;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<types::ParcelDeclared>(),
+    Declaration::of::<entries::Stored>(),
+];
 
 fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
     let output = run::run(workspace, orders, mode)?;

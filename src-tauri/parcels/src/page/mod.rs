@@ -17,7 +17,11 @@ pub use types::ParcelReturnRequest;
 use base::error::Result;
 use goods::labels::address::{base_url, base_url_change, parse_base_url};
 use workspace::open_ledger::Workspace;
+use workspace::records::details::Declaration;
 use workspace::signing::review::sign_changes;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<requests::Requests>()];
 
 /// The directory of all pages, below the base URL.
 const DIRECTORY: &str = "t";

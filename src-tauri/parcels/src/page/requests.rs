@@ -12,7 +12,9 @@ use systems::shared::annotation::Annotation;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
+use workspace::records::merge::rows;
+use workspace::records::shape::{Shape, Sides};
 use workspace::signing::review::sign_changes;
 
 /// Requests of one order, which bounds what the holder of a slip can make us store.
@@ -28,6 +30,18 @@ pub(super) struct Requests {
 impl Details for Requests {
     const NAME: &'static str = "return_requests";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Computed(all_requests));
+}
+
+/// Keeps the requests of both. They stay open unless the one who closed them had seen them all.
+fn all_requests([_, ours, theirs]: Sides<'_>) -> Value {
+    let known = rows(&theirs["all"]);
+    let added = rows(&ours["all"]).iter().filter(|request| !known.contains(request));
+    let mut all: Vec<&Value> = known.iter().chain(added).collect();
+    all.sort_by(|one, other| one["at"].as_str().cmp(&other["at"].as_str()));
+    let closes_all = |side: &Value| side["is_open"] == false && rows(&side["all"]).len() == all.len();
+    let is_open = (ours["is_open"] == true || theirs["is_open"] == true) && !closes_all(ours) && !closes_all(theirs);
+    json!({ "all": all, "is_open": is_open })
 }
 
 impl Requests {

@@ -14,17 +14,19 @@ use systems::shared::annotation::Annotation;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
 /// Details about a notice: the goods that may be used in spite of it. What it reaches later is blocked.
 #[derive(Default, Serialize, Deserialize)]
-struct Released(BTreeSet<Subject>);
+pub(super) struct Released(BTreeSet<Subject>);
 
 impl Details for Released {
     const NAME: &'static str = "notice_released";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Set);
 }
 
 /// The goods of a notice with their other deliveries, and the lots that may hold them.

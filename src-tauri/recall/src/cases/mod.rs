@@ -35,9 +35,15 @@ use systems::{Payload, RuleSet, State};
 use types::RecallReview;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Change};
+use workspace::records::details::{self, Change, Declaration};
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<blocked::Released>(),
+    Declaration::of::<suspects::Exclusion>(),
+];
 
 /// Goods in one record.
 const GOODS_PER_RECORD: usize = 32;

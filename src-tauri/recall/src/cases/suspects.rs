@@ -19,13 +19,13 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
 /// Details about a recall or notice. Each record answers only for its own lots, so two clerks lose no answer.
 #[derive(Serialize, Deserialize)]
-struct Exclusion {
+pub(super) struct Exclusion {
     lots: BTreeSet<Subject>,
     excluded: bool,
 }
@@ -33,6 +33,7 @@ struct Exclusion {
 impl Details for Exclusion {
     const NAME: &'static str = "recall_exclusion";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 /// The id under which answers are stored. Those about a notice still count once it is passed on.

@@ -32,10 +32,16 @@ use types::{
 use workspace::attachments;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::details::{self, Change};
+use workspace::records::details::{self, Change, Declaration};
 use workspace::records::private::find_record;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<types::GoodsReceipt>(),
+    Declaration::of::<query::Repacking>(),
+];
 
 /// What the latest count expects, with its draft's id and the height at which it was read, so that a scan need not
 /// read the shipment. Its lock also puts the changes of counts in order.

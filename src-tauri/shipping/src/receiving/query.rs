@@ -4,6 +4,7 @@ use super::types::{GoodsReceipt, RepackedPallet, SignedReceipt};
 use base::error::Result;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
@@ -13,13 +14,16 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge, MergeRules};
+use workspace::records::merge::rows;
 use workspace::records::private::read_private_field;
+use workspace::records::shape::{Rows, Shape};
 
 /// Unlike other details, every version counts: a firm may receive a shipment more than once.
 impl Details for GoodsReceipt {
     const NAME: &'static str = "receipt";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
     const IS_SHARED: bool = true;
 }
 
@@ -32,7 +36,21 @@ pub(crate) struct Repacking {
 impl Details for Repacking {
     const NAME: &'static str = "repacking";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| json!({ "repacked": value["pallets"] }),
+        to_value: |fields| json!({ "pallets": rows(&fields["repacked"]) }),
+        is_consistent: |_, _, value| Ok(has_each_mark_once(value)),
+        ..MergeRules::of(Shape::Group(&[("repacked", Shape::Rows(&Rows::by(&["number"])))]))
+    });
     const IS_SHARED: bool = true;
+}
+
+fn has_each_mark_once(repacking: &Value) -> bool {
+    let mut seen = BTreeSet::new();
+    let mut marks = rows(&repacking["pallets"])
+        .iter()
+        .flat_map(|pallet| rows(&pallet["marks"]));
+    marks.all(|mark| seen.insert(mark.as_str()))
 }
 
 /// The receipts of a shipment that we can read, unconfirmed ones included, oldest first, without their files.

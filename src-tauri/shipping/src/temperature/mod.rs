@@ -9,6 +9,7 @@ use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
 use logger::{BELIEVABLE, LoggerSetting, MAX_READINGS, Period, Series};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
@@ -21,9 +22,17 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Declaration, Details, DetailsReader, Merge, MergeRules, parse_merged};
+use workspace::records::merge::rows;
+use workspace::records::shape::Shape;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<types::TemperatureLimits>(),
+    Declaration::of::<TemperatureLog>(),
+];
 
 /// Maximum series of one firm for one shipment.
 const MAX_SERIES: usize = 20;
@@ -31,6 +40,13 @@ const MAX_SERIES: usize = 20;
 impl Details for TemperatureLimits {
     const NAME: &'static str = "temperature_limits";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        is_consistent: |_, _, limits| {
+            let range = limits["min"].as_i64().zip(limits["max"].as_i64());
+            Ok(range.is_none_or(|(min, max)| min <= max))
+        },
+        ..MergeRules::of(Shape::FLAT)
+    });
     const IS_SHARED: bool = true;
 }
 
@@ -76,6 +92,17 @@ impl TemperatureLog {
 impl Details for TemperatureLog {
     const NAME: &'static str = "temperature_log";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        shape: Shape::Group(&[("readings", Shape::Set)]),
+        to_fields: |value| json!({ "readings": value["series"] }),
+        to_value: |fields| json!({ "series": rows(&fields["readings"]) }),
+        is_consistent: |_, _, value| Ok(parse_merged::<Self>(value)?.without_repeats().check_size().is_ok()),
+        changes: Some(|workspace, shipment, value| {
+            let log = parse_merged::<Self>(value)?.without_repeats();
+            Ok(vec![details::change(workspace, shipment, &log)?])
+        }),
+        readable: |_, readings| rows(readings).iter().map(|series| series["name"].clone()).collect(),
+    });
     const IS_SHARED: bool = true;
 }
 

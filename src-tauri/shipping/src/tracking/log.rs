@@ -11,7 +11,8 @@ use std::ops::Not;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{Mode, Place};
-use workspace::records::details::Details;
+use workspace::records::details::{self, Details, Merge, MergeRules, parse_merged};
+use workspace::records::shape::Shape;
 
 /// A status of a container, or of the whole shipment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,6 +79,19 @@ pub struct StatusLog {
 impl Details for StatusLog {
     const NAME: &'static str = "status_log";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        changes: Some(|workspace, shipment, value| {
+            let log = parse_merged::<Self>(value)?.stored();
+            Ok(vec![details::change(workspace, shipment, &log)?])
+        }),
+        ..MergeRules::of(Shape::Group(&[
+            ("entries", Shape::Set),
+            ("more_entries", Shape::Set),
+            ("removed_entries", Shape::Set),
+            ("settled_rollovers", Shape::Set),
+            ("split_into", Shape::Set),
+        ]))
+    });
     const IS_SHARED: bool = true;
 }
 

@@ -32,6 +32,10 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use types::{StatusEvent, StatusLine, StatusOutcome, StatusReport};
 use workspace::open_ledger::Workspace;
+use workspace::records::details::Declaration;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<log::StatusLog>()];
 
 /// Maximum events in one list.
 pub const MAX_EVENTS: usize = 50_000;

@@ -31,6 +31,10 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
+use workspace::records::details::Declaration;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<sscc::Counter>()];
 
 /// Shipments in one file.
 const MAX_SHIPMENTS: usize = 2_000;

@@ -11,7 +11,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
 use workspace::reads::discard_if_damaged;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
 use workspace::signing::review::sign_changes;
 
 /// Holds this computer's settings under the party, and the next serial reference of each series under its subject.
@@ -26,7 +26,7 @@ pub(super) struct Issuing(pub(super) Mutex<()>);
 
 /// The counter of one extension digit and prefix.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-struct Counter {
+pub(super) struct Counter {
     next: u64,
     /// The signing key of the one computer that issues from it.
     key: Option<String>,
@@ -35,6 +35,7 @@ struct Counter {
 impl Details for Counter {
     const NAME: &'static str = "sscc_counter";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 /// The SSCCs that begin with one extension digit and prefix.

@@ -8,8 +8,9 @@ use base::error::{Result, UserError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
-use std::collections::BTreeSet;
-use workspace::records::merge::rows;
+use std::collections::BTreeMap;
+use workspace::records::merge::{Merger, rows};
+use workspace::records::shape::{Shape, Sides};
 
 /// The member with the former values.
 const BEFORE: &str = "before";
@@ -17,6 +18,13 @@ const BEFORE: &str = "before";
 const SETTLES: &str = "settles";
 /// The part with a parcel's numbers and carriers.
 pub(super) const TRACKING: &str = "tracking";
+
+const PARTS: Shape = Shape::Group(&[("refunded_in_shop", Shape::Computed(greater_refund))]);
+
+/// The newer of two exports has refunded more.
+fn greater_refund([_, ours, theirs]: Sides<'_>) -> Value {
+    json!([ours[0].as_i64().max(theirs[0].as_i64())])
+}
 
 /// The name and the members of the value that a member belongs to. A mixture of two addresses would be nobody's.
 fn part_of(member: &str) -> (&str, Vec<&str>) {
@@ -64,28 +72,37 @@ fn text(value: &Value) -> String {
     }
 }
 
+/// The values of each part's members.
+fn by_part(value: &Value, parts: &BTreeMap<&str, Vec<&str>>) -> Value {
+    let values = |members: &[&str]| Value::from_iter(members.iter().map(|member| value[*member].clone()));
+    parts.iter().map(|(part, members)| (*part, values(members))).collect()
+}
+
 /// In a conflict the first value stays, because others may have acted on it.
 fn apply(current: &mut Value, edit: &Value, conflicts: &mut Vec<ParcelConflict>) {
     if edit[SETTLES] == true {
         conflicts.clear();
     }
     let changed = edit[BEFORE].as_object().into_iter().flat_map(Map::keys);
-    for (part, members) in BTreeSet::from_iter(changed.map(|member| part_of(member))) {
-        let [now, old, new] = [&*current, &edit[BEFORE], edit]
-            .map(|side| Value::from_iter(members.iter().map(|member| side[*member].clone())));
-        match part {
-            _ if now == old || now == new => {
-                for member in members {
-                    current[member] = edit[member].clone();
-                }
-            }
-            // The newer of two exports has refunded more.
-            "refunded_in_shop" => current[part] = json!(now[0].as_i64().max(new[0].as_i64())),
-            _ => conflicts.push(ParcelConflict {
-                part: part.to_owned(),
-                dropped: text(if part == "goods" { &edit["lines"] } else { &new }),
-            }),
+    let parts: BTreeMap<&str, Vec<&str>> = changed.map(|member| part_of(member)).collect();
+    let [base, ours, theirs] = [&edit[BEFORE], edit, &*current].map(|side| by_part(side, &parts));
+    let mut merger = Merger::new(PARTS);
+    let merged = merger.merge(&base, &ours, &theirs);
+    for (part, members) in parts.iter().filter(|(part, _)| merged[**part] != theirs[**part]) {
+        for (member, value) in members.iter().zip(rows(&merged[*part])) {
+            current[*member] = value.clone();
         }
+    }
+    for conflict in merger.conflicts {
+        let shown = if conflict.name == "goods" {
+            &edit["lines"]
+        } else {
+            &conflict.dropped
+        };
+        conflicts.push(ParcelConflict {
+            dropped: text(shown),
+            part: conflict.name,
+        });
     }
 }
 

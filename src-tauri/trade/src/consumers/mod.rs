@@ -11,12 +11,17 @@ pub mod roles;
 mod shop_settings;
 pub mod types;
 
+use workspace::records::details::Declaration;
+
 pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, settle, sign_aligned, update};
 pub use query::{
     by_number, by_number_in, by_token, by_tracking, country_place, is_shop_subject, order_subject, read, read_found,
     require, tracking_key, versions,
 };
 pub use shop_settings::{free_code, is_ioss_number, new_shop, save_shop, shop, shop_partners, shops};
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<types::Shop>()];
 
 pub const SALE_FIELD: &str = "sale";
 /// Each version names the order of a further parcel.

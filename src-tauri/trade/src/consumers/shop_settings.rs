@@ -16,7 +16,8 @@ use workspace::query::names;
 use workspace::query::parties::{SHOP_PREFIX, is_shop};
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Change, Details};
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::records::shape::Shape;
 use workspace::signing::versions::next_amendment;
 
 const MAX_CODE: usize = 20;
@@ -24,6 +25,7 @@ const MAX_CODE: usize = 20;
 impl Details for Shop {
     const NAME: &'static str = "shop";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 /// The partners that stand for our shops, by code, whether or not this device can read their settings.

@@ -19,8 +19,11 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Declaration, Details, DetailsReader, Merge};
 use workspace::records::parts;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<StoredDispatch>()];
 
 /// A packing that the ledger has rejected. This is a stored form.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -45,6 +48,7 @@ impl Details for StoredDispatch {
     const NAME: &'static str = "dispatch";
     // Every role reads these.
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl Dispatch {

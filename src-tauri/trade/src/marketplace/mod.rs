@@ -33,8 +33,11 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{Details as _, DetailsReader};
+use workspace::records::details::{Declaration, Details as _, DetailsReader};
 use workspace::signing::types::SigningEffect;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<unbilled::Dismissal>()];
 
 /// The marketplace system.
 pub struct Marketplace;

@@ -18,13 +18,13 @@ use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::{if_here, is_unreadable};
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
 /// The deliveries and invoices that an order had when its reminder was dismissed. Any other brings it back.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
-struct Dismissal {
+pub(super) struct Dismissal {
     shipments: Vec<String>,
     invoices: Vec<String>,
 }
@@ -32,6 +32,7 @@ struct Dismissal {
 impl Details for Dismissal {
     const NAME: &'static str = "not_to_invoice";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl Dismissal {

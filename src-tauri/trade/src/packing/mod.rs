@@ -36,9 +36,15 @@ use usual::{set_usual, usual};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::details::Change;
+use workspace::records::details::{Change, Declaration};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Correcting;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<query::details::PackingDetails>(),
+    Declaration::of::<types::UsualPacking>(),
+];
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
 pub fn draft(workspace: &Workspace, subject: &str) -> Result<PackingDraft> {

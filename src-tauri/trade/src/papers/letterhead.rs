@@ -10,14 +10,16 @@ use print::picture::Picture;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
+use workspace::records::shape::Shape;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
 impl Details for LetterheadSettings {
     const NAME: &'static str = "letterhead";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 /// Our letterhead; empty if we have none.

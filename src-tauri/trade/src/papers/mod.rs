@@ -18,3 +18,7 @@ pub use build::build;
 
 use options::options;
 use set::whole_set;
+use workspace::records::details::Declaration;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[Declaration::of::<types::LetterheadSettings>()];

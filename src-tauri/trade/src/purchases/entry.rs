@@ -11,7 +11,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::{Payload, State};
 use workspace::query::pending::PendingView;
-use workspace::records::details::{Details, DetailsReader};
+use workspace::records::details::{Details, DetailsReader, Merge};
 
 /// What arrived under one carton number, in the ordered unit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -92,6 +92,7 @@ pub(super) struct Entry {
 impl Details for Entry {
     const NAME: &'static str = "receipt_entry";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 impl Entry {
@@ -119,7 +120,7 @@ impl Entry {
 
 /// What release 0.2.0 has stored in place of entries, by order.
 #[derive(Default, Serialize, Deserialize)]
-struct FormerEntries(Vec<(Subject, FormerEntry)>);
+pub(super) struct FormerEntries(Vec<(Subject, FormerEntry)>);
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct FormerEntry {
@@ -138,6 +139,7 @@ pub(super) struct FormerLot {
 impl Details for FormerEntries {
     const NAME: &'static str = "receipt_lots";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl FormerEntry {

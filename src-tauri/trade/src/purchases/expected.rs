@@ -28,7 +28,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 
 /// What a shipment brings of one lot for one purchase.
 #[derive(Clone, Debug)]
@@ -66,6 +66,7 @@ struct FileLink {
 impl Details for FileLinks {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::ReadOnly;
 }
 
 /// Whether a partner's file describes one of our shipments.

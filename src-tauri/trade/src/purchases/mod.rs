@@ -26,7 +26,15 @@ use systems::Payload;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
+use workspace::records::details::Declaration;
 use workspace::signing::correction::Correction;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<entry::Entry>(),
+    Declaration::of::<entry::FormerEntries>(),
+    Declaration::of::<warnings::KeptStock>(),
+];
 
 /// Keeps stock equal to the goods receipts. It precedes the corrections of goods, which complete its steps.
 pub struct GoodsReceipts;

@@ -26,14 +26,14 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
 
 /// Details about a shipment: differences that a person has found to need no booking. Every version counts.
 #[derive(Serialize, Deserialize)]
-struct KeptStock {
+pub(super) struct KeptStock {
     order: Subject,
     differences: Vec<ReceiptDifference>,
 }
@@ -41,6 +41,7 @@ struct KeptStock {
 impl Details for KeptStock {
     const NAME: &'static str = "receipt_stock_kept";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
 }
 
 pub(super) fn is_counted(pending: &PendingView<'_>, stock: &Stock) -> Result<bool> {

@@ -16,3 +16,10 @@ pub mod terms;
 pub mod types;
 
 use customers::{order_draft, price_lists, review_order, save_price_list, save_terms};
+use workspace::records::details::Declaration;
+
+/// The types of sealed details that are declared here.
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<types::CustomerTerms>(),
+    Declaration::of::<types::PriceLists>(),
+];

@@ -25,8 +25,9 @@ use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{names, parties, views};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::{printed_note, readable_fields};
+use workspace::records::shape::{Rows, Shape};
 
 /// The private field of a quotation, order or change that holds its [`OrderTerms`].
 pub const TERMS_FIELD: &str = "terms";
@@ -42,12 +43,21 @@ pub(crate) const MAX_PAYMENT_DAYS: u16 = 180;
 impl Details for CustomerTerms {
     const NAME: &'static str = "customer_terms";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 impl Details for PriceLists {
     const NAME: &'static str = "price_lists";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[("lists", Shape::Rows(&PRICE_LISTS))]));
 }
+
+const PRICES: Shape = Shape::Rows(&Rows::by(&["number", "from"]));
+/// Prices mean nothing in another currency.
+const PRICE_LISTS: Rows = Rows {
+    row: Shape::IfSame("currency", &Shape::Group(&[("prices", PRICES)])),
+    ..Rows::by(&["name"])
+};
 
 /// Our terms for a customer, if it has any. A member without terms has those of a partner that we linked to it.
 pub fn customer_terms(workspace: &Workspace, customer: &PartyRef) -> Result<Option<CustomerTerms>> {

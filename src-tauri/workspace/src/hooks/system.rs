@@ -8,6 +8,7 @@ use crate::query::view_types::{AwaitedAnswer, View};
 use crate::read_model::Derivation;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
+use crate::records::details::Declaration;
 use crate::signing::correction::{Correction, Step};
 use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::convert::parse_party;
@@ -23,6 +24,11 @@ use systems::{KindId, Payload};
 pub trait BusinessSystem: Sync {
     /// Runs once when a ledger has been opened.
     fn on_open(&self, workspace: &Workspace) {}
+
+    /// The types of sealed details and publications, in a list for each capability.
+    fn details(&self) -> &'static [&'static [Declaration]] {
+        &[]
+    }
 
     /// The types of the subjects for which [`Self::derive`] is called.
     fn derived_types(&self) -> &'static [&'static str] {

@@ -2,7 +2,8 @@
 
 use crate::local::settings;
 use crate::open_ledger::Workspace;
-use crate::records::details::{self, Change, Details};
+use crate::records::details::{self, Change, Details, Merge};
+use crate::records::shape::Shape;
 use base::error::{ErrorCode, Result};
 use base::i18n;
 use ledger::{PublicKey, Record, Subject};
@@ -15,11 +16,12 @@ use systems::shared::annotation::{Annotation, notes_subject};
 use systems::{Payload, State};
 
 #[derive(Default, Serialize, Deserialize)]
-struct ClerkNames(Vec<(PublicKey, String)>);
+pub(crate) struct ClerkNames(Vec<(PublicKey, String)>);
 
 impl Details for ClerkNames {
     const NAME: &'static str = "clerk_names";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Silent(&Shape::Pairs(&Shape::Atomic)));
 }
 
 impl ClerkNames {

@@ -1,18 +1,19 @@
 //! Sealed details: typed values about a subject that no rule needs, such as a customer's terms or a product's packing.
 //!
 //! Each is a private field of an annotation (protocol section 29), so it is signed, backed up and reaches the firm's
-//! other devices. The newest version counts.
+//! other devices. Each type declares what becomes of versions that were written concurrently.
 
 use super::compose::PrivateValues;
 use super::private::read_private_field;
+use super::shape::Shape;
 use crate::open_ledger::Workspace;
 use crate::query::pending::PendingView;
 use crate::reads::Lookups;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Party, Record, Subject};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
@@ -27,8 +28,91 @@ pub trait Details: Serialize + DeserializeOwned {
     const NAME: &'static str;
     /// The kind that writes it, such as `Payload::MarketplaceAnnotated`. Its system decides which devices read it.
     const KIND: fn(Annotation) -> Payload;
+    /// What becomes of two versions that were made from the same one. List the type in its capability's `DETAILS`.
+    const MERGE: Merge;
     /// Whether the subject's other parties read it too.
     const IS_SHARED: bool = false;
+}
+
+/// What counts when two computers of a firm have written a value without seeing each other's version.
+#[derive(Clone, Copy)]
+pub enum Merge {
+    /// The version that is recorded last, without a notice: a single choice, or what goes with another record.
+    Latest,
+    /// The readers combine all versions.
+    EveryVersion,
+    /// The late computer signs the three-way merge, and reports conflicts on Home.
+    Fields(&'static Shape),
+    /// Like `Fields`, with conversions or checks of its own.
+    Custom(&'static MergeRules),
+    /// The type only reads a part of the details that another type declares.
+    ReadOnly,
+}
+
+/// Answers a question about the merged value of a subject.
+pub type MergeHook<T> = fn(&Workspace, &Subject, &Value) -> Result<T>;
+
+/// The steps of a three-way merge.
+#[derive(Clone, Copy)]
+pub struct MergeRules {
+    /// The shape of the fields.
+    pub shape: Shape,
+    /// Turns a stored value into the fields to merge. Notices of conflicts store these, so their form must stay.
+    pub to_fields: fn(Value) -> Value,
+    pub to_value: fn(Value) -> Value,
+    /// Checks the merged value as its form would, since no rule of the ledger reads it.
+    pub is_consistent: MergeHook<bool>,
+    /// The records that store the merged value, if a plain copy does not do.
+    pub changes: Option<MergeHook<Vec<Change>>>,
+    /// The value of a named field as a notice shows it.
+    pub readable: fn(&str, &Value) -> Value,
+}
+
+impl MergeRules {
+    /// Merges the stored value as it is.
+    pub const fn of(shape: Shape) -> Self {
+        Self {
+            shape,
+            to_fields: std::convert::identity,
+            to_value: std::convert::identity,
+            is_consistent: |_, _, _| Ok(true),
+            changes: None,
+            readable: |_, value| value.clone(),
+        }
+    }
+}
+
+/// A merged value as its type.
+pub fn parse_merged<T: DeserializeOwned>(value: &Value) -> Result<T> {
+    serde_json::from_value(value.clone()).map_err(UserError::bad_reply)
+}
+
+/// A type of sealed details or of publications, as its capability registers it.
+#[derive(Clone, Copy)]
+pub struct Declaration {
+    /// The private field or the topic.
+    pub name: &'static str,
+    pub is_publication: bool,
+    pub merge: Merge,
+}
+
+impl Declaration {
+    pub const fn of<T: Details>() -> Self {
+        Self {
+            name: T::NAME,
+            is_publication: false,
+            merge: T::MERGE,
+        }
+    }
+
+    /// `None` if its versions are not merged.
+    pub fn rules(&self) -> Option<MergeRules> {
+        match self.merge {
+            Merge::Fields(shape) => Some(MergeRules::of(*shape)),
+            Merge::Custom(rules) => Some(*rules),
+            Merge::Latest | Merge::EveryVersion | Merge::ReadOnly => None,
+        }
+    }
 }
 
 /// A payload with its private fields.

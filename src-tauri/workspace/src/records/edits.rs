@@ -1,8 +1,9 @@
 //! Notes on which version each of this computer's edits builds, until it is known that no colleague's came in between.
 
-use super::details::DetailsReader;
+use super::details::{DetailsReader, MergeRules};
+use super::shape::AMENDMENT;
 use crate::open_ledger::Workspace;
-use base::error::{Result, UserError};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -16,35 +17,14 @@ const NAMESPACE: &str = "unsettled-edits";
 /// The namespace for the edits that were rejected, whose copies build on the same version.
 const REJECTED_NAMESPACE: &str = "rejected-edits";
 
-/// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
-/// counters or proposals, or go with a record of their own.
-const EDITED_DETAILS: [&str; 22] = [
-    "base_url",
-    "conformity_choices",
-    "conformity_pack",
-    "customer_terms",
-    "customs_acceptance",
-    "lending_limits",
-    "letterhead",
-    "packing",
-    "passport_shipments",
-    "price_lists",
-    "recall_progress",
-    "repacking",
-    "serials",
-    "service_ticket",
-    "shop",
-    "ssccs",
-    "status_log",
-    "supplier_claims",
-    "supplier_invoices",
-    "temperature_limits",
-    "temperature_log",
-    "usual_packing",
-];
-
-/// The publications that people edit. The others derive from sealed details or from an old ledger.
-const EDITED_TOPICS: [&str; 3] = ["certificate", "passport", "serial-warnings"];
+/// The rules of the details or publications with this name; `None` if their versions are not merged.
+fn declared_rules(workspace: &Workspace, name: &str, is_publication: bool) -> Option<MergeRules> {
+    let lists = workspace.systems.iter().flat_map(|system| system.details());
+    lists
+        .flat_map(|list| list.iter())
+        .find(|declared| declared.name == name && declared.is_publication == is_publication)?
+        .rules()
+}
 
 /// What an edit replaces.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -56,7 +36,7 @@ pub struct Target {
 }
 
 impl Target {
-    pub fn of(record: &Record) -> Option<Self> {
+    pub fn of(workspace: &Workspace, record: &Record) -> Option<Self> {
         if record.kind().as_str() == KindId::Published.text()
             && let Ok(Payload::Published(published)) = Payload::parse(record.kind(), record.body_json())
         {
@@ -64,14 +44,20 @@ impl Target {
                 subject: published.about,
                 details: Some(published.topic),
             };
-            return EDITED_TOPICS.contains(&target.name()?).then_some(target);
+            return declared_rules(workspace, target.name()?, true)
+                .is_some()
+                .then_some(target);
         }
         let (subject, details) = match record.subjects() {
             [notes] if type_of(notes) == "notes" => {
                 let mut names = record.commits().iter().map(|commitment| &commitment.name);
                 (
                     notes,
-                    Some(names.find(|name| EDITED_DETAILS.contains(&name.as_str()))?.clone()),
+                    Some(
+                        names
+                            .find(|name| declared_rules(workspace, name, false).is_some())?
+                            .clone(),
+                    ),
                 )
             }
             _ => (amended_subject(record)?, None),
@@ -85,6 +71,13 @@ impl Target {
     /// The name of the sealed details, or the topic without its key.
     pub fn name(&self) -> Option<&str> {
         self.details.as_deref()?.split('/').next()
+    }
+
+    pub fn rules(&self, workspace: &Workspace) -> Result<MergeRules> {
+        let Some(name) = self.name() else {
+            return Ok(MergeRules::of(AMENDMENT));
+        };
+        declared_rules(workspace, name, self.is_publication()).ok_or_else(|| ErrorCode::BadRecord.into())
     }
 
     pub fn is_publication(&self) -> bool {
@@ -106,7 +99,7 @@ pub struct Edit {
 
 /// Notes the edits among records that are about to be submitted.
 pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    let with_target = |record: &Record| Some((Target::of(record)?, record.id()));
+    let with_target = |record: &Record| Some((Target::of(workspace, record)?, record.id()));
     let new: Vec<(Target, Hash)> = records.iter().filter_map(with_target).collect();
     if new.is_empty() || !workspace.is_alliance() {
         return Ok(());
@@ -151,7 +144,9 @@ pub fn note_replacements(workspace: &Workspace, replaced: &[(&Record, &Record)])
     let copies: BTreeMap<Hash, Hash> = replaced.iter().map(|(old, new)| (old.id(), new.id())).collect();
     let (mut inherited, mut others) = (Vec::new(), Vec::new());
     for (old, new) in replaced {
-        let Some(target) = Target::of(new) else { continue };
+        let Some(target) = Target::of(workspace, new) else {
+            continue;
+        };
         let Some(mut edit) = find(old.id())?.filter(|edit| edit.target == target && target.details.is_some()) else {
             others.push((*new).clone());
             continue;
@@ -178,7 +173,7 @@ pub fn note_returned(workspace: &Workspace, returned: &[(&Record, Option<Hash>)]
     let edits = returned.iter().enumerate().filter_map(|(position, (record, base))| {
         let edit = Edit {
             record: record.id(),
-            target: Target::of(record)?,
+            target: Target::of(workspace, record)?,
             base: *base,
             signed: signed?,
             position,

@@ -1,81 +1,14 @@
 //! The three-way merge of two edits of one version, field by field.
 
+use super::shape::{Matching, Rows, Shape, Sides};
 use formats::serial_ranges::{expand, runs_of};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Members that are groups of fields. Any other object, such as a place or an amount, is one value.
-const GROUPS: [&str; 6] = ["", "cargo", "pallets", "private", "profile", "progress"];
-/// Members that have a text for each language.
-const TRANSLATED: [&str; 4] = ["about", "description", "name", "warnings"];
-/// Lists whose entries are only added and removed.
-const SETS: [&str; 9] = [
-    "copied",
-    "destroyed",
-    "entries",
-    "more_entries",
-    "never_made",
-    "readings",
-    "removed_entries",
-    "settled_rollovers",
-    "split_into",
-];
-
 /// The entries of a list; none of anything else.
 pub fn rows(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
-}
-
-/// The members that identify a row of a list; none if the list is one value.
-fn row_identity(list: &str) -> &'static [&'static str] {
-    match list {
-        "cartons" => &["from", "to"],
-        "contacts" | "lists" => &["name"],
-        "containers" => &["position"],
-        "exemptions" => &["product", "rule"],
-        "identifiers" => &["scheme"],
-        "legs" => &["from", "to"],
-        "limits" => &["firm"],
-        "lots" => &["lot"],
-        "prices" => &["number", "from"],
-        "recall_progress" => &["holder", "recall"],
-        "repacked" => &["number"],
-        "service_ticket" => &["id"],
-        _ => &[],
-    }
-}
-
-/// What tells a person which row it is.
-fn row_label(list: &str, row: &Value, first_of_identity: &str) -> Value {
-    match list {
-        "cartons" if row["from"] != row["to"] => format!("{}–{}", row["from"], row["to"]).into(),
-        "service_ticket" if row["serial"].is_null() => row["goods"].clone(),
-        "service_ticket" => row["serial"].clone(),
-        _ => row[first_of_identity].clone(),
-    }
-}
-
-/// Whether rows with the same identity are the same thing on both sides, and the others are different things.
-fn rows_match(list: &str, ours: &[Value], theirs: &[Value]) -> bool {
-    match list {
-        "cartons" => {
-            let range = |row: &Value| (row["from"].as_u64(), row["to"].as_u64());
-            let ranges: BTreeSet<_> = ours.iter().chain(theirs).map(range).collect();
-            ranges
-                .iter()
-                .zip(ranges.iter().skip(1))
-                .all(|(range, next)| range.1 < next.0)
-        }
-        "containers" => {
-            let mut numbers = ours
-                .iter()
-                .zip(theirs)
-                .map(|(our, their)| (&our["number"], &their["number"]));
-            ours.len() == theirs.len() && numbers.all(|(our, their)| our == their || our.is_null() || their.is_null())
-        }
-        _ => true,
-    }
 }
 
 /// Their entries without those that we removed, and then those that we added.
@@ -109,116 +42,157 @@ pub struct Conflict {
     pub dropped: Value,
 }
 
-/// The common version, our edit of it, and theirs. An absent member is null.
-type Sides<'a> = [&'a Value; 3];
-
 fn is_same(left: &Value, right: &Value) -> bool {
     let is_blank = |value: &Value| value.is_null() || value == "" || value.as_array().is_some_and(Vec::is_empty);
     left == right || (is_blank(left) && is_blank(right))
 }
 
+/// The rows of a list by key; `None` if it is no list, or a key is repeated.
+fn by_key(list: &Value, key_of: impl Fn(&Value) -> String) -> Option<BTreeMap<String, &Value>> {
+    let keyed: BTreeMap<String, &Value> = rows(list).iter().map(|row| (key_of(row), row)).collect();
+    let is_list = list.is_array() || list.is_null();
+    (is_list && keyed.len() == rows(list).len()).then_some(keyed)
+}
+
+/// Their rows and then those that only we have, each with its three sides.
+fn align<'a>(sides: Sides<'a>, key_of: impl Fn(&Value) -> String) -> Option<Vec<(&'a Value, Sides<'a>)>> {
+    static ABSENT: Value = Value::Null;
+    let [base, ours, theirs] = sides;
+    let keyed = [by_key(base, &key_of)?, by_key(ours, &key_of)?, by_key(theirs, &key_of)?];
+    let only_ours = rows(ours).iter().filter(|row| !keyed[2].contains_key(&key_of(row)));
+    let mut aligned = Vec::new();
+    for row in rows(theirs).iter().chain(only_ours) {
+        let key = key_of(row);
+        let inner = keyed.each_ref().map(|side| side.get(&key).copied().unwrap_or(&ABSENT));
+        aligned.push((row, inner));
+    }
+    Some(aligned)
+}
+
+/// Merges member by member; `None` unless both edits are objects.
+fn merge_members(sides: Sides<'_>, mut merge: impl FnMut(&str, Sides<'_>) -> Value) -> Option<Value> {
+    let ours = sides[1].as_object()?;
+    let theirs = sides[2].as_object()?;
+    let members: BTreeSet<&String> = ours.keys().chain(theirs.keys()).collect();
+    let mut merged = Map::new();
+    for member in members {
+        let value = merge(member, sides.map(|side| &side[member]));
+        if !value.is_null() || theirs.get(member) == Some(&Value::Null) {
+            merged.insert(member.clone(), value);
+        }
+    }
+    Some(Value::Object(merged))
+}
+
 /// Merges edits and collects their conflicts, in which their value stays.
-#[derive(Default)]
 pub struct Merger {
     pub conflicts: Vec<Conflict>,
     /// Whether every change of ours is a conflict.
     pub drops_ours: bool,
     /// Whether our value stays in a conflict instead.
     pub prefers_ours: bool,
+    shape: Shape,
     rows: Vec<Value>,
 }
 
 impl Merger {
-    /// Applies the changes from `base` to `ours` to `theirs`.
-    pub fn merge(&mut self, base: &Value, ours: &Value, theirs: &Value) -> Value {
-        self.value("", [base, ours, theirs])
+    pub fn new(shape: Shape) -> Self {
+        Self {
+            conflicts: Vec::new(),
+            drops_ours: false,
+            prefers_ours: false,
+            shape,
+            rows: Vec::new(),
+        }
     }
 
-    fn value(&mut self, name: &str, sides: Sides<'_>) -> Value {
+    /// Applies the changes from `base` to `ours` to `theirs`. A conflict outside any member has an empty name.
+    pub fn merge(&mut self, base: &Value, ours: &Value, theirs: &Value) -> Value {
+        self.value("", self.shape, [base, ours, theirs])
+    }
+
+    fn value(&mut self, name: &str, shape: Shape, sides: Sides<'_>) -> Value {
         let [base, ours, theirs] = sides;
-        // Nobody enters a ticket's revision or the salt of claims.
-        if name == "revision" {
-            return json!(ours.as_u64().max(theirs.as_u64()));
-        }
-        if name == "salt" || is_same(base, ours) || is_same(ours, theirs) {
+        if is_same(base, ours) || is_same(ours, theirs) {
             return theirs.clone();
         }
         if is_same(base, theirs) && !self.drops_ours {
             return ours.clone();
         }
-        let has_fields = GROUPS.contains(&name) || TRANSLATED.contains(&name) || !row_identity(name).is_empty();
-        // Prices mean nothing in another currency.
-        let is_comparable = name != "lists" || ours["currency"] == theirs["currency"];
-        if has_fields && is_comparable && ours.is_object() && theirs.is_object() {
-            return self.fields(name, sides);
+        if let Some(merged) = self.parts(name, shape, sides) {
+            return merged;
         }
-        self.list(name, sides).unwrap_or_else(|| {
-            self.conflicts.push(Conflict {
-                name: name.to_owned(),
-                rows: self.rows.clone(),
-                kept: theirs.clone(),
-                dropped: ours.clone(),
-            });
-            if self.prefers_ours {
-                ours.clone()
-            } else {
-                theirs.clone()
-            }
-        })
+        self.conflicts.push(Conflict {
+            name: name.to_owned(),
+            rows: self.rows.clone(),
+            kept: theirs.clone(),
+            dropped: ours.clone(),
+        });
+        if self.prefers_ours {
+            ours.clone()
+        } else {
+            theirs.clone()
+        }
     }
 
-    fn row(&mut self, name: &str, label: Value, sides: Sides<'_>) -> Value {
+    /// Merges part by part; `None` if the value counts as one.
+    fn parts(&mut self, name: &str, shape: Shape, sides: Sides<'_>) -> Option<Value> {
+        match shape {
+            Shape::Group(members) => merge_members(sides, |member, inner| {
+                let listed = members.iter().find(|(listed, _)| *listed == member);
+                self.value(member, listed.map_or(Shape::Atomic, |(_, shape)| *shape), inner)
+            }),
+            Shape::Map(entry) => merge_members(sides, |key, inner| self.row(name, key.into(), *entry, inner)),
+            Shape::Pairs(entry) => self.pairs(name, *entry, sides),
+            Shape::Set if !self.drops_ours => Some(merge_set(sides.map(rows)).into()),
+            Shape::SerialRuns if !self.drops_ours => merge_runs(sides),
+            Shape::Rows(list) => self.list(name, list, sides),
+            Shape::Register(list) => merge_members(sides, |member, inner| self.value(member, Shape::Rows(list), inner)),
+            Shape::IfSame(member, inner) if sides[1][member] == sides[2][member] => self.parts(name, *inner, sides),
+            Shape::Silent(inner) => {
+                let reported = self.conflicts.len();
+                let merged = self.value(name, *inner, sides);
+                self.conflicts.truncate(reported);
+                Some(merged)
+            }
+            Shape::Computed(compute) => Some(compute(sides)),
+            Shape::Atomic | Shape::Set | Shape::SerialRuns | Shape::IfSame(..) => None,
+        }
+    }
+
+    fn row(&mut self, name: &str, label: Value, shape: Shape, sides: Sides<'_>) -> Value {
         self.rows.push(label);
-        let merged = self.value(name, sides);
+        let merged = self.value(name, shape, sides);
         self.rows.pop();
         merged
     }
 
-    fn fields(&mut self, name: &str, sides: Sides<'_>) -> Value {
-        let members: BTreeSet<&String> = sides
-            .into_iter()
-            .filter_map(Value::as_object)
-            .flat_map(Map::keys)
-            .collect();
-        let mut merged = Map::new();
-        for member in members {
-            let inner = sides.map(|side| &side[member]);
-            let value = match TRANSLATED.contains(&name) {
-                true => self.row(name, member.as_str().into(), inner),
-                false => self.value(member, inner),
-            };
-            if !value.is_null() || sides[2].get(member) == Some(&Value::Null) {
-                merged.insert(member.clone(), value);
+    fn pairs(&mut self, name: &str, shape: Shape, sides: Sides<'_>) -> Option<Value> {
+        let mut merged = Vec::new();
+        for (pair, inner) in align(sides, |pair| pair[0].to_string())? {
+            let value = self.row(name, pair[0].clone(), shape, inner.map(|pair| &pair[1]));
+            if !value.is_null() {
+                merged.push(json!([pair[0], value]));
             }
         }
-        Value::Object(merged)
+        Some(Value::Array(merged))
     }
 
     /// Merges row by row; `None` if the rows cannot be told apart.
-    fn list(&mut self, name: &str, sides: Sides<'_>) -> Option<Value> {
-        match name {
-            _ if self.drops_ours => {}
-            "runs" => return merge_runs(sides),
-            _ if SETS.contains(&name) => return Some(merge_set(sides.map(rows)).into()),
-            _ => {}
-        }
-        let identity = row_identity(name);
-        let label = *identity.first()?;
-        let key = |row: &Value| Value::from_iter(identity.iter().map(|member| row[*member].clone())).to_string();
-        let rows = sides.map(rows);
-        let keyed = rows.map(|rows| rows.iter().map(|row| (key(row), row)).collect::<BTreeMap<_, _>>());
-        let is_list = (0..3)
-            .all(|side| (sides[side].is_array() || sides[side].is_null()) && keyed[side].len() == rows[side].len());
-        // Legs of different routes do not join up.
-        if !is_list || !rows_match(name, rows[1], rows[2]) || (name == "legs" && !keyed[1].keys().eq(keyed[2].keys())) {
+    fn list(&mut self, name: &str, list: &Rows, sides: Sides<'_>) -> Option<Value> {
+        let aligned = align(sides, |row| list.key_of(row).to_string())?;
+        let [_, ours, theirs] = sides.map(rows);
+        let is_matching = match list.matching {
+            Matching::Any => true,
+            Matching::SameKeys => aligned.len() == ours.len() && aligned.len() == theirs.len(),
+            Matching::If(holds) => holds(ours, theirs),
+        };
+        if !is_matching {
             return None;
         }
-        let only_ours = rows[1].iter().filter(|row| !keyed[2].contains_key(&key(row)));
         let mut merged = Vec::new();
-        for row in rows[2].iter().chain(only_ours) {
-            let (id, absent) = (key(row), Value::Null);
-            let inner = keyed.each_ref().map(|side| side.get(&id).copied().unwrap_or(&absent));
-            merged.push(self.row(name, row_label(name, row, label), inner));
+        for (row, inner) in aligned {
+            merged.push(self.row(name, list.label_of(row), list.row, inner));
         }
         merged.retain(|row| !row.is_null());
         Some(Value::Array(merged))
@@ -229,6 +203,8 @@ impl Merger {
 mod tests {
     use super::*;
 
+    const SHAPE: Shape = Shape::Group(&[("contacts", Shape::Rows(&Rows::by(&["name"])))]);
+
     #[test]
     fn merges_fields_and_rows_but_never_the_parts_of_a_value() {
         let contacts = |names: &[&str]| Value::from_iter(names.iter().map(|name| json!({ "name": name })));
@@ -237,21 +213,10 @@ mod tests {
         let ours = json!({ "logo": "", "place": place("A", "2"), "contacts": contacts(&["Wu", "Ma"]) });
         let theirs =
             json!({ "carrier": "X", "logo": "L", "place": place("B", "1"), "contacts": contacts(&["Li", "Wu", "Xu"]) });
-        let mut merger = Merger::default();
+        let mut merger = Merger::new(SHAPE);
         let merged = json!({ "logo": "L", "place": place("B", "1"), "contacts": contacts(&["Wu", "Xu", "Ma"]) });
         assert_eq!(merger.merge(&base, &ours, &theirs), merged);
         let conflict = json!({ "name": "place", "rows": [], "kept": place("B", "1"), "dropped": place("A", "2") });
         assert_eq!(json!(merger.conflicts), json!([conflict]));
-    }
-
-    #[test]
-    fn a_price_is_not_carried_into_another_currency() {
-        let lists = |currency: &str, price: u8| json!({ "lists": [{ "name": "R", "currency": currency, "prices": [{ "number": "P", "price": price }] }] });
-        let mut merger = Merger::default();
-        assert_eq!(
-            merger.merge(&lists("EUR", 1), &lists("EUR", 2), &lists("USD", 1)),
-            lists("USD", 1)
-        );
-        assert_eq!(merger.conflicts[0].rows, ["R"]);
     }
 }

@@ -12,6 +12,7 @@ pub mod pieces;
 pub mod private;
 pub mod profiles;
 mod reservations;
+pub mod shape;
 pub mod subjects;
 pub mod submit;
 pub mod transport_numbers;

@@ -10,6 +10,7 @@ use crate::query::timeline::DecodedRecord;
 use crate::records::compose::PrivateValues;
 use crate::records::details::Change;
 use crate::records::merge::Merger;
+use crate::records::shape::AMENDMENT;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::{Value, json};
@@ -73,7 +74,8 @@ pub fn restore(
     reason: Option<&str>,
 ) -> Result<Restoration> {
     let current = fields_after(workspace, &found.records)?;
-    let (mut fields, mut merger) = (current.clone(), Merger::default());
+    let mut fields = current.clone();
+    let mut merger = Merger::new(AMENDMENT);
     for (at, decoded) in found.records.iter().enumerate().skip(1).rev() {
         if amendments.contains(&decoded.stored.record.id()) {
             let [before, after] = [at, at + 1].map(|end| fields_after(workspace, &found.records[..end]));

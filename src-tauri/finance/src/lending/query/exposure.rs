@@ -16,7 +16,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::{display_name, resolve};
 use workspace::read_model;
 use workspace::reads::is_unreadable;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::{Rows, Shape};
 
 /// Our limits: sealed details about our own firm, so that not even a validator learns for whom we have one.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -34,6 +35,7 @@ pub(crate) struct Limit {
 impl Details for Limits {
     const NAME: &'static str = "lending_limits";
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[("limits", Shape::Rows(&Rows::by(&["firm"])))]));
 }
 
 pub(crate) fn read_limits(workspace: &Workspace) -> Result<Limits> {

@@ -13,6 +13,7 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject};
 use node::Mail;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
@@ -21,7 +22,8 @@ use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Change, Details, Merge, MergeRules, parse_merged};
+use workspace::records::shape::Shape;
 
 /// The topic of the mail that takes sealed claims to a customer.
 pub(crate) const MAIL_TOPIC: &str = "supply-chain.claims";
@@ -30,6 +32,7 @@ const MAX_LOTS: usize = 5_000;
 
 impl Publication for SupplierFigures {
     const TOPIC: &'static str = "claim";
+    const MERGE: Merge = Merge::Latest;
     const TRAVELS: bool = true;
 }
 
@@ -44,11 +47,26 @@ pub struct ClaimDigest {
 
 impl Publication for ClaimDigest {
     const TOPIC: &'static str = "claim-digest";
+    const MERGE: Merge = Merge::Latest;
 }
 
 impl Details for SupplierClaimSet {
     const NAME: &'static str = "supplier_claims";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    // A claim is one value, since a mixture would state what nobody declared.
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        changes: Some(publish_merged),
+        ..MergeRules::of(Shape::Group(&[("salt", Shape::Silent(&Shape::Atomic))]))
+    });
+}
+
+fn publish_merged(workspace: &Workspace, about: &Subject, merged: &Value) -> Result<Vec<Change>> {
+    let kinds = [
+        SupplierClaimKind::Plots,
+        SupplierClaimKind::Emissions,
+        SupplierClaimKind::Packaging,
+    ];
+    crate::conformity::claims::changes(workspace, about, parse_merged(merged)?, &kinds)
 }
 
 /// The body of a mail: one part of the JSON text of [`SupplierClaims`], which may be larger than a mail.

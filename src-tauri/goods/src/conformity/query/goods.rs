@@ -10,15 +10,24 @@ use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
 use ledger::Subject;
+use serde_json::json;
 use systems::marketplace::state::Validity;
 use systems::projection::AttestedGoods;
 use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Outcome};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::records::details::{Merge, MergeRules};
+use workspace::records::shape::Shape;
 
 impl Publication for CertificateTerms {
     const TOPIC: &'static str = "certificate";
+    // It is one value, since a mixture would state what nobody certified.
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        to_fields: |value| json!({ "certificate": value }),
+        to_value: |fields| fields["certificate"].clone(),
+        ..MergeRules::of(Shape::FLAT)
+    });
 }
 
 /// A product or lot.

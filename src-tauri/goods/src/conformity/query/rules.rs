@@ -12,7 +12,8 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, Merge};
+use workspace::records::shape::{Rows, Shape};
 
 const BUNDLED: &str = include_str!("../../../../../assets/rules/conformity.json");
 const MAX_PACK_BYTES: usize = 256 * 1024;
@@ -28,6 +29,7 @@ pub(crate) struct CustomPack {
 impl Details for CustomPack {
     const NAME: &'static str = "conformity_pack";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 /// The firm's markets, and the rules that do not apply to its products.
@@ -47,6 +49,10 @@ pub struct Exemption {
 impl Details for Choices {
     const NAME: &'static str = "conformity_choices";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[(
+        "exemptions",
+        Shape::Rows(&Rows::by(&["product", "rule"])),
+    )]));
 }
 
 /// The built-in rules.

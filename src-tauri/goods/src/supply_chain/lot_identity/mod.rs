@@ -6,9 +6,9 @@
 mod identity;
 mod index;
 mod lookup;
-mod numbers;
+pub(super) mod numbers;
 mod replaced;
-mod supplier_lots;
+pub(super) mod supplier_lots;
 
 pub(super) use identity::Identity;
 pub(super) use index::derive;

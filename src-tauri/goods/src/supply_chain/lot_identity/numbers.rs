@@ -15,7 +15,7 @@ use systems::{KindId, Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::records::details::Change;
+use workspace::records::details::{Change, Merge};
 
 /// Code points of a lot number.
 const MAX_NUMBER_CHARS: usize = 60;
@@ -39,6 +39,7 @@ impl LotNumber {
 
 impl Publication for LotNumber {
     const TOPIC: &'static str = "lot-number";
+    const MERGE: Merge = Merge::Latest;
 }
 
 fn is_valid(number: &str) -> bool {

@@ -4,6 +4,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
@@ -11,10 +12,11 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
+use workspace::records::shape::{Shape, Sides};
 
 #[derive(Serialize, Deserialize)]
-struct SupplierLots {
+pub(crate) struct SupplierLots {
     /// None takes an earlier statement back.
     numbers: Option<BTreeSet<String>>,
 }
@@ -22,6 +24,20 @@ struct SupplierLots {
 impl Details for SupplierLots {
     const NAME: &'static str = "supplier_lots";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::Computed(either_statement));
+}
+
+/// If two people state different numbers, the lot may hold any of them, so that no recall misses it.
+fn either_statement([_, ours, theirs]: Sides<'_>) -> Value {
+    let stated = [ours, theirs].map(|side| side["numbers"].as_array());
+    let [Some(our_numbers), Some(their_numbers)] = stated else {
+        return ours.clone();
+    };
+    let mut numbers = BTreeSet::new();
+    if !our_numbers.is_empty() && !their_numbers.is_empty() {
+        numbers.extend(our_numbers.iter().chain(their_numbers).filter_map(Value::as_str));
+    }
+    json!({ "numbers": numbers })
 }
 
 /// States the supplier's carton numbers for a lot of ours. With one, it is that lot. With several it may hold any of
@@ -62,6 +78,7 @@ struct FileLink {
 impl Details for FileLinks {
     const NAME: &'static str = "exchange_links";
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+    const MERGE: Merge = Merge::ReadOnly;
 }
 
 /// The partners whose files brought a lot of ours, each with the number under which it stores the lot.

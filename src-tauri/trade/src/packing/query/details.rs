@@ -11,7 +11,8 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
-use workspace::records::details::{Details, DetailsReader};
+use workspace::records::details::{Details, DetailsReader, Merge};
+use workspace::records::shape::Shape;
 
 /// Maximum mass of a carton or pallet: 100 tonnes.
 pub(crate) const MAX_GRAMS: i64 = 100_000_000;
@@ -71,12 +72,14 @@ impl CartonDetails {
 impl Details for PackingDetails {
     const NAME: &'static str = "packing";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Custom(&super::merge::RULES);
     const IS_SHARED: bool = true;
 }
 
 impl Details for UsualPacking {
     const NAME: &'static str = "usual_packing";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Fields(&Shape::FLAT);
 }
 
 pub(crate) fn is_mass(grams: i64) -> bool {

@@ -3,6 +3,7 @@
 pub mod catalogue;
 pub mod details;
 pub mod division;
+mod merge;
 pub(crate) mod ranges;
 mod shares;
 pub mod shipped;
