@@ -125,6 +125,8 @@ error_codes! {
     BillingSetOffTooMuch = "billing.set-off-too-much",
     BillingSetOffUnconfirmed = "billing.set-off-unconfirmed",
     BillingText = "billing.text",
+    BillingVatConflict = "billing.vat-conflict",
+    BillingVatNotStated = "billing.vat-not-stated",
     BringNotAlone = "bring-not-alone",
     BulkAtDestination = "bulk.at-destination",
     BulkCancelled = "bulk.cancelled",

@@ -328,6 +328,7 @@ pub(super) fn prepare(
     require_no_prices(input)?;
     let pending = PendingView::new(workspace);
     let sheet = read_invoice(&pending, invoice)?;
+    super::vat::check_input(input, false)?;
     if invoice.owner() != Some(workspace.party()) {
         return Err(ErrorCode::BillingNotSeller.with("value", &sheet.number));
     } else if sheet.void {

@@ -207,6 +207,7 @@ impl Sale<'_> {
         let is_closed = balance.is_some_and(|balance| balance.open == 0);
         let rank = newest_first(&sheet.day, millis_of(&sheet.made)) + if is_closed { 0 } else { OPEN_FIRST };
         derivation.relate_ranked(INVOICED_TO, buyer, rank, None);
+        super::vat::memory::remember(derivation, sheet);
         let currency = balance.map_or("", |balance| balance.currency.as_str());
         self.post(RECEIVABLE, currency, Some(sheet.late_after), &sheet.entries);
         self.relate_receipts(sheet.payments.iter().map(|line| (currency, line)));

@@ -146,6 +146,7 @@ impl BillingDraft {
             bank: None,
             departure: None,
             deposit_open: 0,
+            vat: None,
             lines: Vec::new(),
             fees: Vec::new(),
             orders: Vec::new(),

@@ -20,6 +20,7 @@ mod replaced;
 pub mod roles;
 pub mod set_off;
 pub mod types;
+pub mod vat;
 
 pub use corrections::InvoiceCorrections;
 pub use derive::{Billing, money_reminder};
@@ -93,7 +94,14 @@ pub(crate) fn draft(
 /// Reviews the records of an invoice or credit note.
 pub(crate) fn review(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correcting>) -> Result<Review> {
     replacing(workspace, corrects, || {
-        review_changes(workspace, records_of(prepare(workspace, input, corrects)?)?)
+        let prepared = prepare(workspace, input, corrects)?;
+        let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
+        let mut review = review_changes(workspace, records_of(prepared)?)?;
+        let mut records = review.records.iter_mut();
+        if let Some(invoice) = records.find(|record| matches!(record.payload, Payload::Invoiced(_))) {
+            invoice.consequences.extend(warnings);
+        }
+        Ok(review)
     })
 }
 

@@ -4,6 +4,7 @@
 
 use super::entries::Entry;
 use super::set_off::types::SetOffClause;
+use super::vat::types::{Supply, VatDraft, VatTreatment};
 use crate::pricing::{Calculation, Discount, FeeKind, PricedLine, TaxGroup, Vat};
 use crate::sales::types::{NamedAddress, UnitPrice};
 use base::error::UserError;
@@ -137,6 +138,10 @@ pub struct Billed {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<BilledPart>>", optional)]
     pub parts: Vec<BilledPart>,
+    /// Of an EU seller's invoice: its VAT treatment and date of supply.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub supply: Option<Supply>,
     /// The number of the letter of credit.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -656,6 +661,18 @@ pub struct BillingInput {
     pub discount: Option<Discount>,
     /// Of an invoice: the VAT on all of it; the rate 0 for none.
     pub vat: Option<Vat>,
+    /// Of an EU seller's invoice: `taxed` gives a rate to goods that have none, and any other treatment removes VAT.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vat_treatment: Option<VatTreatment>,
+    /// Of such an invoice: a text to print with the treatment, such as the reason for an exemption.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vat_note: Option<String>,
+    /// Of such an invoice: the date of supply; empty for the goods' departure, or else the invoice's date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub supply_day: Option<String>,
+    /// Of an invoice: add VAT if the proposed treatment asks for it. Otherwise a missing rate is only a gap.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub propose_vat: Option<bool>,
     /// Of an invoice without an order: its ISO 4217 code.
     pub currency: Option<String>,
     /// Of the replacement of an opening invoice: its total.
@@ -712,6 +729,10 @@ pub struct BillingDraft {
     pub departure: Option<DueDeparture>,
     /// Of an invoice: what is not recorded of the order's agreed deposit.
     pub deposit_open: i64,
+    /// Of an EU seller's invoice: what its VAT treatment rests on, and what it lacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub vat: Option<VatDraft>,
     /// The lines to choose from.
     pub lines: Vec<BillableLine>,
     /// The fees to choose from, with what it bills of each.

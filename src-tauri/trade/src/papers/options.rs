@@ -6,15 +6,14 @@ use super::render::consignment::Consignment;
 use super::types::{PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
 use super::{consignment, issued, language, letterhead};
 use crate::billing::types::InvoiceSheet;
+use crate::billing::vat;
 use crate::{billing, packing};
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::spelling::is_han;
-use formats::tax_numbers::is_eu_member;
 use ledger::Subject;
-use systems::parties::records::IdentifierScheme;
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -43,26 +42,49 @@ fn is_only_chinese(name: &LocalText) -> bool {
     printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
 }
 
-fn lacks_vat_number(Consignment { seller, .. }: &Consignment) -> bool {
-    is_eu_member(&seller.country)
-        && seller
-            .identifiers
-            .iter()
-            .all(|one| one.scheme != IdentifierScheme::EuVat)
+/// Adds what our invoice, or those of a shipment, lack for VAT. Returns the notice if one must be an e-invoice.
+fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<PaperGap>) -> Result<Option<LocalText>> {
+    let invoices = match type_of(subject) {
+        "invoice" => vec![subject.clone()],
+        "shipment" => billing::query::invoices_of_shipment(pending.workspace, subject)?,
+        _ => Vec::new(),
+    };
+    let mut notice = None;
+    for invoice in invoices {
+        let sheet = billing::query::read_invoice(pending, &invoice)?;
+        let billed = sheet.billed.clone().unwrap_or_default();
+        if sheet.cancelled || sheet.balance.is_none() || billed.opening {
+            continue;
+        }
+        let sides = [
+            PartyRef::Party(pending.workspace.party()),
+            names::survivor(pending.workspace, &sheet.buyer)?,
+        ];
+        let [seller, buyer] = &sides;
+        let seller = consignment::letterhead(pending.workspace, seller, None)?;
+        let buyer = consignment::letterhead(pending.workspace, buyer, None)?;
+        let days = consignment::supply_days(pending, &sheet)?;
+        for gap in vat::gaps(invoice.as_str(), &billed, &sides, [&seller, &buyer], &days) {
+            if gaps.iter().all(|known| known.code != gap.code) {
+                gaps.push(gap);
+            }
+        }
+        notice = notice.or_else(|| vat::national::e_invoice_notice(&seller, &buyer, &billed));
+    }
+    Ok(notice)
 }
 
 /// The documents of a subject.
 pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
     let (pending, subject) = (PendingView::new(workspace), parse_subject(subject)?);
     require_known(&pending, &subject)?;
-    let (mut shipment, mut is_taxed) = (None, false);
+    let mut shipment = None;
+    let mut e_invoice = None;
     let (papers, trade, mut gaps) = match type_of(&subject) {
         "order" => of_order(&pending, &subject)?,
         "invoice" => {
             let sheet = billing::query::invoice_sheet(workspace, &subject)?;
             shipment = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
-            let mut parts = sheet.billed.iter().flat_map(|billed| &billed.parts);
-            is_taxed = parts.any(|part| !part.calculation.taxes.is_empty());
             of_invoice(&pending, &subject, &sheet)?
         }
         "shipment" => of_shipment(workspace, &subject)?,
@@ -75,7 +97,6 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
             let is_away = letterhead::read(workspace).is_err_and(|error| error.code == ErrorCode::DetailsNotHere);
             let own = [
                 (Gap::OwnAddress, trade.seller.address.is_none()),
-                (Gap::OwnVatNumber, is_taxed && lacks_vat_number(&trade)),
                 (Gap::OwnName, is_only_chinese(&trade.seller.name)),
                 (Gap::Letterhead, is_away),
             ];
@@ -85,6 +106,9 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
                 (Gap::BuyerName, is_only_chinese(&trade.buyer.name)),
             ];
             gaps.extend(gaps_at(&names::subject_of(buyer), theirs));
+            if vat::case::is_in_vat_area(&trade.seller.country) {
+                e_invoice = add_vat_gaps(&pending, &subject, &mut gaps)?;
+            }
             if let Some(line) = trade.lines.iter().find(|line| is_only_chinese(&line.name)) {
                 gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
             }
@@ -97,6 +121,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         ours,
         shipment: shipment.or(packed).filter(|_| ours),
         gaps,
+        e_invoice,
         issued: issued::list(workspace, &subject)?,
     })
 }

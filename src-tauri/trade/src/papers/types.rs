@@ -30,6 +30,10 @@ pub struct PaperOptions {
     pub shipment: Option<String>,
     /// What our documents lack.
     pub gaps: Vec<PaperGap>,
+    /// A notice if the law asks for our invoice as an e-invoice, which Sealroad does not write.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub e_invoice: Option<LocalText>,
     /// Those that our firm has issued.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<IssuedPaper>>", optional)]
@@ -145,7 +149,7 @@ pub enum PaperGapCode {
     Bank,
     /// Our firm has no address.
     OwnAddress,
-    /// Our firm is in the EU and charges VAT, but has no VAT number.
+    /// Our firm is in the EU, but has no VAT number.
     OwnVatNumber,
     /// The buyer has no address.
     BuyerAddress,
@@ -169,6 +173,16 @@ pub enum PaperGapCode {
     Tariff,
     /// A lot has no country of origin, so there are no documents on origin.
     Origin,
+    /// An EU seller's invoice states neither VAT treatment nor date of supply.
+    VatTreatment,
+    /// It is taxed, but charges no VAT on some or all of its orders.
+    VatRate,
+    /// It is exempt, but gives no reason.
+    VatExemption,
+    /// Its exemption or reverse charge needs the buyer's VAT number.
+    BuyerVatNumber,
+    /// Its date of supply is only expected, since the shipment has no recorded departure.
+    Departure,
 }
 
 /// What our firm puts on its documents: sealed details about its party. Empty texts are left out.

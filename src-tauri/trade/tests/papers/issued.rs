@@ -54,7 +54,7 @@ impl Export {
         json!({ "warnings": self.firm.call(call)["warnings"] })
     }
 
-    fn edit(&self, subject: &str, change: impl FnOnce(&mut Value)) {
+    pub(super) fn edit(&self, subject: &str, change: impl FnOnce(&mut Value)) {
         let mut amendment = self.firm.call(json!({ "call": "open", "subject": subject }))["amendment"].take();
         change(&mut amendment["body"]["details"]);
         self.sign(json!({ "call": "review", "payloads": [amendment] }));

@@ -4,6 +4,7 @@
 mod commercial;
 mod issued;
 mod render;
+mod vat;
 
 use crate::testing::network::Machine;
 use crate::testing::pdf::read_pages;

@@ -5,6 +5,7 @@
 use super::Request;
 use super::basis::Basis;
 use super::edits::{Edited, charged};
+use super::taxation::RateChange;
 use crate::billing::lines::{EnteredLines, assign};
 use crate::billing::query::book::calculations;
 use crate::billing::query::pro_rata;
@@ -80,7 +81,7 @@ fn divide_input<'a>(request: &Request<'a>, orders: &'a [Basis]) -> Result<Vec<Sh
 
 impl Share<'_> {
     /// Its goods, discounts, fees and VAT.
-    fn price(&self, request: &Request<'_>) -> Result<BilledPart> {
+    fn price(&self, request: &Request<'_>, rates: RateChange) -> Result<BilledPart> {
         let (basis, input) = (self.basis, request.input);
         let mut edited = Edited::new(&basis.agreed, &self.proposed);
         if let Some((former, quantities)) = basis.former.as_ref().zip(basis.former_quantities()) {
@@ -96,6 +97,7 @@ impl Share<'_> {
         if input.vat.is_some() {
             edited.set_vat(input.vat.filter(|vat| vat.rate.0 > 0));
         }
+        edited.change_rates(rates);
         // `freight` only moves the agreed freight between invoices.
         let repriced = edited.is_changed();
         if let Some(freight) = self.freight {
@@ -236,10 +238,15 @@ fn deduct(request: &Request<'_>, shares: &[Share<'_>], parts: &mut [BilledPart])
 }
 
 /// Fills in the draft's amounts, and returns the orders of which it bills something.
-pub(super) fn bill(request: &Request<'_>, orders: Vec<Basis>, draft: &mut BillingDraft) -> Result<Vec<Basis>> {
+pub(super) fn bill(
+    request: &Request<'_>,
+    orders: Vec<Basis>,
+    rates: RateChange,
+    draft: &mut BillingDraft,
+) -> Result<Vec<Basis>> {
     let (shares, mut parts) = (divide_input(request, &orders)?, Vec::new());
     for share in &shares {
-        let part = share.price(request)?;
+        let part = share.price(request, rates)?;
         if request.input.exceed != Some(true) {
             let excess = share.excess(&part.calculation, draft);
             draft.problems.extend(excess);

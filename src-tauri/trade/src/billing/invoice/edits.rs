@@ -1,5 +1,6 @@
 //! Changes the prices, discounts, fees and VAT that an order gives an invoice.
 
+use super::taxation::RateChange;
 use crate::billing::billed::millionths;
 use crate::billing::lines::{EnteredLines, fee_key, same_fee, same_line};
 use crate::billing::query::pro_rata;
@@ -122,6 +123,13 @@ impl<'a> Edited<'a> {
         let lines = self.pricing.lines.iter_mut().map(|line| &mut line.vat_rate);
         for rate in lines.chain(self.fees.iter_mut().map(|(_, fee)| &mut fee.vat_rate)) {
             *rate = vat.map(|vat| vat.rate);
+        }
+    }
+
+    pub(super) fn change_rates(&mut self, change: RateChange) {
+        let vat = change.applied_to(self.pricing.vat);
+        if vat != self.pricing.vat {
+            self.set_vat(vat);
         }
     }
 

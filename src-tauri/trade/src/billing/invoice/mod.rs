@@ -5,6 +5,7 @@ mod basis;
 mod due;
 mod edits;
 mod selection;
+mod taxation;
 mod without_order;
 
 use super::query::bank::{BANK_FIELD, bank_accounts, proposed_account};
@@ -22,6 +23,7 @@ use std::collections::BTreeSet;
 use systems::marketplace::records::Invoiced;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, RuleSet};
+use taxation::{RateChange, Taxation};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
@@ -182,14 +184,20 @@ pub(super) fn prepare(
         .map_or_else(|| names::subject_of(&buyer), |first| first.book.subject.clone());
     let mut draft = BillingDraft::new(names::row(workspace, &target)?, names::display_name(workspace, &buyer)?);
     selection::list_choices(&request, &orders, &mut draft)?;
-    match orders.is_empty() {
-        true => without_order::bill(&request, &buyer, &mut draft)?,
-        false => orders = amounts::bill(&request, orders, &mut draft)?,
+    let taxation = Taxation::decide(&request, &orders, &buyer)?;
+    let rates = taxation.as_ref().map_or(RateChange::Keep, |taxation| taxation.change);
+    if orders.is_empty() {
+        without_order::bill(&request, &buyer, rates, &mut draft)?;
+    } else {
+        orders = amounts::bill(&request, orders, rates, &mut draft)?;
     }
     let former_day = replaced.and_then(|replaced| Some(replaced.billed.as_ref()?.day.as_str()));
     let day = day_or_today(workspace, input.day.as_deref().or(former_day))?;
     (draft.billed.day, draft.total) = (day.to_string(), draft.billed.total());
     request.add_texts(&orders, &mut draft.billed)?;
+    if let Some(taxation) = taxation {
+        taxation.add_to(&request, &orders, &mut draft)?;
+    }
     let problem = problem_of_sums(&draft);
     draft.problems.extend(problem);
     let terms = due::terms(&request, &orders, &buyer, day)?;

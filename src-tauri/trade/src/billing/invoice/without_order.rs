@@ -2,6 +2,7 @@
 
 use super::Request;
 use super::edits::unless_zero;
+use super::taxation::RateChange;
 use crate::billing::check_amount;
 use crate::billing::lines::Whole;
 use crate::billing::query::invoice::MAX_BILLED;
@@ -45,7 +46,7 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
     Ok(lines)
 }
 
-fn pricing(request: &Request<'_>, buyer: &PartyRef) -> Result<Pricing> {
+fn pricing(request: &Request<'_>, buyer: &PartyRef, rates: RateChange) -> Result<Pricing> {
     let input = request.input;
     let mut pricing = match request.carried_over() {
         Some(kept) => kept.calculation().to_pricing(),
@@ -56,7 +57,7 @@ fn pricing(request: &Request<'_>, buyer: &PartyRef) -> Result<Pricing> {
     };
     pricing.currency = input.currency.clone().unwrap_or(pricing.currency);
     pricing.discount = input.discount.map_or(pricing.discount, unless_zero);
-    pricing.vat = input.vat.or(pricing.vat).filter(|vat| vat.rate.0 > 0);
+    pricing.vat = rates.applied_to(input.vat.or(pricing.vat).filter(|vat| vat.rate.0 > 0));
     if let Some(entered) = &input.lines {
         pricing.lines = lines_of(request, entered)?;
     }
@@ -79,8 +80,9 @@ fn pricing(request: &Request<'_>, buyer: &PartyRef) -> Result<Pricing> {
 }
 
 /// Fills in the draft's amounts.
-pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, draft: &mut BillingDraft) -> Result<()> {
-    let (input, calculation) = (request.input, pricing(request, buyer)?.calculate()?);
+pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, rates: RateChange, draft: &mut BillingDraft) -> Result<()> {
+    let input = request.input;
+    let calculation = pricing(request, buyer, rates)?.calculate()?;
     let whole = Whole {
         order: "",
         calculation: &calculation,

@@ -4,8 +4,9 @@ use super::order::{OrderHistory, of_order, terms_of_all};
 use super::{goods, letterhead, shipment};
 use crate::billing::query::invoice::{AMOUNT_FIELD, BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{Billed, CreditNote, InvoiceSheet};
+use crate::billing::vat::{self, SupplyDays};
 use crate::packing;
-use crate::papers::render::consignment::{Charges, Consignment};
+use crate::papers::render::consignment::{Charges, Consignment, PrintedSupply};
 use crate::papers::render::wording::in_each_language;
 use crate::papers::report_data::subject_number;
 use base::convert::{parse_party, parse_subject};
@@ -58,6 +59,7 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     consignment.differs_from_invoices &= !sheet.cancelled;
     consignment.lacks_fields |= sheet.balance.is_none();
     consignment.is_void = sheet.void;
+    consignment.supply = printed_supply(pending, sheet)?;
     consignment.invoices = vec![(sheet.number.clone(), sheet.day.parse().unwrap_or_default())];
     consignment.note = printed_note(workspace, &record)?;
     consignment.bank.clone_from(&sheet.bank);
@@ -98,8 +100,29 @@ pub(crate) fn of_credit_note(
     let mut consignment = with_billed(pending, terms, &note.credited, issued)?;
     shipment::add_credit_terms(&mut consignment, &Vec::from_iter(&invoice.billed));
     consignment.invoices = vec![(invoice.number.clone(), invoice.day.parse().unwrap_or_default())];
+    consignment.supply = printed_supply(pending, invoice)?;
     consignment.sources = vec![(record, vec![AMOUNT_FIELD, CREDITED_FIELD])];
     Ok(consignment)
+}
+
+/// None for an invoice that states no VAT treatment.
+pub(crate) fn supply_days(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<SupplyDays> {
+    let Some(billed) = sheet.billed.as_ref().filter(|billed| billed.supply.is_some()) else {
+        return Ok(SupplyDays::default());
+    };
+    let orders = orders_of(pending, sheet, None)?;
+    vat::supply_days(pending, billed, &Vec::from_iter(orders.iter().map(|order| &order.view)))
+}
+
+fn printed_supply(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Option<PrintedSupply>> {
+    let Some(supply) = invoice.billed.as_ref().and_then(|billed| billed.supply.as_ref()) else {
+        return Ok(None);
+    };
+    Ok(Some(PrintedSupply {
+        treatment: supply.treatment,
+        note: supply.note.clone(),
+        days: Vec::from_iter(supply_days(pending, invoice)?.days),
+    }))
 }
 
 fn issue_of(sheet: &InvoiceSheet) -> Result<(Hash, Time)> {

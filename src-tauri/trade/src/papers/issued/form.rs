@@ -116,6 +116,7 @@ pub(super) fn write(mut content: Content, is_ours: bool) -> Result<(Body, Person
     let trade = &content.consignment;
     let mut texts: BTreeSet<String> = trade.lines.iter().filter_map(|line| line.terms.text.clone()).collect();
     texts.extend(trade.packing.cargo.iter().map(|cargo| cargo.description.clone()));
+    texts.extend(trade.supply.iter().filter_map(|supply| supply.note.clone()));
     if let Some(charges) = &trade.charges {
         texts.extend(charges.fees.iter().filter_map(|fee| fee.text.clone()));
         texts.insert(charges.reason.clone());

@@ -2,6 +2,7 @@
 
 use super::TradeKind;
 use super::boxes::Form;
+use crate::billing::vat::types::VatTreatment;
 use chrono::NaiveDate;
 use ledger::Time;
 use print::page::{Align, Cell, Style};
@@ -41,6 +42,29 @@ pub(super) fn offer(form: &mut Form<'_>, until: Option<Time>, with_bank: bool) {
         _ => form.fact("acceptance", form.words.stacked("quotation-holds")),
     };
     form.close(beside);
+}
+
+/// The date of supply, and why no VAT is charged. An exemption is not claimed without the number that it rests on.
+fn add_supply(form: &mut Form<'_>) {
+    let trade = form.trade;
+    let words = form.words;
+    let Some(supply) = &trade.supply else { return };
+    let days = supply.days.iter().filter_map(|day| day.parse::<NaiveDate>().ok());
+    let days = Vec::from_iter(days.map(|day| words.day(day)));
+    let treatment = supply.treatment;
+    let is_stated = if treatment == VatTreatment::Taxed {
+        let mut charges = trade.charges.iter();
+        charges.any(|charges| !charges.added_taxes.is_empty() || !charges.included_taxes.is_empty())
+    } else {
+        !treatment.lacks_buyer_number(&trade.seller, &trade.buyer)
+    };
+    let wording = is_stated.then(|| words.stacked(&format!("vat-treatment.{}", treatment.code())));
+    let lines = Vec::from_iter(wording.into_iter().chain(supply.note.clone()));
+    let facts = [
+        form.fact("supply-day", days.join("\n")),
+        form.fact("vat-statement", lines.join("\n")),
+    ];
+    form.add_boxes(4, facts);
 }
 
 /// A commercial invoice, with what customs on both sides and a bank look for.
@@ -90,6 +114,7 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
         ],
     );
     form.add_prices(true, "to-pay");
+    add_supply(form);
     if form.trade.is_whole_shipment() {
         form.add_boxes(4, form.package_facts());
     }
@@ -108,5 +133,6 @@ pub(super) fn credit_note(form: &mut Form<'_>) {
     let reason = trade.charges.as_ref().map(|charges| charges.reason.as_str());
     form.add_boxes(1, [form.fact("credit-reason", reason.unwrap_or_default())]);
     form.add_prices(false, "credited");
+    add_supply(form);
     form.close(form.fact("note", form.words.stacked("credit-statement")));
 }

@@ -3,6 +3,7 @@
 
 use super::stored_days;
 use crate::billing::types::BankNotice;
+use crate::billing::vat::types::VatTreatment;
 use crate::packing::query::catalogue::plus;
 use crate::packing::types::PackingList;
 use crate::pricing::{PricedFee, TaxGroup};
@@ -71,6 +72,9 @@ pub struct Consignment {
     pub lines: Vec<TradeLine>,
     /// `None` if no amount is disclosed to us.
     pub charges: Option<Charges>,
+    /// Of an EU seller's invoice or credit note.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub supply: Option<PrintedSupply>,
     /// `None` also if its orders differ in Incoterm or place.
     pub delivery: Option<Delivery>,
     /// In that case, the terms of each by its number.
@@ -101,6 +105,15 @@ pub struct Consignment {
     /// The records that it rests on.
     #[serde(skip)]
     pub sources: ShownFields,
+}
+
+/// The VAT treatment and the dates of supply.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PrintedSupply {
+    pub treatment: VatTreatment,
+    pub note: Option<String>,
+    /// `YYYY-MM-DD`, rising.
+    pub days: Vec<String>,
 }
 
 /// A product with its quantity, price and measures.

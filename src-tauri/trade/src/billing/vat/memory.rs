@@ -1,0 +1,61 @@
+//! Remembers for each customer and case the treatment that was last entered. The invoices themselves are the memory, so
+//! all computers share it, and a corrected invoice corrects it.
+
+use super::types::{VatCase, VatTreatment};
+use crate::billing::types::InvoiceSheet;
+use base::error::{Result, UserError};
+use ledger::Time;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Bps;
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, parties};
+use workspace::read_model::{Derivation, Role};
+
+/// Our invoices by buyer and case, the last issued first. Its data is the [`Choice`].
+const VAT_ENTERED: Role = Role::new("vat-entered", &["invoice"]);
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Choice {
+    pub treatment: VatTreatment,
+    pub note: Option<String>,
+    /// The rate, if there was only one.
+    pub rate: Option<Bps>,
+}
+
+fn target(buyer: &str, case: VatCase) -> String {
+    format!("{buyer}\n{}", json!(case))
+}
+
+pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
+    let Some(billed) = sheet.billed.as_ref().filter(|_| !sheet.cancelled) else {
+        return;
+    };
+    let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_entered) else {
+        return;
+    };
+    let taxes = billed.calculation().taxes;
+    let choice = Choice {
+        treatment: supply.treatment,
+        note: supply.note.clone(),
+        rate: taxes.first().filter(|_| taxes.len() == 1).map(|group| group.rate),
+    };
+    derivation.relate_ranked(
+        VAT_ENTERED,
+        &target(names::subject_of(&sheet.buyer).as_str(), supply.case),
+        -sheet.made.parse().map_or(0, Time::millis),
+        Some(json!(choice).to_string()),
+    );
+}
+
+pub(crate) fn last_choice(workspace: &Workspace, buyer: &PartyRef, case: VatCase) -> Result<Option<Choice>> {
+    let mut found = Vec::new();
+    for alias in parties::aliases(workspace, buyer)? {
+        found.extend(VAT_ENTERED.page(workspace, &target(alias.as_str(), case), 0, 1)?.rows);
+    }
+    let last = found.into_iter().min_by_key(|related| related.rank);
+    let data = last.and_then(|related| related.data);
+    data.map(|data| serde_json::from_str(&data).map_err(UserError::bad_reply))
+        .transpose()
+}

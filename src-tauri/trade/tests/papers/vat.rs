@@ -1,0 +1,185 @@
+//! Tests what a German seller's invoices state for VAT.
+
+use super::Export;
+use super::issued::{assert_has, codes};
+use crate::testing::network::Machine;
+use crate::testing::trade::{pieces, place};
+use crate::testing::{TestFolder, call_error_code, call_ok, product_payload};
+use serde_json::{Value, json};
+
+const FRENCH_NUMBER: &str = "FR40303265045";
+
+fn profile(name: &str, country: &str, number: Option<&str>) -> Value {
+    let identifiers = Vec::from_iter(number.map(|value| json!({ "scheme": "eu-vat", "value": value })));
+    json!({ "name": { "en": name }, "country": country, "roles": ["buyer"], "address": "Market 1",
+        "identifiers": identifiers })
+}
+
+/// A firm in Germany with the product P. Its customers are numbered by their country; only the French one has a VAT number.
+fn seller() -> Export {
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let own = profile("Weber", "DE", Some("DE136695976"));
+    call_ok(
+        &app,
+        json!({ "call": "set-up", "profile": own, "passphrase": "correct horse" }),
+    );
+    let export = Export {
+        firm: Machine::new(app, folder),
+        lines: Vec::new(),
+    };
+    for (country, number) in [("DE", None), ("FR", Some(FRENCH_NUMBER)), ("AT", None), ("CH", None)] {
+        let named = json!({ "number": country, "profile": profile(&format!("Shop {country}"), country, number) });
+        export.firm.sign("parties.partner-named.1", named, json!({}));
+    }
+    export.sign(json!({ "call": "review", "payloads": [product_payload("P")] }));
+    export
+}
+
+/// Sells pieces at 10.02, ex works.
+fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<u32>) -> String {
+    let product = json!({ "known": export.firm.subject("product", "P") });
+    let input = json!({ "purpose": "sale", "number": number, "currency": "EUR",
+        "party": { "partner": export.firm.subject("partner", customer) },
+        "lines": [{ "product": product, "quantity": pieces(count), "price": 100_200 }],
+        "vat": rate.map(|rate| json!({ "rate": rate, "included": false })),
+        "delivery": { "incoterm": "EXW", "place": place("Hamburg", "DEHAM"), "by": "2099-01-01T00:00:00.000Z" } });
+    export.sign(json!({ "call": "order-review", "input": input }));
+    export.firm.subject("order", number)
+}
+
+fn bill(export: &Export, number: &str, mut input: Value) -> String {
+    input["number"] = json!(number);
+    export.sign(json!({ "call": "billing-review", "input": input }));
+    export.firm.subject("invoice", number)
+}
+
+fn draft(export: &Export, input: Value) -> Value {
+    export.firm.call(json!({ "call": "billing-draft", "input": input }))
+}
+
+/// The treatment and total that the window would propose.
+fn proposed(export: &Export, about: &str) -> Value {
+    let draft = draft(export, json!({ "about": about, "propose_vat": true }));
+    json!([draft["billed"]["supply"]["treatment"], draft["total"]])
+}
+
+/// The gaps beside the bank account.
+fn gaps(export: &Export, subject: &str) -> Value {
+    let options = export.firm.call(json!({ "call": "paper-options", "subject": subject }));
+    let codes = options["gaps"].as_array().unwrap().iter().map(|gap| &gap["code"]);
+    json!(Vec::from_iter(codes.filter(|code| **code != "bank")))
+}
+
+fn replace(export: &Export, invoice: &str, mut input: Value) -> String {
+    let page = export.firm.call(json!({ "call": "billing", "subject": invoice }));
+    input["about"] = json!(invoice);
+    let corrects = json!({ "record": page["invoices"][0]["record"] });
+    export.sign(json!({ "call": "billing-review", "input": input, "corrects": corrects }));
+    format!("{invoice}-R2")
+}
+
+#[test]
+fn invoices_abroad_and_their_credit_notes_state_exemption_and_date_of_supply() {
+    let export = seller();
+    for (customer, wording) in [
+        ("FR", "intra-Community supply (Article 138"),
+        ("CH", "export (Article 146"),
+    ] {
+        let order = sell(&export, customer, customer, 100, None);
+        let invoice = bill(&export, customer, json!({ "about": order, "day": "2026-03-02" }));
+        let shown = [wording, "Date of supply", "2026-03-02"];
+        assert_has(&export.reprint("invoice", &invoice, None), &shown);
+        assert_eq!(gaps(&export, &invoice), json!([]));
+        bill(
+            &export,
+            &format!("C-{customer}"),
+            json!({ "about": invoice, "reduction": 500 }),
+        );
+        assert_has(&export.reprint("credit-note", &invoice, None), &shown);
+    }
+    let fees = json!([{ "kind": "other", "text": "Design", "amount": 5_000 }]);
+    let service = json!({ "about": export.firm.subject("partner", "FR"), "fees": fees, "supply_day": "2026-02-17" });
+    let invoice = replace(&export, &bill(&export, "S", service), json!({ "note": "Thanks" }));
+    let shown = ["Reverse charge", FRENCH_NUMBER, "2026-02-17"];
+    assert_has(&export.reprint("invoice", &invoice, None), &shown);
+}
+
+#[test]
+fn a_missing_rate_or_vat_number_is_a_gap_that_can_be_closed() {
+    let export = seller();
+    let invoice = bill(&export, "H", json!({ "about": sell(&export, "A", "DE", 100, None) }));
+    assert_eq!(gaps(&export, &invoice), json!(["vat-rate"]));
+    let page = export.firm.call(json!({ "call": "billing", "subject": invoice }));
+    assert_eq!(page["invoices"][0]["balance"]["total"], 100_200);
+    let invoice = replace(&export, &invoice, json!({ "vat_treatment": "taxed" }));
+    assert_eq!(gaps(&export, &invoice), json!([]));
+    let shown = ["VAT 19% on 1,002.00", "|190.38|", "|1192.38|"];
+    assert_has(&export.reprint("invoice", &invoice, None), &shown);
+
+    let order = sell(&export, "B", "AT", 100, None);
+    assert_eq!(proposed(&export, &order), json!(["taxed", 119_238]));
+    let invoice = bill(&export, "E", json!({ "about": order }));
+    assert_eq!(gaps(&export, &invoice), json!(["buyer-vat-number"]));
+    assert!(
+        !export
+            .reprint("invoice", &invoice, None)
+            .to_string()
+            .contains("Article 138")
+    );
+    export.edit(&export.firm.subject("partner", "AT"), |partner| {
+        partner["profile"]["identifiers"] = json!([{ "scheme": "eu-vat", "value": "ATU13585627" }]);
+    });
+    assert_eq!(gaps(&export, &invoice), json!([]));
+    assert_eq!(codes(&export.reprint("invoice", &invoice, None)), ["outdated"]);
+    assert_has(
+        &export.reprint("invoice", &invoice, Some("next")),
+        &["Article 138", "ATU13585627"],
+    );
+}
+
+#[test]
+fn the_treatment_follows_the_goods_and_is_remembered_for_the_same_case() {
+    let export = seller();
+    let order = sell(&export, "A", "FR", 100, Some(1_900));
+    assert_eq!(proposed(&export, &order), json!(["taxed", 119_238]));
+    let mut input = json!({ "about": order, "vat_treatment": "exempt", "vat_note": "Article 151" });
+    assert_eq!(draft(&export, input.clone())["total"], 100_200);
+    bill(&export, "R1", input.clone());
+    input["vat"] = json!({ "rate": 700, "included": false });
+    let refusal = call_error_code(export.firm.app(), json!({ "call": "billing-draft", "input": input }));
+    assert_eq!(refusal, "billing.vat-conflict");
+
+    let order = sell(&export, "B", "FR", 100, None);
+    assert_eq!(proposed(&export, &order), json!(["exempt", 100_200]));
+    let next = draft(&export, json!({ "about": order }));
+    assert_eq!(next["billed"]["supply"]["note"], "Article 151");
+
+    let row = json!({ "product": export.firm.subject("product", "P"), "cartons": 1, "per_carton": "100" });
+    let input = json!({ "subject": order, "number": "S1", "containers": [], "rows": [row],
+        "legs": [{ "from": place("Hamburg", "DEHAM"), "to": place("Duisburg", "DEDUI"), "mode": "truck" }] });
+    export.sign(json!({ "call": "packing-review", "input": input }));
+    let shipment = export.firm.subject("shipment", "S1");
+    assert_eq!(proposed(&export, &shipment), json!(["taxed", 119_238]));
+    let invoice = bill(&export, "R2", json!({ "about": shipment, "propose_vat": true }));
+    assert_eq!(gaps(&export, &invoice), json!(["departure"]));
+}
+
+#[test]
+fn a_domestic_invoice_names_the_duty_to_send_an_e_invoice() {
+    let export = seller();
+    let notice =
+        |order: &str, day: &str| draft(&export, json!({ "about": order, "day": day }))["vat"]["e_invoice"].clone();
+    let order = sell(&export, "A", "DE", 100, Some(1_900));
+    assert_eq!(notice(&order, "2026-12-31"), Value::Null);
+    assert_has(&notice(&order, "2027-01-01"), &["800,000", "Sealroad writes none"]);
+    assert_has(
+        &notice(&order, "2028-01-01"),
+        &["Germany: an invoice to a business at home must"],
+    );
+    assert_eq!(
+        notice(&sell(&export, "B", "DE", 20, Some(1_900)), "2028-01-01"),
+        Value::Null
+    );
+    assert_eq!(notice(&sell(&export, "C", "FR", 100, None), "2028-01-01"), Value::Null);
+}
