@@ -158,6 +158,7 @@ impl Billed {
                 .map(|first| first.shipment.clone()),
             lines: lines.collect(),
             freight: prices.freight,
+            stated_taxes: Some(whole.exact_taxes()).filter(|exact| *exact != whole.taxes),
             adjustment: parts.iter().map(|part| part.adjustment).sum(),
             deposit: parts.iter().map(|part| part.deposit).sum(),
             ..Self::default()
@@ -203,7 +204,7 @@ impl Billed {
     /// Whether its parts are well-formed and give its sums. No validator has checked that.
     pub(super) fn adds_up(&self) -> bool {
         if self.parts.is_empty() {
-            return self.plain_part().is_some();
+            return self.plain_part().is_some() && self.stated_taxes.is_none();
         }
         let sums = |billed: &Self| {
             (
@@ -215,7 +216,9 @@ impl Billed {
         };
         self.parts.len() <= MAX_INVOICED_ORDERS
             && self.parts.iter().all(BilledPart::is_consistent)
-            && Self::of_parts(self.parts.clone()).is_some_and(|summed| sums(&summed) == sums(self))
+            && Self::of_parts(self.parts.clone()).is_some_and(|summed| {
+                sums(&summed) == sums(self) && (self.stated_taxes.is_none() || self.stated_taxes == summed.stated_taxes)
+            })
     }
 
     /// One for each order, or one if there is no order.

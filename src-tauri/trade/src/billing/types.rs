@@ -138,6 +138,10 @@ pub struct Billed {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<BilledPart>>", optional)]
     pub parts: Vec<BilledPart>,
+    /// The VAT that it states, if rounding has given its parts another sum. Its total stays that of the parts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stated_taxes: Option<Vec<TaxGroup>>,
     /// Of an EU seller's invoice: its VAT treatment and date of supply.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -225,6 +225,30 @@ impl Calculation {
         [value, self.total].iter().all(is_amount).then_some(self)
     }
 
+    /// The VAT of each rate as its base gives it. `taxes` may differ by the rounding of single orders or earlier parts.
+    #[must_use]
+    pub fn exact_taxes(&self) -> Vec<TaxGroup> {
+        let exact = |&TaxGroup { rate, net, tax }: &TaxGroup| {
+            if self.vat_included {
+                let gross = sum([net, tax]);
+                let points = i64::from(rate.0);
+                let tax = fraction(gross, points, i64::from(Bps::WHOLE.0) + points);
+                TaxGroup {
+                    rate,
+                    net: gross - tax,
+                    tax,
+                }
+            } else {
+                TaxGroup {
+                    rate,
+                    net,
+                    tax: percentage(net, rate),
+                }
+            }
+        };
+        self.taxes.iter().map(exact).collect()
+    }
+
     /// The parts of several orders as one document. `None` if there are none, if their currencies differ, or if one
     /// includes VAT and another adds it.
     #[must_use]

@@ -183,3 +183,21 @@ fn a_domestic_invoice_names_the_duty_to_send_an_e_invoice() {
     );
     assert_eq!(notice(&sell(&export, "C", "FR", 100, None), "2028-01-01"), Value::Null);
 }
+
+#[test]
+fn printed_vat_follows_from_its_base_and_totals_stay_those_of_the_orders() {
+    let export = seller();
+    let orders = ["A", "B", "C", "D", "E", "F"].map(|number| sell(&export, number, "DE", 1, Some(1_900)));
+    let invoice = bill(&export, "ALL", json!({ "about": orders[0], "orders": orders }));
+    let shown = ["VAT 19% on 60.12", "|11.42|Rounding", "|-0.02|", "|71.52|"];
+    assert_has(&export.reprint("invoice", &invoice, None), &shown);
+    bill(&export, "BACK", json!({ "about": invoice }));
+    assert_has(&export.reprint("credit-note", &invoice, None), &shown);
+
+    let line = json!({ "product": export.firm.subject("product", "P"), "quantity": pieces(1) });
+    let input = json!({ "about": sell(&export, "G", "DE", 2, Some(1_900)), "lines": [line] });
+    bill(&export, "FIRST", input.clone());
+    let last = bill(&export, "LAST", input);
+    let shown = ["VAT 19% on 10.02", "|1.9|Rounding", "|0.01|", "|11.93|"];
+    assert_has(&export.reprint("invoice", &last, None), &shown);
+}

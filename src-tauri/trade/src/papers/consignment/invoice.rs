@@ -9,6 +9,7 @@ use crate::packing;
 use crate::papers::render::consignment::{Charges, Consignment, PrintedSupply};
 use crate::papers::render::wording::in_each_language;
 use crate::papers::report_data::subject_number;
+use crate::pricing::TaxGroup;
 use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
@@ -97,7 +98,11 @@ pub(crate) fn of_credit_note(
         Some(issued),
     )?;
     let record = note.record.parse().map_err(|_| ErrorCode::BadRecord)?;
-    let mut consignment = with_billed(pending, terms, &note.credited, issued)?;
+    let mut credited = note.credited.clone();
+    if invoice.billed.as_ref().is_some_and(states_rounded_taxes) {
+        credited.stated_taxes = None;
+    }
+    let mut consignment = with_billed(pending, terms, &credited, issued)?;
     shipment::add_credit_terms(&mut consignment, &Vec::from_iter(&invoice.billed));
     consignment.invoices = vec![(invoice.number.clone(), invoice.day.parse().unwrap_or_default())];
     consignment.supply = printed_supply(pending, invoice)?;
@@ -187,6 +192,22 @@ fn lump_sum(Money { amount, currency }: Money) -> Charges {
     }
 }
 
+fn state_taxes(charges: &mut Charges, stated: &[TaxGroup]) {
+    if charges.added_taxes.is_empty() {
+        charges.included_taxes = stated.to_vec();
+    } else {
+        let sum = |groups: &[TaxGroup]| groups.iter().map(|group| group.tax).fold(0, i64::saturating_add);
+        charges.rounding = Some(sum(&charges.added_taxes) - sum(stated)).filter(|rounding| *rounding != 0);
+        charges.added_taxes = stated.to_vec();
+    }
+}
+
+/// Whether an earlier version has printed the sum of its parts' VAT, which a credit note must then take back.
+fn states_rounded_taxes(billed: &Billed) -> bool {
+    let calculation = billed.calculation();
+    billed.stated_taxes.is_none() && calculation.exact_taxes() != calculation.taxes
+}
+
 fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, issued: Time) -> Result<Consignment> {
     let (mut lines, mut charges) = goods::priced(pending, &billed.calculation(), Some(issued))?;
     if terms.orders.len() > 1 {
@@ -197,6 +218,9 @@ fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, i
         for (line, order) in lines.iter_mut().zip(orders) {
             line.terms.order = order.as_deref().map(subject_number).transpose()?;
         }
+    }
+    if let Some(stated) = &billed.stated_taxes {
+        state_taxes(&mut charges, stated);
     }
     charges.included_taxes.extend(billed.adjustment_taxes());
     let deposit = (billed.deposit != 0).then(|| (label("paper.less-deposit"), billed.deposit));

@@ -171,6 +171,9 @@ pub struct Charges {
     pub added_taxes: Vec<TaxGroup>,
     /// The VAT that they contain.
     pub included_taxes: Vec<TaxGroup>,
+    /// What the total differs by because the VAT of its orders or earlier parts was rounded on its own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rounding: Option<i64>,
     /// Freight and insurance that are not among the fees.
     pub freight: i64,
     /// A discount, which is negative, or what a credit note grants beside goods.

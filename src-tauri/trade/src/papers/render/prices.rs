@@ -169,7 +169,10 @@ impl<'a> Form<'a> {
             .sum();
         self.fact(
             "customs-total",
-            self.words.format().money(charges.total - tax + free, &charges.currency),
+            self.words.format().money(
+                charges.total - tax - charges.rounding.unwrap_or_default() + free,
+                &charges.currency,
+            ),
         )
     }
 
@@ -210,6 +213,7 @@ impl<'a> Form<'a> {
                 .iter()
                 .map(|group| self.tax_row("vat-added", group, &charges.currency)),
         );
+        rows.extend(charges.rounding.map(|amount| (words.label("rounding"), amount, false)));
         let adjustment = match charges.reason.as_str() {
             "" => words.label("adjustment"),
             reason => reason.to_owned(),
