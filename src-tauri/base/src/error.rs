@@ -31,11 +31,13 @@ macro_rules! error_codes {
 }
 
 error_codes! {
+    AccountCharges = "account.charges",
     AccountCurrencies = "account.currencies",
     AccountCustomer = "account.customer",
     AccountItem = "account.item",
     AccountItemTooMuch = "account.item-too-much",
     AccountMoveTooMuch = "account.move-too-much",
+    AccountNoPayment = "account.no-payment",
     AccountNoReceipt = "account.no-receipt",
     AccountNothingChosen = "account.nothing-chosen",
     AccountOverallocated = "account.overallocated",

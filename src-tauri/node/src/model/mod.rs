@@ -14,7 +14,7 @@ mod stock;
 pub use crate::views::documents::{DocumentFilter, DocumentRow};
 pub use changes::{ModelScope, StaleSubject};
 pub use counts::DatedMove;
-pub use money::{FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
+pub use money::{FirmBalance, FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
 pub use relations::{Related, RelatedPage, Relation};
 pub use sales::{MonthlySales, SalesEntry, SalesFilter, SalesPage, month_number};
 pub use save::DerivedRows;

@@ -7,6 +7,9 @@ use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use rusqlite::{Connection, params};
 
+/// [`MoneyBalance::periods_late`] of an open item, where the second parameter is today.
+const PERIODS_LATE: &str = "iif(amount > 0 AND due < ?2, min((?2 - due + 29) / 30, 4), 0)";
+
 /// What one record adds to the balance of the document that is being derived.
 #[derive(Clone, Debug)]
 pub struct MoneyEntry {
@@ -60,6 +63,17 @@ pub struct MoneyBalance {
     pub amount: i64,
     /// The number of entries that cannot.
     pub unreadable: u32,
+}
+
+/// A [`MoneyBalance`] in a list of all firms.
+#[derive(Clone, Debug)]
+pub struct FirmBalance {
+    /// See [`MoneyEntry::party`].
+    pub party: Subject,
+    /// The earliest due date of what is owed.
+    pub first_due: Option<NaiveDate>,
+    /// The sum.
+    pub balance: MoneyBalance,
 }
 
 /// The sum of one firm's entries in one account and currency.
@@ -148,6 +162,33 @@ impl ReadModel<'_> {
         })
     }
 
+    /// The balances of all firms that have something open in these accounts.
+    pub fn firm_balances(self, accounts: &[&str], today: NaiveDate) -> Result<Vec<FirmBalance>> {
+        let sql = format!(
+            "SELECT (SELECT text FROM identifiers WHERE number = party), min(iif(amount > 0, due, NULL)),
+               account, currency, {PERIODS_LATE}, sum(amount), sum(unreadable)
+             FROM open_items WHERE account IN (SELECT value FROM json_each(?1)) GROUP BY party, 3, 4, 5"
+        );
+        let accounts = serde_json::json!(accounts).to_string();
+        self.0.read(|views| {
+            views.query_all(&sql, params![accounts, day_number(today)], |row| {
+                let due: Option<i32> = row.get(1)?;
+                let due = due.and_then(NaiveDate::from_num_days_from_ce_opt);
+                Ok(FirmBalance {
+                    party: parse_subject(&row.get::<_, String>(0)?)?,
+                    first_due: due.filter(|due| *due < NaiveDate::MAX),
+                    balance: MoneyBalance {
+                        account: row.get(2)?,
+                        currency: row.get(3)?,
+                        periods_late: row.get(4)?,
+                        amount: row.get(5)?,
+                        unreadable: row.get(6)?,
+                    },
+                })
+            })
+        })
+    }
+
     /// How many relations to a firm have each rank, where a rank is a delay or a due day of its payments.
     pub fn rank_counts(self, role: &str, firm: &[Subject]) -> Result<Vec<(i64, u32)>> {
         let sql = "SELECT rank, count(*) FROM relations
@@ -163,13 +204,14 @@ impl ReadModel<'_> {
 
     /// The balances of a firm, which may be known by several subjects. Settled accounts are left out.
     pub fn balances(self, firm: &[Subject], today: NaiveDate) -> Result<Vec<MoneyBalance>> {
-        let sql = "SELECT account, currency, iif(amount > 0 AND due < ?2, min((?2 - due + 29) / 30, 4), 0),
-                     sum(amount), sum(unreadable)
-                   FROM identifiers CROSS JOIN open_items ON party = number
-                   WHERE text IN (SELECT value FROM json_each(?1)) GROUP BY 1, 2, 3";
+        let sql = format!(
+            "SELECT account, currency, {PERIODS_LATE}, sum(amount), sum(unreadable)
+             FROM identifiers CROSS JOIN open_items ON party = number
+             WHERE text IN (SELECT value FROM json_each(?1)) GROUP BY 1, 2, 3"
+        );
         self.0.read(|views| {
             views.query_all(
-                sql,
+                &sql,
                 params![serde_json::json!(firm).to_string(), day_number(today)],
                 |row| {
                     let (account, currency, periods_late, amount, unreadable) = row.try_into()?;

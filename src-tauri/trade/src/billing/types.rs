@@ -215,6 +215,10 @@ pub struct BankTransfer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub discount: Option<i64>,
+    /// Of a payment to a supplier: what our bank took on top, in the currency that was sent. It pays nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub fee: Option<i64>,
     /// What has arrived, if that was in another currency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -766,6 +770,8 @@ pub struct BillingDraft {
 pub struct PaymentInput {
     /// The order or invoice; for a refund of money on account, the customer.
     pub about: String,
+    /// With `supplier` it is a supplier's refund, and `about` is the supplier, a purchase or the id of its invoice.
+    pub side: Option<AccountSide>,
     /// Of money on account: its ISO 4217 code.
     pub currency: Option<String>,
     /// The amount received or sent, in its currency. Negative for a refund.
@@ -782,7 +788,7 @@ pub struct PaymentInput {
     pub write_off: Option<bool>,
 }
 
-/// What a customer owes in one currency.
+/// What a customer owes, or what we owe a supplier, in one currency.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
 pub struct CustomerBalance {
     /// ISO 4217 code.
