@@ -99,7 +99,7 @@ pub use store::blob_store::{BlobStore, picture_type, seal};
 pub use store::journal::JournalPosition;
 pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::protection::KIT_SLOTS_SPACE;
-pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
+pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint, first_rule_set_before_move};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
 pub use views::{

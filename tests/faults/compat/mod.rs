@@ -7,6 +7,7 @@ mod goods;
 mod interface;
 mod reading;
 mod rollback;
+mod scripts;
 mod second_release;
 mod third_release;
 mod upgrade;

@@ -69,8 +69,9 @@ calls!(
         /// Which credit note of an invoice (none: the newest), or which invoice of a shipment (none: the first).
         #[ts(optional)]
         number: Option<String>,
-        /// Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed, or
-        /// `draft` for the present data without storing it; none: the revision in force.
+        /// Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed,
+        /// `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`,
+        /// but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
         #[ts(optional)]
         revision: Option<String>,
     ) -> Result<ExportReply> {

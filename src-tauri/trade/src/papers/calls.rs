@@ -26,7 +26,7 @@ calls!(
         /// As for `paper`; none: the language last used for this customer, or else the order's.
         #[ts(optional)]
         language: Option<String>,
-        /// `next` or `draft`, as for `paper`; none: the revisions in force.
+        /// `next`, `draft`, `issued` or none, as for `paper`.
         #[ts(optional)]
         revision: Option<String>,
     ) -> Result<PaperSet> {

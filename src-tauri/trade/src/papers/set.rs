@@ -30,7 +30,7 @@ pub(crate) fn whole_set(
         return Err(ErrorCode::UnknownChoice
             .at("revision")
             .with("value", label)
-            .with("expected", "next, draft"));
+            .with("expected", "next, draft, issued"));
     }
     let (pending, shipment) = (PendingView::new(workspace), parse_subject(shipment)?);
     require_known(&pending, &shipment)?;
