@@ -109,6 +109,7 @@ use types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress, RowProb
 use workspace::local::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
 use workspace::local::settings::language;
 use workspace::open_ledger::Workspace;
+use workspace::query::folder_age::predates_revisions;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::SourceFile;
 use workspace::query::views;
@@ -204,6 +205,12 @@ pub(crate) fn preview(
         header_row: options.header_row,
     };
     let mut file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
+    if mapping.is_none() {
+        keep_early_mapping(workspace, &mut file)?;
+    }
+    if file.shop.is_some() {
+        shops::check_mapping(&file.mapping)?;
+    }
     job::make_room(workspace, &mut file);
     let language = match &options.language {
         Some(tag) => Language::from_locale(tag),
@@ -331,9 +338,8 @@ fn parse_file(
         },
     };
     mapping.defaults.extend(options.defaults.clone().unwrap_or_default());
-    match shop {
-        Some(_) => shops::check_mapping(&mapping)?,
-        None => check_mapping(sheet, &table.headers, &mapping)?,
+    if shop.is_none() {
+        check_mapping(sheet, &table.headers, &mapping)?;
     }
     Ok(ImportFile {
         shop,
@@ -390,6 +396,30 @@ fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String])
         "eta".clone_into(field);
     }
     Ok(Some(stored))
+}
+
+/// Release 0.1.0 read a shop's export as business orders, by the remembered mapping. Its scripts go on doing so until the
+/// firm has that shop. A caller that sets `ask_columns`, as the window does, is no such script.
+fn keep_early_mapping(workspace: &Workspace, file: &mut ImportFile) -> Result<()> {
+    let (ImportContent::Sheet(sheet, table), Some(layout), None) = (&file.content, file.shop, file.options.ask_columns)
+    else {
+        return Ok(());
+    };
+    let Some(mut mapping) = saved_mapping(&workspace.local_store, *sheet, &table.headers)? else {
+        return Ok(());
+    };
+    let shops = trade::consumers::shops(workspace)?;
+    if !predates_revisions(workspace)? || shops.iter().any(|(_, shop)| shop.platform == layout.platform) {
+        return Ok(());
+    }
+    mapping
+        .defaults
+        .extend(file.options.defaults.clone().unwrap_or_default());
+    check_mapping(*sheet, &table.headers, &mapping)?;
+    file.mapping = mapping;
+    file.shop = None;
+    file.asks_about_columns = false;
+    Ok(())
 }
 
 /// Remembers how the columns of this file were read, that it was imported, and whether rows still wait for an answer.
