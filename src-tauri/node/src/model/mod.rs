@@ -2,6 +2,7 @@
 //! subject at a time; this module stores them, queries them, and finds those that are out of date.
 
 mod changes;
+mod counters;
 mod counts;
 mod dump;
 mod money;
@@ -13,6 +14,7 @@ mod stock;
 
 pub use crate::views::documents::{DocumentFilter, DocumentRow};
 pub use changes::{ModelScope, StaleSubject};
+pub use counters::{ANY_DIGIT, CounterQuery};
 pub use counts::DatedMove;
 pub use money::{FirmBalance, FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
 pub use relations::{Related, RelatedPage, Relation};
