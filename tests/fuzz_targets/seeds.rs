@@ -56,6 +56,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "update" => super::updates::seeds(),
         "stored" => super::chunks::seeds(),
         "backup" => super::backups::seeds(),
+        "series" => super::series::seeds(),
         "proxy" => super::proxy::seeds(),
         "payment-terms" => [
             "30% deposit, balance sixty days after B/L",

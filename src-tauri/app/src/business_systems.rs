@@ -26,6 +26,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &contracts::Contracts,
     &trade::billing::InvoiceCorrections,
     &trade::billing::Billing,
+    &trade::series::Numbering,
     &finance::account::Accounts,
     &trade::papers::issued::IssuedPapers,
     &parcels::tracking::ParcelTracking,

@@ -82,6 +82,7 @@ route!(
     trade::returns::calls,
     trade::purchases::calls,
     trade::sales::calls,
+    trade::series::calls,
     parcels::orders::calls,
     parcels::unknown_lots::calls,
     shipping::bulk::calls,

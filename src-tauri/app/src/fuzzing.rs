@@ -24,6 +24,8 @@ use shipping::tracking::dcsa;
 use shipping::tracking::types::StatusEvent;
 pub use trade::sales::payment_terms::PaymentTerms;
 use trade::sales::types::{LinesSource, PastedLines};
+pub use trade::series::infer::{Example, infer};
+pub use trade::series::pattern::Pattern;
 use workspace::local::contacts::{self, ContactCard};
 
 /// Prefix of an encoded contact card.

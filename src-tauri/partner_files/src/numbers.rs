@@ -32,9 +32,13 @@ fn derived(workspace: &Workspace, type_name: &str, source: &str, spell: impl Fn(
     Ok(spell(&hash))
 }
 
+pub(super) fn is_only_computer(workspace: &Workspace) -> Result<bool> {
+    Ok(numbering::own_letter(workspace)?.is_none() && numbering::other_letters(workspace)?.is_empty())
+}
+
 /// The next of the series in a firm with one computer; otherwise one like `IN-KFQXBT`.
 pub(super) fn document(workspace: &Workspace, type_name: &str, prefix: &str, source: &str) -> Result<String> {
-    if numbering::own_letter(workspace)?.is_none() && numbering::other_letters(workspace)?.is_empty() {
+    if is_only_computer(workspace)? {
         return numbering::next_number(workspace, type_name, prefix);
     }
     let letter = |byte: &u8| char::from(LETTERS[usize::from(*byte) % LETTERS.len()]);

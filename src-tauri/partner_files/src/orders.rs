@@ -16,7 +16,7 @@ use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
 use trade::pricing::{CommercialLine, Pricing};
 use trade::sales::change::{add_changes, add_step};
-use trade::sales::order::order_changes;
+use trade::sales::order::{next_number, order_changes};
 use trade::sales::query::order_sheet;
 use trade::sales::types::{LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
 use workspace::query::names;
@@ -129,10 +129,12 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
     } else {
         (OrderPurpose::Sale, "SO")
     };
-    let (number, stated) = (
-        numbers::document(workspace, "order", prefix, order.ids.id.as_str())?,
-        head.terms.clone().unwrap_or_default(),
-    );
+    let stated = head.terms.clone().unwrap_or_default();
+    let number = if numbers::is_only_computer(workspace)? {
+        next_number(workspace, purpose, stated.ordered)?
+    } else {
+        numbers::document(workspace, "order", prefix, order.ids.id.as_str())?
+    };
     let terms = OrderTerms {
         reference: Some(names::number_of(&order.ids.id)),
         ordered: stated.ordered,

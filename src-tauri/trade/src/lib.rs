@@ -18,5 +18,7 @@ pub mod packing;
 pub mod papers;
 pub mod pricing;
 pub mod purchases;
+mod repeated;
 pub mod returns;
 pub mod sales;
+pub mod series;

@@ -1,6 +1,7 @@
 //! Tests invoices, deposits, payments, credit notes and bank accounts, alone and between two firms.
 
 mod invoices;
+mod series;
 
 use crate::home::home_page;
 use crate::testing::network::{Machine, TestNetwork};

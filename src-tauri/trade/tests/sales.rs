@@ -94,7 +94,7 @@ fn first_order_defines_products_and_is_remembered() {
         json!({ "call": "save-draft", "id": null, "kind": "x", "form": form }),
     );
     let stranger = draft(&app, "sale", &Value::Null);
-    assert_eq!(stranger["number"], number.replace("-0001", "-0003"));
+    assert_eq!(stranger["number"], next["number"]);
     assert_eq!(stranger["usual"]["place"]["name"], "Ningbo");
     assert!(stranger["usual"]["schedule"].is_null());
 

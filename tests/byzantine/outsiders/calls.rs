@@ -47,7 +47,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     review-count-settlement review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
     shop-save parcel-edit parcel-refund-assign parcels-mark \
-    our-article our-article-save \
+    our-article our-article-save number-series-save \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
@@ -128,6 +128,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         json!({ "call": "order-products" }),
         json!({ "call": "order-lines", "source": { "text": "Duvet cover\t5" } }),
         json!({ "call": "price-lists" }),
+        json!({ "call": "number-series", "series": "invoice" }),
         json!({ "call": "shops" }),
         json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 100 }),
         json!({ "call": "parcels-select", "filter": {} }),

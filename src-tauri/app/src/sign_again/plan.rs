@@ -68,8 +68,9 @@ fn check(workspace: &Workspace, replacements: &[Replacement<'_>], problems: &mut
         let problem = match outcome {
             Err(violation) => Some(UserError::from(violation)),
             Ok(()) if is_part_kind(record.kind()) => None,
-            // A quotation was still open when it was first signed.
-            Ok(()) => hooks::check(workspace, record, &records[..at])?.filter(|problem| problem.code != OFFER_OVER),
+            // A quotation was still open when it was first signed. Home names a credit note whose number is taken.
+            Ok(()) => hooks::check(workspace, record, &records[..at])?
+                .filter(|problem| problem.code != OFFER_OVER && problem.code != ErrorCode::BillingNumberTaken),
         };
         let Some(problem) = problem else { continue };
         if !record

@@ -22,8 +22,8 @@ use systems::Payload;
 use systems::marketplace::records::Credited;
 use systems::marketplace::view::InvoiceStatus;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, numbering, timeline};
 use workspace::records::details::Change;
 
 /// What the invoice bills of an order, with what its credit notes have taken back.
@@ -291,19 +291,6 @@ fn completed(
     Ok(input)
 }
 
-/// The numbers of an invoice's credit notes, void ones included.
-fn used_numbers(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<String>> {
-    let records = pending
-        .unconfirmed(invoice)?
-        .into_iter()
-        .chain(timeline::signed_history(pending.workspace, invoice)?);
-    let numbers = records.filter_map(|decoded| match decoded.payload {
-        Payload::Credited(note) => Some(note.number),
-        _ => None,
-    });
-    Ok(numbers.collect())
-}
-
 /// A credit note has the prices, discounts and VAT of its invoice.
 fn require_no_prices(input: &BillingInput) -> Result<()> {
     let mut fields = vec![
@@ -359,21 +346,7 @@ pub(super) fn prepare(
             .push(ErrorCode::BillingEarlyDay.at("day").with("expected", &sheet.day));
     }
     draft.earlier = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
-    let used = used_numbers(&pending, invoice)?;
-    let stem = numbering::own_stem(workspace, &format!("{}-C", sheet.number))?;
-    let mut series = (draft.earlier.len()..=used.len() * 2).map(|count| format!("{stem}{}", count + 1));
-    draft.number = match (&input.number, replaced) {
-        (Some(number), _) => check_text(number, 1, 70, "number")?,
-        (None, Some(replaced)) => {
-            numbers::revision_of(&replaced.number, |next| Ok(used.iter().any(|number| number == next)))?
-        }
-        (None, None) => series.find(|number| !used.contains(number)).unwrap_or_default(),
-    };
-    if used.contains(&draft.number) {
-        draft
-            .problems
-            .push(ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number));
-    }
+    numbers::number_credit_note(workspace, &sheet.number, input.number.as_deref(), replaced, &mut draft)?;
     let record = Credited {
         invoice: invoice.clone(),
         number: draft.number.clone(),

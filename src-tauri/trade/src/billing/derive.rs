@@ -7,11 +7,11 @@ use super::query::known_accounts;
 use super::query::order::order_balance;
 use super::query::returned::order_returns;
 use super::roles::{
-    IN_CREDIT, INCOMPLETE_SALE, INVOICED_TO, ISSUED, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY, PAYABLE_BY,
+    IN_CREDIT, INCOMPLETE_SALE, INVOICED_TO, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY, PAYABLE_BY,
     RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
 };
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
-use super::{numbers, repacked, repeated};
+use super::{repacked, repeated};
 use crate::consumers::derive::is_consumer_order;
 use crate::sales::derive::sides;
 use crate::sales::facts;
@@ -160,6 +160,9 @@ impl Sale<'_> {
             derivation.relate_ranked(RECEIVED_FROM, buyer, rank, Some(position.to_string()));
             let is_new_money = line.amount > 0 && transfer.moved.is_none();
             if is_new_money {
+                if crate::repeated::note_receipt(derivation, buyer, currency, line).is_err() {
+                    derivation.mark_unreadable();
+                }
                 derivation.relate_ranked(
                     RECEIPT_FROM,
                     buyer,
@@ -360,13 +363,8 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
         derive_sales(derivation, &sheet)?;
     }
     let billed = sheet.billed.as_ref();
-    let is_apart = billed
-        .is_some_and(|billed| billed.opening || (billed.replaces.is_some() && numbers::is_revision(&sheet.number)));
     if let Some(replaced) = billed.and_then(|billed| billed.replaces.as_ref()) {
         derivation.relate(REPLACES, &format!("{}\n{replaced}", sheet.seller));
-    }
-    if derivation.is_ours() && !is_apart {
-        derivation.relate_ranked(ISSUED, "", -millis_of(&view.made), None);
     }
     if sheet.cancelled {
         derivation.set_cancelled();

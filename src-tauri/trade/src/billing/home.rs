@@ -24,6 +24,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             home.watch.push(home_entry("unreadable", Some(row), None, &[]));
         }
         warn_of_overdrawn_accounts(workspace, home)?;
+        crate::repeated::add_home_entries(workspace, home)?;
     }
     Ok(())
 }

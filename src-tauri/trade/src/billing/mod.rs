@@ -10,7 +10,7 @@ pub mod entries;
 mod home;
 mod invoice;
 mod lines;
-mod numbers;
+pub(crate) mod numbers;
 pub mod opening;
 mod payment;
 pub mod query;

@@ -1,15 +1,18 @@
-//! Proposes the numbers of invoices and of replacements.
+//! Proposes the numbers of replacements and credit notes.
 
-use super::roles::ISSUED;
-use base::error::Result;
+use super::check_text;
+use super::replaced::Replaced;
+use super::types::BillingDraft;
+use crate::series::types::SeriesKind;
+use crate::series::{self, UsedNumbers};
+use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
-use workspace::query::{days, names, numbering};
+use workspace::query::{days, numbering};
 
 /// Code points of an invoice's number.
 pub(super) const MAX_NUMBER: usize = 60;
-/// Invoices read at once in the search for the last one.
-const PAGE_SIZE: u32 = 200;
+const MAX_CREDIT_NUMBER: usize = 70;
 
 /// `INV-7` and 2 of `INV-7-R2`. A padded counter is a series of its own.
 fn split_revision(number: &str) -> Option<(&str, u32)> {
@@ -19,8 +22,12 @@ fn split_revision(number: &str) -> Option<(&str, u32)> {
 }
 
 /// Whether a number has the form of a replacement's, and so continues no series.
-pub(super) fn is_revision(number: &str) -> bool {
+pub(crate) fn is_revision(number: &str) -> bool {
     split_revision(number).is_some()
+}
+
+pub(crate) fn without_revision(number: &str) -> &str {
+    split_revision(number).map_or(number, |(stem, _)| stem)
 }
 
 /// The first free one of `NUMBER-R2`, `NUMBER-R3` and so on.
@@ -50,40 +57,24 @@ pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
         .is_some_and(|state| !state.is_vacant()))
 }
 
-/// The number of the newest invoice that `is_ours` accepts.
-fn last_issued(workspace: &Workspace, is_ours: &dyn Fn(&str) -> bool) -> Result<Option<String>> {
-    let mut offset = 0;
-    loop {
-        let page = ISSUED.page(workspace, "", offset, PAGE_SIZE)?;
-        let mut numbers = page.rows.iter().map(|row| names::number_of(&row.subject));
-        let found = numbers.find(|number| is_ours(number));
-        offset += PAGE_SIZE;
-        if found.is_some() || offset >= page.total {
-            return Ok(found);
-        }
-    }
-}
-
-/// Continues the firm's own series if its last invoice has one of this year, or one without a year.
-pub(super) fn next_number(workspace: &Workspace) -> Result<String> {
-    let others = numbering::other_letters(workspace)?;
-    let is_ours = |number: &str| {
-        let (stem, _) = numbering::split_counter(number);
-        !others.iter().any(|letter| numbering::has_letter(stem, letter))
+/// Gives the dated draft of a credit note its number, which no other credit note of the firm may have.
+pub(super) fn number_credit_note(
+    workspace: &Workspace,
+    invoice: &str,
+    typed: Option<&str>,
+    replaced: Option<&Replaced>,
+    draft: &mut BillingDraft,
+) -> Result<()> {
+    let used = UsedNumbers::read(workspace, SeriesKind::CreditNote)?;
+    let is_used = |number: &str| -> Result<bool> { Ok(!used.holders(SeriesKind::CreditNote, number)?.is_empty()) };
+    draft.number = match (typed, replaced) {
+        (Some(number), _) => check_text(number, 1, MAX_CREDIT_NUMBER, "number")?,
+        (None, Some(replaced)) => revision_of(&replaced.number, is_used)?,
+        (None, None) => series::next_among(&used, days::parse_day(&draft.billed.day, "day")?, invoice)?,
     };
-    let issued = last_issued(workspace, &is_ours)?;
-    let year = days::today(workspace).format("%Y").to_string();
-    let is_current = |number: &&str| {
-        let (stem, counter) = numbering::split_counter(number);
-        !counter.is_empty() && (stem.contains(&year) || !stem.contains(|c: char| c.is_ascii_digit()))
-    };
-    let unconfirmed = numbering::unconfirmed_numbers(workspace, "invoice")?;
-    let last = unconfirmed
-        .iter()
-        .rfind(|number| !is_revision(number) && is_ours(number))
-        .or(issued.as_ref());
-    match last.map(String::as_str).filter(is_current) {
-        Some(last) => numbering::next_after(workspace, "invoice", last),
-        None => numbering::next_number(workspace, "invoice", "INV"),
+    if is_used(&draft.number)? {
+        let problem = ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number);
+        draft.problems.push(problem);
     }
+    Ok(())
 }

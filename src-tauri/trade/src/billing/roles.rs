@@ -9,8 +9,6 @@ pub const MONEY_HOLDERS: &[&str] = &["order", "invoice", "partner", "party"];
 pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &["invoice"]);
 /// Replacements by the seller and the number of the void invoice, which a line break separates.
 pub(super) const REPLACES: Role = Role::new("replaces-invoice", &["invoice"]);
-/// Our invoices that continue a series, under the empty target, the last issued first.
-pub(super) const ISSUED: Role = Role::new("issued-invoice", &["invoice"]);
 /// Our invoices on which we owe money, ranked by that amount. Its data is the currency.
 pub(super) const IN_CREDIT: Role = Role::new("invoice-in-credit", &["invoice"]);
 /// Our paid invoices, ranked by their days late.

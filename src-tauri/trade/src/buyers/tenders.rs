@@ -7,6 +7,7 @@ use crate::sales::query::order_sheet;
 use crate::sales::types::{
     Instalment, LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderTerms, PaymentTrigger, UnitPrice,
 };
+use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Party, Subject, Time};
@@ -19,7 +20,7 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::query::{names, numbering};
+use workspace::query::{days, names};
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
@@ -94,7 +95,7 @@ pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> 
     let close = plain(Payload::TenderClosed(TenderClosed { tender: tender.clone() }));
     let changes = match (step, group) {
         (TenderStep::Pledge { quantity }, Some((seller, product))) => vec![plain(Payload::Enquired(Enquired {
-            number: numbering::next_number(workspace, "order", "PO")?,
+            number: series::next_number(workspace, SeriesKind::Purchase, days::today(workspace))?,
             seller,
             lines: vec![Line {
                 product,

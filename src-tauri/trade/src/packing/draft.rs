@@ -7,6 +7,7 @@ use super::stated;
 use super::target::{Existing, Target};
 use super::types::{GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets, UsualPacking};
 use crate::sales;
+use crate::series::{self, types::SeriesKind};
 use base::convert::any_language;
 use base::error::Result;
 use formats::decimal::Decimal;
@@ -19,8 +20,8 @@ use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
 use systems::shared::order_terms::Incoterm;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::names::{self, number_of};
-use workspace::query::numbering;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
@@ -298,7 +299,7 @@ fn fill_from_shipment(
 
 /// The number that is proposed for a new shipment.
 pub fn next_number(workspace: &Workspace) -> Result<String> {
-    numbering::next_number(workspace, "shipment", "SH")
+    series::next_number(workspace, SeriesKind::Shipment, days::today(workspace))
 }
 
 pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<PackingDraft> {

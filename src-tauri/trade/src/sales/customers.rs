@@ -2,7 +2,7 @@
 
 use super::derive::OWN_SALE;
 use super::met;
-use super::order::{load_order, number_prefix, order_changes, other_side};
+use super::order::{load_order, next_number, order_changes, other_side};
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
 use super::types::{
@@ -16,7 +16,7 @@ use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
-use workspace::query::{names, numbering};
+use workspace::query::names;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
@@ -64,7 +64,7 @@ pub(crate) fn order_draft(
         is_domestic_supplier: supplier.map(|firm| is_domestic(workspace, firm)).transpose()?,
         is_new_customer: is_new_customer.then_some(true),
         survivor: survivor.filter(|survivor| Some(survivor) != party),
-        number: numbering::next_number(workspace, "order", number_prefix(purpose))?,
+        number: next_number(workspace, purpose, None)?,
         price_list,
         standard_lists: Some(lists).filter(|lists| !lists.is_empty()),
         usual,

@@ -4,6 +4,7 @@ use super::query::{MAX_LINES, TERMS_FIELD};
 use super::terms::{check_order_terms, out_of_bounds};
 use super::types::{Instalment, LineProduct, MAX_AMOUNT, OrderInput, OrderPurpose, OrderTerms};
 use crate::pricing::{Calculation, CommercialLine, Pricing};
+use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
@@ -20,7 +21,7 @@ use systems::supply_chain::records::ProductDefined;
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
-use workspace::query::{numbering, views};
+use workspace::query::{days, views};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE};
@@ -62,13 +63,18 @@ pub(super) fn other_side(workspace: &Workspace, order: &OrderView) -> PartyRef {
     }
 }
 
-/// The first letters of the numbers that are proposed for a purpose.
-pub(super) const fn number_prefix(purpose: OrderPurpose) -> &'static str {
-    match purpose {
-        OrderPurpose::Quotation => "QT",
-        OrderPurpose::Sale | OrderPurpose::Change => "SO",
-        OrderPurpose::Enquiry | OrderPurpose::Purchase => "PO",
-    }
+/// The number for a new document of this date, or else of today.
+pub fn next_number(workspace: &Workspace, purpose: OrderPurpose, ordered: Option<ledger::Time>) -> Result<String> {
+    let kind = match purpose {
+        OrderPurpose::Quotation => SeriesKind::Quotation,
+        OrderPurpose::Sale | OrderPurpose::Change => SeriesKind::Sale,
+        OrderPurpose::Enquiry | OrderPurpose::Purchase => SeriesKind::Purchase,
+    };
+    series::next_number(
+        workspace,
+        kind,
+        ordered.map_or_else(|| days::today(workspace), days::day_of),
+    )
 }
 
 pub(super) fn missing(field: &str) -> UserError {
@@ -224,7 +230,11 @@ pub(super) fn periods_of(input: &OrderInput) -> Option<Periods> {
 /// The number of a new document, which must be free.
 fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
     let Some(number) = &input.number else {
-        return numbering::next_number(workspace, "order", number_prefix(input.purpose));
+        return next_number(
+            workspace,
+            input.purpose,
+            input.terms.as_ref().and_then(|terms| terms.ordered),
+        );
     };
     match Subject::owned("order", &workspace.party(), number) {
         Ok(order) if workspace.pending_state(&order)?.is_some_and(|state| !state.is_vacant()) => {

@@ -145,6 +145,18 @@ fn add_crowd(trade: &TradeFixture, certifier: &Value) {
     );
 }
 
+/// The crowd's numbers have become the buyer's series, so it goes back to the earlier one.
+fn next_in_old_series(trade: &TradeFixture) -> Value {
+    let next = || call_ok(&trade.app, json!({ "call": "order-draft", "purpose": "purchase" }))["number"].take();
+    assert_eq!(next(), "X-401");
+    let setting = json!({ "pattern": "PO-{YYYY}-{####}" });
+    call_ok(
+        &trade.app,
+        json!({ "call": "number-series-save", "series": "purchase", "setting": setting }),
+    );
+    next()
+}
+
 #[test]
 fn old_orders_tenders_and_listings_are_found() {
     let trade = &TradeFixture::new();
@@ -211,8 +223,7 @@ fn old_orders_tenders_and_listings_are_found() {
         );
         checks.push((number, answers.as_array().unwrap().len() == 1));
     }
-    let draft = call_ok(&trade.app, json!({ "call": "order-draft", "purpose": "purchase" }));
-    checks.push(("next number", draft["number"] == format!("{series}10008")));
+    checks.push(("next number", next_in_old_series(trade) == format!("{series}10008")));
     let actions = trade.open(buyer, &offer)["actions"].to_string();
     checks.push(("review", actions.contains("marketplace.reviewed")));
     checks.retain(|(_, is_found)| !is_found);

@@ -1,9 +1,8 @@
-//! Proposes the next number of a series of documents, such as `SO-2026-0007`.
+//! The letters of the firm's computers, and plain counters such as `LN-2026-0007`. Trade documents use `trade::series`.
 //!
 //! Each computer but that of the root key counts under a letter of its own, as in `SO-2026-B-0001` (decision 0090).
 
 use crate::keys;
-use crate::local::drafts;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
 use base::error::Result;
@@ -115,7 +114,7 @@ pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
     )
 }
 
-/// The next number `PREFIX-YEAR-NNNN` that neither a subject of ours of this type, a rejected record nor a draft has.
+/// The next number `PREFIX-YEAR-NNNN` that neither a subject of ours of this type nor a rejected record has.
 pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> Result<String> {
     let now = workspace.clock.now().to_string();
     let first = format!("{prefix}-{}-0000", now.get(..4).unwrap_or_default());
@@ -131,12 +130,8 @@ pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Resu
     let highest = workspace
         .node
         .with_confirmed(|tables| tables.highest_numbers(subject_type, &us, stem))?;
-    let drafts = drafts::unsigned(workspace)?;
-    let drafted = drafts
-        .iter()
-        .filter_map(|draft| draft.form["values"]["number"].as_str());
     let unconfirmed = unconfirmed_numbers(workspace, subject_type)?;
-    let numbers = highest.iter().map(String::as_str).chain(drafted).chain([last]);
+    let numbers = highest.iter().map(String::as_str).chain([last]);
     let numbers = numbers.chain(unconfirmed.iter().map(String::as_str));
     let in_series = numbers.map(split_counter).filter(|(other, _)| *other == stem);
     let counters = in_series.filter_map(|(_, counter)| counter.parse::<u64>().ok());

@@ -14,6 +14,7 @@ use super::replaced::Replaced;
 use super::types::{Billed, BillingDraft, BillingInput};
 use super::{Prepared, billed_fields, check_text, day_or_today, money_text, numbers, set_off, settlement};
 use crate::sales::terms::check_address;
+use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use basis::Basis;
@@ -49,14 +50,14 @@ impl Request<'_> {
         self.workspace.node.rule_status().current >= RuleSet::Three
     }
 
-    fn number(&self) -> Result<String> {
+    fn number(&self, day: chrono::NaiveDate) -> Result<String> {
         match (&self.input.number, self.replaced) {
             (Some(number), _) => check_text(number, 1, numbers::MAX_NUMBER, "number"),
             (None, Some(replaced)) if replaced.is_opening() => Ok(replaced.number.clone()),
             (None, Some(replaced)) => {
                 numbers::revision_of(&replaced.number, |number| numbers::is_taken(self.workspace, number))
             }
-            (None, None) => numbers::next_number(self.workspace),
+            (None, None) => series::next_number(self.workspace, SeriesKind::Invoice, day),
         }
     }
 
@@ -217,7 +218,7 @@ pub(super) fn prepare(
         let problem = ErrorCode::BillingDueNeeded.at("due").with("value", text);
         draft.problems.push(problem);
     }
-    (draft.number, draft.bank, draft.note) = (request.number()?, request.bank(&draft)?, request.note()?);
+    (draft.number, draft.bank, draft.note) = (request.number(day)?, request.bank(&draft)?, request.note()?);
     if numbers::is_taken(workspace, &draft.number)? {
         draft
             .problems

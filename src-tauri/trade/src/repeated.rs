@@ -1,0 +1,180 @@
+//! Names on Home what two of the firm's computers have both entered, and no rule refuses: a customer's order, a credit
+//! note or its number, a receipt of money. It follows from the records, so every computer shows it.
+
+use crate::billing::query::invoice::CREDITED_FIELD;
+use crate::billing::types::{Billed, PaymentLine};
+use crate::sales::query::TERMS_FIELD;
+use crate::sales::types::OrderTerms;
+use base::error::{Result, UserError};
+use ledger::{Record, Subject};
+use print::values;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::money::Money;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::parties::is_shop;
+use workspace::query::timeline::DecodedRecord;
+use workspace::read_model::{self, Derivation, Role};
+use workspace::records::private::{find_record, read_private_field};
+
+/// Recent work under the code of its entry and what a repetition would share with it. Its data is a [`Work`].
+const RECENT_WORK: Role = Role::new("recent-work", &["order", "invoice", "partner", "party"]);
+/// Both may be right, so the entry lapses. A record may wait offline for half of this time.
+const REMINDER_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const RECEIPT_CODE: &str = "payment-repeated";
+
+#[derive(Serialize, Deserialize)]
+struct Work {
+    /// The key of the computer.
+    signer: String,
+    /// The number of a document, or the id that the parts of a receipt share.
+    name: String,
+    money: Option<Money>,
+}
+
+fn is_recent(derivation: &Derivation<'_>, record: &Record) -> bool {
+    derivation.workspace.is_alliance()
+        && *record.party() == derivation.workspace.party()
+        && !derivation.is_past(record.claimed().plus_millis(REMINDER_MILLIS))
+}
+
+fn note(derivation: &Derivation<'_>, record: &Record, target: &str, name: &str, money: Option<Money>) {
+    let work = Work {
+        signer: record.key().to_string(),
+        name: name.to_owned(),
+        money,
+    };
+    derivation.relate_ranked(
+        RECENT_WORK,
+        target,
+        record.claimed().millis(),
+        Some(json!(work).to_string()),
+    );
+}
+
+/// Notes the entry of our order, or the credit notes of our invoice.
+pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result<()> {
+    let workspace = derivation.workspace;
+    let is_open_order = derivation.subject.type_name() == "order" && derivation.row.status != "cancelled";
+    for decoded in records {
+        let record = &decoded.stored.record;
+        match &decoded.payload {
+            Payload::OrderEntered(order)
+                if is_open_order && !is_shop(&names::subject_of(&order.buyer)) && is_recent(derivation, record) =>
+            {
+                let terms = read_private_field::<OrderTerms>(workspace, &record.id(), TERMS_FIELD)?;
+                let Some(reference) = terms.and_then(|terms| terms.reference) else {
+                    continue;
+                };
+                // By name, since each computer may also have entered the partner.
+                let buyer = names::display_name(workspace, &order.buyer)?;
+                let seller = names::display_name(workspace, &order.seller)?;
+                let shared = json!([buyer, seller, reference.trim().to_lowercase()]).to_string();
+                let target = format!("order-repeated {}", ledger::Hash::of(shared.as_bytes()));
+                note(derivation, record, &target, &order.number, None);
+            }
+            Payload::Credited(credit) if credit.invoice == *derivation.subject && is_recent(derivation, record) => {
+                let number = &credit.number;
+                note(
+                    derivation,
+                    record,
+                    &format!("credit-number-repeated {number}"),
+                    number,
+                    None,
+                );
+                if let Some(billed) = read_private_field::<Billed>(workspace, &record.id(), CREDITED_FIELD)? {
+                    let target = format!("credit-repeated {} {}", credit.invoice, billed.total());
+                    note(derivation, record, &target, number, None);
+                }
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Notes a part of a customer's payment. Two clerks may have allocated the same money differently.
+pub(crate) fn note_receipt(derivation: &Derivation<'_>, buyer: &str, currency: &str, line: &PaymentLine) -> Result<()> {
+    if derivation.workspace.is_alliance()
+        && let Ok(id) = line.record.parse::<ledger::Hash>()
+        && let Some(record) = find_record(derivation.workspace, &id)?
+        && is_recent(derivation, &record)
+    {
+        let arrived = line.arrived(currency);
+        let target = format!("{RECEIPT_CODE} {buyer} {} {}", line.transfer.day, arrived.currency);
+        let money = Money {
+            amount: arrived.amount,
+            currency: arrived.currency,
+        };
+        note(derivation, &record, &target, line.receipt(), Some(money));
+    }
+    Ok(())
+}
+
+/// A document, or a receipt with all of its parts.
+struct Whole {
+    work: Work,
+    subject: Subject,
+    /// Those parts that billing compares itself.
+    parts: BTreeSet<(Subject, i64)>,
+}
+
+fn wholes(rows: Vec<node::model::Related>) -> Result<Vec<Whole>> {
+    let mut all: Vec<Whole> = Vec::new();
+    let mut positions = BTreeMap::new();
+    for row in rows {
+        let work: Work = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        let amount = work.money.as_ref().map(|money| money.amount);
+        // A payment without the id of a receipt goes by that of its record.
+        let compared = amount.filter(|_| work.name.parse::<ledger::Hash>().is_err());
+        let part = compared.map(|amount| (row.subject.clone(), amount));
+        let at: usize = *positions
+            .entry((work.signer.clone(), work.name.clone()))
+            .or_insert(all.len());
+        if let Some(known) = all.get_mut(at) {
+            known.parts.extend(part);
+            if let Some(money) = &mut known.work.money {
+                money.amount += amount.unwrap_or_default();
+            }
+        } else {
+            all.push(Whole {
+                work,
+                subject: row.subject,
+                parts: BTreeSet::from_iter(part),
+            });
+        }
+    }
+    Ok(all)
+}
+
+pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let model = read_model::current(workspace, RECENT_WORK.types)?;
+    for (target, _) in model
+        .targets(RECENT_WORK.name, "")?
+        .iter()
+        .filter(|(_, count)| *count > 1)
+    {
+        let code = target.split(' ').next().unwrap_or_default();
+        let all = wholes(model.related(RECENT_WORK.name, target, 0, u32::MAX)?.rows)?;
+        for (at, later) in all.iter().enumerate() {
+            let first = all.iter().take(at).find(|first| {
+                first.work.signer != later.work.signer
+                    && first.work.money == later.work.money
+                    && first.parts.is_disjoint(&later.parts)
+            });
+            let Some(first) = first else { continue };
+            let numbers = [("first", first.work.name.clone()), ("second", later.work.name.clone())];
+            let mut entry = home_entry(code, Some(names::row(workspace, &later.subject)?), None, &numbers);
+            if let Some(money) = &later.work.money {
+                entry.names.insert("amount".to_owned(), values::money(money));
+            }
+            home.watch.push(entry);
+        }
+    }
+    Ok(())
+}

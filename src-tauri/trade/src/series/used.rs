@@ -1,0 +1,106 @@
+//! Looks up the numbers that a series has given.
+
+use super::derive::{NUMBERED, number_key, numbered};
+use super::infer::Example;
+use super::pattern::{Affixes, MAX_DIGITS};
+use super::types::SeriesKind;
+use base::error::Result;
+use ledger::Subject;
+use node::model::{CounterQuery, ReadModel};
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+use workspace::open_ledger::Workspace;
+use workspace::query::{days, numbering};
+use workspace::read_model;
+use workspace::records::subjects::parse_payload;
+
+pub(crate) struct UsedNumbers<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) model: ReadModel<'a>,
+    pub(super) kind: SeriesKind,
+    /// Of this computer.
+    pub(super) letter: Option<String>,
+    /// The numbers of this kind's rejected records, the last first. They may be on printed documents.
+    pub(super) rejected: Vec<Example>,
+    /// Numbers of any kind that are given and not on the ledger.
+    pub(super) reserved: BTreeSet<String>,
+}
+
+impl<'a> UsedNumbers<'a> {
+    pub(crate) fn read(workspace: &'a Workspace, kind: SeriesKind) -> Result<Self> {
+        let mut used = Self {
+            workspace,
+            model: read_model::current(workspace, &[kind.subject_type()])?,
+            kind,
+            letter: numbering::own_letter(workspace)?,
+            rejected: Vec::new(),
+            reserved: BTreeSet::new(),
+        };
+        let us = workspace.party();
+        for rejected in workspace.node.rejected_records()?.iter().rev() {
+            let payload = parse_payload(&rejected.record).filter(|_| *rejected.record.party() == us);
+            let Some((its_kind, number)) = payload.and_then(|payload| numbered(&payload, &us)) else {
+                continue;
+            };
+            if its_kind.subject_type() == kind.subject_type() {
+                used.reserved.insert(number.clone());
+            }
+            if its_kind == kind {
+                let day = days::day_of(rejected.record.claimed());
+                used.rejected.push(Example { number, day });
+            }
+        }
+        Ok(used)
+    }
+
+    /// The subjects on which a document of a kind has this number, even a void one.
+    pub(crate) fn holders(&self, kind: SeriesKind, number: &str) -> Result<Vec<Subject>> {
+        let target = number_key(kind, number.len(), number);
+        let page = self.model.related(NUMBERED.name, &target, 0, u32::MAX)?;
+        Ok(page.rows.into_iter().map(|row| row.subject).collect())
+    }
+
+    /// Invoices and credit notes may share a series, and so may all kinds of orders.
+    pub(super) fn is_taken(&self, number: &str) -> Result<bool> {
+        if self.reserved.contains(number) {
+            return Ok(true);
+        }
+        let subject_type = self.kind.subject_type();
+        for kind in [SeriesKind::Invoice, SeriesKind::CreditNote] {
+            if subject_type == "invoice" && !self.holders(kind, number)?.is_empty() {
+                return Ok(true);
+            }
+        }
+        match Subject::owned(subject_type, &self.workspace.party(), number) {
+            Ok(subject) => Ok(self.workspace.pending_state(&subject)?.is_some()),
+            Err(_) => Ok(false),
+        }
+    }
+
+    /// The first counter of each length, and all of rejected records.
+    fn counters(&self, affixes: &Affixes, within: RangeInclusive<u32>, descending: bool) -> Result<Vec<u32>> {
+        let rejected = self.rejected.iter().filter_map(|one| affixes.counter(&one.number));
+        let mut counters = Vec::from_iter(rejected.filter(|counter| within.contains(counter)));
+        for digits in 1..=MAX_DIGITS {
+            let length = affixes.prefix.len() + digits + affixes.suffix.len();
+            let before = number_key(self.kind, length, &affixes.prefix);
+            let query = CounterQuery {
+                before: &before,
+                digits,
+                after: &affixes.suffix,
+                within: within.clone(),
+                descending,
+            };
+            counters.extend(self.model.first_counter(NUMBERED.name, &query)?);
+        }
+        Ok(counters)
+    }
+
+    pub(super) fn highest(&self, affixes: &Affixes, within: RangeInclusive<u32>) -> Result<Option<u32>> {
+        Ok(self.counters(affixes, within, true)?.into_iter().max())
+    }
+
+    pub(super) fn lowest(&self, affixes: &Affixes, within: RangeInclusive<u32>) -> Result<Option<u32>> {
+        Ok(self.counters(affixes, within, false)?.into_iter().min())
+    }
+}
