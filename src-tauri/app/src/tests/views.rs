@@ -22,6 +22,33 @@ fn commit_record(firm: &Workspace, payload: Value) {
 }
 
 #[test]
+fn current_page_has_a_row_that_is_confirmed_but_not_yet_indexed() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let workspace = app.workspace().unwrap();
+    workspace.node.wait_for_views();
+    let (stall, stalled) = channel::<()>();
+    let (release, released) = channel::<()>();
+    let released = Mutex::new(released);
+    workspace.node.on_commit(Box::new(move |_| {
+        let _told = stall.send(());
+        let _let_go = released.lock().unwrap().recv();
+    }));
+    commit_record(&workspace, product_payload("A"));
+    stalled.recv().unwrap();
+    commit_record(&workspace, product_payload("B"));
+    let query = node::RowQuery {
+        type_filter: vec!["product".to_owned()],
+        limit: 10,
+        ..node::RowQuery::default()
+    };
+    let lagging = workspace.node.page(&query).unwrap();
+    drop(release);
+    assert_eq!(workspace.node.current_page(&query).unwrap().rows.len(), 2);
+    assert!(lagging.rows.len() < 2);
+}
+
+#[test]
 fn lagging_views_catch_up_with_search_and_ledger() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);

@@ -120,13 +120,28 @@ impl Node {
     /// On storage errors.
     pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
         let outbox = self.outbox()?;
-        let after = match self.pending_entries() {
-            Ok(after) => after,
-            // A node that has stopped validates nothing, and still shows what is confirmed.
-            Err(_) if self.halt_reason().is_some() => BTreeMap::new(),
-            Err(error) => return Err(error),
-        };
+        let after = self.shown_pending_entries()?;
         self.read_with_archive(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
+    }
+
+    /// Like [`Self::with_outbox`], with the rows that have left the outbox and are still being indexed. It waits for
+    /// them, so neither a commit listener nor another query may call it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn with_current_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
+        let outbox = self.outbox()?;
+        let after = self.shown_pending_entries()?;
+        let wait = || self.wait_for_views();
+        self.read_with_archive(|ledger| self.views.with_current_outbox(ledger, &outbox, &after, wait, query))
+    }
+
+    fn shown_pending_entries(&self) -> Result<BTreeMap<Subject, Entry>> {
+        match self.pending_entries() {
+            // A node that has stopped validates nothing, and still shows what is confirmed.
+            Err(_) if self.halt_reason().is_some() => Ok(BTreeMap::new()),
+            entries => entries,
+        }
     }
 
     /// Queries the views without the outbox.
@@ -145,6 +160,15 @@ impl Node {
         // On a full disk the page is only slower.
         warn_on_error("index a sort order", self.views.index_order(query));
         self.with_outbox(|tables| tables.rows(query))
+    }
+
+    /// Like [`Self::page`], through [`Self::with_current_outbox`].
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn current_page(&self, query: &RowQuery) -> Result<RowPage> {
+        warn_on_error("index a sort order", self.views.index_order(query));
+        self.with_current_outbox(|tables| tables.rows(query))
     }
 
     /// The read model, which may be out of date; `workspace::read_model` keeps it current.

@@ -158,6 +158,38 @@ impl Views {
         after: &BTreeMap<Subject, Entry>,
         run_query: impl FnOnce(&Tables<'_>) -> Result<T>,
     ) -> Result<T> {
+        self.with_touched(
+            ledger,
+            outbox,
+            after,
+            || touched_subjects(ledger, outbox, after),
+            run_query,
+        )
+    }
+
+    /// Like [`Self::with_outbox`], but waits for the indexer once it is settled which subjects the outbox supplies.
+    /// All others were confirmed by then, so none is missing.
+    pub fn with_current_outbox<T>(
+        &self,
+        ledger: &Store,
+        outbox: &[Record],
+        after: &BTreeMap<Subject, Entry>,
+        wait_for_indexer: impl FnOnce(),
+        run_query: impl FnOnce(&Tables<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let touched = touched_subjects(ledger, outbox, after)?;
+        wait_for_indexer();
+        self.with_touched(ledger, outbox, after, || Ok(touched), run_query)
+    }
+
+    fn with_touched<T>(
+        &self,
+        ledger: &Store,
+        outbox: &[Record],
+        after: &BTreeMap<Subject, Entry>,
+        touched: impl FnOnce() -> Result<TouchedSubjects>,
+        run_query: impl FnOnce(&Tables<'_>) -> Result<T>,
+    ) -> Result<T> {
         if outbox.is_empty() {
             return self.with_confirmed(run_query);
         }
@@ -175,7 +207,7 @@ impl Views {
             if views.is_autocommit() {
                 views.execute_batch("BEGIN IMMEDIATE")?;
                 let rows = RowWriter::new(views, ledger).with_outbox(outbox, after);
-                let touched = touched_subjects(ledger, outbox, after)?;
+                let touched = touched()?;
                 if !touched.is_empty() {
                     rows.index_packing(outbox.iter().filter(|record| counts_packages(record)))?;
                     rows.write(&touched)?;

@@ -106,7 +106,7 @@ impl Collected {
         }
         if self.pending_rows.is_none() {
             let subjects: BTreeSet<_> = self.outbox.records(node)?.iter().flat_map(Record::subjects).collect();
-            self.pending_rows = Some(node.with_outbox(|tables| read_rows(tables, &us, subjects))?);
+            self.pending_rows = Some(node.with_current_outbox(|tables| read_rows(tables, &us, subjects))?);
         }
         let confirmed =
             node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
@@ -147,8 +147,8 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel
     Ok(workspace.node.read_model())
 }
 
-/// A page that joins a table with the read model. A new subject's row gets another id when it is confirmed, so a
-/// confirmation between deriving and reading would hide it; the page is then read again.
+/// A page that joins a table with the read model. If a confirmation comes between deriving and reading, the two may
+/// describe different states, and the page is read again.
 pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
     const MAX_ATTEMPTS: usize = 4;
     let types = Vec::from_iter(query.type_filter.iter().map(String::as_str));
@@ -156,13 +156,15 @@ pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<Ro
     let mut attempts = 0;
     loop {
         current(workspace, &types)?;
-        let outbox = Arc::clone(&refresher.collected.lock().outbox);
-        let page = workspace.node.page(query)?;
+        // Held while reading, since collecting drops the rows of a confirmed subject until it is derived again.
+        let mut collected = refresher.collected.lock();
+        while collected.derive_batch(workspace, &types)? {}
+        let page = workspace.node.current_page(query)?;
         attempts += 1;
-        if attempts == MAX_ATTEMPTS || !is_overtaken(workspace, &outbox)? {
+        if attempts == MAX_ATTEMPTS || !is_overtaken(workspace, &collected.outbox)? {
             return Ok(page);
         }
-        refresher.collected.lock().collect(workspace)?;
+        collected.collect(workspace)?;
     }
 }
 
