@@ -8,7 +8,9 @@ use goods::conformity::claim_types::SupplierClaimSet;
 use goods::conformity::query::claims::ClaimDigest;
 use goods::passport::content;
 use goods::{publications, serials};
+use ledger::Subject;
 use serde_json::{Value, json};
+use systems::shared::annotation::notes_subject;
 use workspace::records::{self, edits};
 
 /// The firm's first computer is the only validator, so the second is offline while that is stopped.
@@ -224,6 +226,78 @@ fn offline_edits_of_sealed_details_are_merged_row_by_row() {
     }
 }
 
+/// The sealed details of this name that a computer last recorded about its firm.
+fn firm_details(clerk: &Machine, name: &str) -> Value {
+    let workspace = clerk.app().workspace().unwrap();
+    let us = workspace.party();
+    let notes = notes_subject(&us, &Subject::party(&us), false);
+    let history = workspace.node.history(&notes, 0, u32::MAX).unwrap();
+    let read = |id| records::private::read_private_field::<Value>(&workspace, &id, name).unwrap();
+    history
+        .iter()
+        .rev()
+        .find_map(|stored| read(stored.record.id()))
+        .unwrap_or_default()
+}
+
+fn wait_until_merged(clerk: &Machine) {
+    clerk.wait_until(&json!({ "call": "session" }), "the merge", |_| {
+        edits::noted(&clerk.app().workspace().unwrap()).unwrap().is_empty()
+    });
+    clerk.wait_until_sent();
+}
+
+#[test]
+fn customs_details_of_parcels_keep_the_entries_of_both_clerks() {
+    let mut office = Office::new();
+    let save = |clerk: &Machine, values: [(&str, &str); 2]| {
+        let about = Subject::party(&clerk.app().workspace().unwrap().party());
+        let entries = values.map(|(name, value)| json!({ "about": about, "name": name, "value": value }));
+        clerk.call(json!({ "call": "parcels-customs-save", "entries": entries }));
+    };
+    office.work_apart(
+        |clerk| save(clerk, [("list", "B"), ("packaging-grams", "50")]),
+        |clerk| save(clerk, [("list", "A"), ("office", "5314")]),
+    );
+    let late = &office.second;
+    wait_until_merged(late);
+    let with_list = |list: &str| json!({ "entries": [["list", list], ["office", "5314"], ["packaging-grams", "50"]] });
+    assert_eq!(firm_details(late, "parcel_customs"), with_list("A"));
+    let home = late.call(json!({ "call": "home" }));
+    let values = &entries(&home, "edit-conflict")[0]["values"];
+    let fields: Value = serde_json::from_str(values["fields"].as_str().unwrap()).unwrap();
+    assert_eq!(
+        fields,
+        json!([{ "name": "parcel_customs", "rows": ["list"], "kept": "A", "dropped": "B" }])
+    );
+    late.call(json!({ "call": "edit-conflict-take", "id": values["id"] }));
+    wait_until_merged(late);
+    assert_eq!(firm_details(late, "parcel_customs"), with_list("B"));
+}
+
+#[test]
+fn voided_version_is_not_merged_into_the_next() {
+    let network = TestNetwork::new(1);
+    let clerk = &network.validators[0];
+    let save = |name: &str| {
+        let list = json!({ "name": name, "currency": "EUR", "prices": [{ "number": "P", "from": 0, "price": 1 }] });
+        clerk.call(json!({ "call": "price-list-save", "list": list }));
+        wait_until_merged(clerk);
+    };
+    save("Wrong");
+    let workspace = clerk.app().workspace().unwrap();
+    let us = workspace.party();
+    let notes = notes_subject(&us, &Subject::party(&us), false);
+    let wrong = workspace.node.history(&notes, 0, u32::MAX).unwrap().pop().unwrap();
+    let review = clerk.call(json!({ "call": "review-void", "record": wrong.record.id() }));
+    clerk.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    clerk.wait_until_sent();
+    save("Right");
+    let lists = clerk.call(json!({ "call": "price-lists" }))["lists"].take();
+    let names: Vec<&Value> = lists.as_array().unwrap().iter().map(|list| &list["name"]).collect();
+    assert_eq!(names, ["Right"]);
+}
+
 fn edit_packing(clerk: &Machine, edit: impl FnOnce(&mut Value)) {
     let draft = json!({ "call": "packing-draft", "subject": clerk.subject("shipment", "S") });
     let mut input = clerk.call(draft)["input"].take();
@@ -352,10 +426,7 @@ fn work_on_goods_without_the_network_is_merged_or_shown() {
     pack_lamps(&office);
     office.work_apart(|clerk| edit_goods(clerk, true), |clerk| edit_goods(clerk, false));
     let late = &office.second;
-    late.wait_until_sent();
-    late.wait_until(&json!({ "call": "session" }), "the merge", |_| {
-        edits::noted(&late.app().workspace().unwrap()).unwrap().is_empty()
-    });
+    wait_until_merged(late);
     let expected = json!({
         "packing": ["EARLY", 4000, 6000],
         "containers": [{ "number": "CSQU3054383", "kind": "40HQ", "seal": "Z-1" }],
