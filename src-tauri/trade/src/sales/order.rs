@@ -194,24 +194,31 @@ fn is_weighed_by_value(workspace: &Workspace, order: &OrderView) -> Result<bool>
     Ok(clauses.any(|clause| matches!(clause.clause.owes, ClauseAmount::InProportion { .. })))
 }
 
-/// Each line's share of the value: at least 1 each and 10,000 in all, the rest going to the most expensive line. None
-/// for a single line or goods without value.
-fn value_shares(amounts: &[i64]) -> Vec<Bps> {
+/// Each line's share of the value: at least 1 each and 10,000 in all. The lines absorb the rounding one point at a
+/// time, the most expensive first. None for a single line or goods without value.
+pub fn value_shares(amounts: &[i64]) -> Vec<Bps> {
     let goods: i128 = amounts.iter().copied().map(i128::from).sum();
-    let Some(largest) = (0..amounts.len()).max_by_key(|index| amounts[*index]) else {
-        return Vec::new();
-    };
     if amounts.len() < 2 || goods == 0 {
         return Vec::new();
     }
-    let share = |amount: &i64| u32::try_from(i128::from(*amount) * 10_000 / goods).unwrap_or_default();
+    let share = |amount: &i64| u32::try_from((i128::from(*amount) * 10_000 + goods / 2) / goods).unwrap_or_default();
     let mut shares: Vec<u32> = amounts.iter().map(|amount| share(amount).max(1)).collect();
-    // Lines raised to 1 may exceed the whole; the largest shares then give way.
-    for _ in Bps::WHOLE.0..shares.iter().sum() {
-        shares.iter_mut().max().into_iter().for_each(|share| *share -= 1);
+    let mut by_share: Vec<usize> = (0..shares.len()).collect();
+    by_share.sort_by_key(|index| std::cmp::Reverse(shares[*index]));
+    let mut sum: u32 = shares.iter().sum();
+    // Each line is off by at most one point, and each round moves at least one.
+    for index in by_share.into_iter().cycle().take(amounts.len().pow(2)) {
+        if sum == Bps::WHOLE.0 {
+            break;
+        }
+        if sum < Bps::WHOLE.0 {
+            shares[index] += 1;
+            sum += 1;
+        } else if shares[index] > 1 {
+            shares[index] -= 1;
+            sum -= 1;
+        }
     }
-    let rest = Bps::WHOLE.0.saturating_sub(shares.iter().sum());
-    shares[largest] += rest;
     shares.into_iter().map(Bps).collect()
 }
 
