@@ -89,3 +89,23 @@ pub fn parse_cell(text: &str) -> Option<(Incoterm, Option<String>)> {
 pub const fn names_origin(incoterm: Incoterm) -> bool {
     matches!(incoterm, Incoterm::EXW | Incoterm::FCA | Incoterm::FAS | Incoterm::FOB)
 }
+
+/// Whether an Incoterm is only for carriage by sea or inland waterway.
+pub const fn is_by_sea(incoterm: Incoterm) -> bool {
+    matches!(incoterm, Incoterm::FAS | Incoterm::FOB | Incoterm::CFR | Incoterm::CIF)
+}
+
+/// All Incoterms, in the order in which forms offer them.
+pub const ALL: [Incoterm; 11] = [
+    Incoterm::EXW,
+    Incoterm::FCA,
+    Incoterm::FAS,
+    Incoterm::FOB,
+    Incoterm::CFR,
+    Incoterm::CIF,
+    Incoterm::CPT,
+    Incoterm::CIP,
+    Incoterm::DAP,
+    Incoterm::DPU,
+    Incoterm::DDP,
+];

@@ -136,7 +136,7 @@ pub fn parse_decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
 
 /// Removes thousands separators if they are correctly placed.
 fn ungroup(whole: &str, group: char) -> Option<String> {
-    let is_mark = |c: char| c == group || c == ' ' || c == '\u{a0}' || c == '\u{202f}' || c == '\'';
+    let is_mark = |c: char| c == group || matches!(c, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let mut parts = whole.split(is_mark);
     let first = parts.next()?;
     let rest: Vec<&str> = parts.collect();

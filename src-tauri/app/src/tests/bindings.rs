@@ -125,7 +125,10 @@ impl Api {
 fn committed_bindings_are_up_to_date() {
     let api = Api::collect();
     for (name, rendered) in [
-        ("ui/src/api/generated/index.ts", api.typescript()),
+        (
+            "ui/src/api/generated/index.ts",
+            api.typescript() + &super::binding_tables::typescript(),
+        ),
         ("docs/reference/calls.md", api.reference()),
     ] {
         let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..").join(name);

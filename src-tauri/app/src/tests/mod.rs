@@ -1,9 +1,11 @@
 //! Tests of the home page, lists, record effects and reviews.
 
 mod amendments;
+mod arithmetic;
 mod audiences;
 #[path = "../../../base/tests/mod.rs"]
 mod base;
+mod binding_tables;
 mod bindings;
 mod calls;
 mod concurrent_edits;
@@ -26,6 +28,7 @@ pub(crate) mod import;
 mod lists;
 #[path = "../../../membership/tests/mod.rs"]
 mod membership;
+mod merging;
 mod missing_private_fields;
 mod notes;
 mod offline;

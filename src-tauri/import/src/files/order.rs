@@ -14,7 +14,7 @@ use base::error::Result;
 use chrono::{NaiveDate, TimeDelta};
 use formats::cell_value::{self, ImportValue};
 use formats::gazetteer::days::last_moment;
-use formats::incoterms::parse_incoterm;
+use formats::incoterms::{names_origin, parse_incoterm};
 use formats::{places, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
@@ -386,7 +386,7 @@ impl NewOrder {
         {
             return Ok(place.clone());
         }
-        let is_at_seller = matches!(incoterm, Incoterm::EXW | Incoterm::FCA | Incoterm::FAS | Incoterm::FOB);
+        let is_at_seller = names_origin(incoterm);
         if is_at_seller == (self.side == OtherSide::Customer) {
             return Ok(context.own_seat());
         }

@@ -12,12 +12,11 @@ use base::convert::any_language;
 use base::error::Result;
 use formats::decimal::Decimal;
 use formats::gazetteer::is_same_place;
-use formats::incoterms::names_origin;
+use formats::incoterms::{is_by_sea, names_origin};
 use ledger::Subject;
 use systems::logistics::records::Leg;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
-use systems::shared::order_terms::Incoterm;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
@@ -159,7 +158,7 @@ fn propose_route(
         if !fits {
             *end = Some(place.clone());
         }
-        if matches!(incoterm, Incoterm::FAS | Incoterm::FOB | Incoterm::CFR | Incoterm::CIF) {
+        if is_by_sea(*incoterm) {
             mode = Mode::Vessel;
         }
     }

@@ -4,13 +4,12 @@ use super::entry::Entry;
 use super::purchase::Purchase;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
-use formats::incoterms::names_origin;
+use formats::incoterms::{is_by_sea, names_origin};
 use goods::supply_chain::suppliers::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
-use systems::shared::order_terms::Incoterm;
 use systems::shared::places::country_name;
 use systems::view::Stage;
 use systems::{KindId, Payload, RuleSet, State};
@@ -86,7 +85,7 @@ fn route(workspace: &Workspace, purchase: &Purchase) -> Result<Leg> {
             point: None,
         })
     };
-    let is_by_sea = [Incoterm::FAS, Incoterm::FOB, Incoterm::CFR, Incoterm::CIF].contains(&delivery.incoterm);
+    let is_by_sea = is_by_sea(delivery.incoterm);
     Ok(Leg {
         from: end_at(&purchase.view.seller, names_origin(delivery.incoterm))?,
         to: end_at(&purchase.view.buyer, !names_origin(delivery.incoterm))?,

@@ -10,6 +10,7 @@ use super::types::{
 };
 use crate::purchases::articles::{self, ChosenArticles};
 use base::error::{ErrorCode, Result};
+use formats::incoterms::names_origin;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::RuleSet;
@@ -91,8 +92,7 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
         let (prices, _) = prices_and_terms(workspace, &record, order.lines.len())?;
         terms.currency = prices.map(|prices| prices.currency);
     }
-    let at_our_end = [Incoterm::EXW, Incoterm::FCA, Incoterm::FAS, Incoterm::FOB];
-    if let Some(delivery) = order.delivery.filter(|one| at_our_end.contains(&one.incoterm)) {
+    if let Some(delivery) = order.delivery.filter(|one| names_origin(one.incoterm)) {
         (terms.incoterm, terms.place) = (Some(delivery.incoterm), Some(delivery.place));
     }
     Ok(terms)
