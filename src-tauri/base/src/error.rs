@@ -104,6 +104,7 @@ error_codes! {
     BillingBic = "billing.bic",
     BillingCancelled = "billing.cancelled",
     BillingCreditInTheWay = "billing.credit-in-the-way",
+    BillingCreditPrice = "billing.credit-price",
     BillingCreditRepriced = "billing.credit-repriced",
     BillingCreditTooMuch = "billing.credit-too-much",
     BillingDay = "billing.day",

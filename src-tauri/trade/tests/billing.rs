@@ -1,5 +1,6 @@
 //! Tests invoices, deposits, payments, credit notes and bank accounts, alone and between two firms.
 
+mod credits;
 mod invoices;
 mod series;
 

@@ -122,8 +122,9 @@ impl BilledPart {
 
     fn is_consistent(&self) -> bool {
         let taxes = self.adjustment_taxes.iter().flat_map(|group| [group.net, group.tax]);
-        let mut amounts = taxes.chain([self.adjustment, self.deposit]);
+        let mut amounts = taxes.chain([self.adjustment, self.deposit]).chain(self.deducted);
         self.calculation.is_consistent()
+            && self.stated.as_ref().is_none_or(Calculation::is_consistent)
             && self.adjustment_taxes.len() <= MAX_VAT_RATES
             && amounts.all(|amount| (-MAX_BILLED..=MAX_BILLED).contains(&amount))
     }

@@ -7,6 +7,7 @@ use super::types::BillingInput;
 use super::{credit_note, fee_name, repacked, set_off};
 use crate::papers::issued::is_issued;
 use base::error::{ErrorCode, Result, UserError};
+use ledger::Subject;
 use print::values;
 use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
@@ -25,6 +26,7 @@ pub struct InvoiceCorrections;
 impl BusinessSystem for InvoiceCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         set_off::reopen_penalty(workspace, correction, original)?;
+        take_back_later_notes(workspace, correction, original)?;
         let Some(document) = Replaced::of(original).filter(|document| document.invoiced.is_some()) else {
             return Ok(());
         };
@@ -49,7 +51,11 @@ impl BusinessSystem for InvoiceCorrections {
         for note in &notes {
             let invoice = invoices.iter().find(|invoice| invoice.invoice == note.invoice);
             if let Some(replacement) = invoice.and_then(|invoice| replacement_of(correction, invoice)) {
-                credit_again(workspace, correction, note, &replacement)?;
+                credit_again(workspace, correction, note, &replacement.invoice)?;
+            } else if notes.iter().any(|other| correction.target == Some(other.record))
+                && correction.target != Some(note.record)
+            {
+                credit_again(workspace, correction, note, &note.invoice)?;
             }
         }
         Ok(())
@@ -64,6 +70,35 @@ impl BusinessSystem for InvoiceCorrections {
     }
 }
 
+/// Takes back the credit notes that were calculated from the reduction in the one that is corrected.
+fn take_back_later_notes(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    let is_target = |note: &Replaced| note.invoiced.is_none() && correction.target == Some(note.record);
+    let Some(note) = Replaced::of(original).filter(is_target) else {
+        return Ok(());
+    };
+    let Some(credited) = &note.billed else { return Ok(()) };
+    let has_amount = credited.as_stated().adjustment + credited.deducted() > 0;
+    let record = note.record.to_string();
+    let sheet = read_invoice(&PendingView::new(workspace), &note.invoice)?;
+    for later in sheet
+        .credit_notes
+        .iter()
+        .rev()
+        .take_while(|later| later.record != record)
+    {
+        let later_has_prices = later.credited.parts.iter().any(|part| part.stated.is_some());
+        // A change of price covers what the notes before it have left.
+        if (credited.changes_prices() && later_has_prices)
+            || (!credited.lines.is_empty() && later.credited.changes_prices())
+            || (has_amount && later.credited.deducted() > 0)
+        {
+            let id = later.record.parse::<ledger::Hash>().map_err(|_| ErrorCode::BadRecord)?;
+            correction.take_back(workspace, &id)?;
+        }
+    }
+    Ok(())
+}
+
 fn replacement_of(correction: &Correction, void: &Replaced) -> Option<Replaced> {
     let is_target = correction.is_replaced && correction.target == Some(void.record);
     correction.added.iter().filter_map(Replaced::of).find(|added| {
@@ -72,10 +107,10 @@ fn replacement_of(correction: &Correction, void: &Replaced) -> Option<Replaced> 
     })
 }
 
-/// Issues a credit note again, at the prices of the invoice that replaces its own.
-fn credit_again(workspace: &Workspace, correction: &mut Correction, note: &Replaced, invoice: &Replaced) -> Result<()> {
+/// Issues a credit note again, at the present prices of an invoice.
+fn credit_again(workspace: &Workspace, correction: &mut Correction, note: &Replaced, invoice: &Subject) -> Result<()> {
     let currency = note.billed.as_ref().map(|billed| &billed.currency);
-    let prepared = credit_note::prepare(workspace, &invoice.invoice, &BillingInput::default(), Some(note));
+    let prepared = credit_note::prepare(workspace, invoice, &BillingInput::default(), Some(note));
     match prepared {
         Ok((draft, changes)) if draft.problems.is_empty() && currency == Some(&draft.billed.currency) => {
             correction.add(workspace, changes).map(drop)

@@ -8,6 +8,7 @@ use super::query::book::calculations;
 use super::query::invoice::{CREDITED_FIELD, read_invoice};
 use super::query::pro_rata;
 use super::query::returned::lines_to_credit;
+use super::reductions::{Creditable, check_prices};
 use super::replaced::Replaced;
 use super::types::{
     Billed, BilledPart, BillingDraft, BillingFee, BillingInput, BillingQuantity, InvoiceBalance, InvoiceSheet,
@@ -25,13 +26,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
-
-/// What the invoice bills of an order, with what its credit notes have taken back.
-struct Creditable {
-    order: String,
-    billed: BilledPart,
-    earlier: Vec<(i64, BilledPart)>,
-}
 
 impl Creditable {
     fn all_of(sheet: &InvoiceSheet, balance: &InvoiceBalance) -> Vec<Self> {
@@ -103,10 +97,37 @@ impl Creditable {
         Ok(part)
     }
 
+    /// Lists its lines in the draft, and says of which the note credits more than is left.
+    fn list(
+        &self,
+        workspace: &Workspace,
+        quantities: &[i64],
+        note: &BilledPart,
+        draft: &mut BillingDraft,
+    ) -> Result<()> {
+        let whole = self.whole();
+        let offset = draft.lines.len();
+        draft.list(workspace, &whole, &note.calculation)?;
+        for (at, (line, quantity)) in draft.lines.iter_mut().skip(offset).zip(quantities).enumerate() {
+            let price = self.price_of(&line.billed);
+            line.reduced_price = (price != line.price).then_some(price);
+            if *quantity > whole.left(at) {
+                let error = line_error(
+                    ErrorCode::BillingCreditTooMuch,
+                    offset + at,
+                    whole.left(at),
+                    line.whole.unit,
+                );
+                draft.problems.push(error);
+            }
+        }
+        Ok(())
+    }
+
     /// Adds an amount, which contains VAT in the proportion of all that stays uncredited, and frees the deposit.
     fn add_amount(&self, part: &mut BilledPart, amount: i64) {
         let (available, mut taxes) = (self.left(BilledPart::total), Vec::new());
-        let rest = available - part.calculation.total;
+        let rest = available - part.total();
         for rate in self.billed.calculation.taxes.iter().map(|group| group.rate) {
             let share = |member: fn(&TaxGroup) -> i64| {
                 let sum = |part: &BilledPart| -> i64 {
@@ -127,7 +148,7 @@ impl Creditable {
                 tax,
             }));
         }
-        (part.adjustment, part.adjustment_taxes) = (amount, taxes);
+        part.adjust(1, amount, &taxes);
         part.deposit = (part.total().min(available) - self.left(|part| part.total() - part.deposit)).max(0);
     }
 }
@@ -181,7 +202,7 @@ fn entered_fees(
     }
 }
 
-/// Fills in what the note credits. Without lines, fees or an amount it cancels all that is left.
+/// Fills in what the note credits. Without lines, prices, fees or an amount it cancels all that is left.
 fn credit(
     workspace: &Workspace,
     orders: &[Creditable],
@@ -189,7 +210,13 @@ fn credit(
     currency: &str,
     draft: &mut BillingDraft,
 ) -> Result<()> {
-    let cancels = input.lines.is_none() && input.fees.is_none() && input.freight.is_none() && input.reduction.is_none();
+    let cancels = input.lines.is_none()
+        && input.new_prices.is_none()
+        && input.fees.is_none()
+        && input.freight.is_none()
+        && input.reduction.is_none();
+    let new_prices = input.new_prices.as_deref().unwrap_or_default();
+    check_prices(orders, new_prices)?;
     let amount = check_amount(input.reduction, "reduction")?.unwrap_or_default();
     let wholes: Vec<Whole<'_>> = orders.iter().map(Creditable::whole).collect();
     let lines = assign(input.lines.as_deref().unwrap_or_default(), &wholes)?;
@@ -198,30 +225,25 @@ fn credit(
         .map(|lines| lines.quantities)
         .zip(entered_fees(orders, input, currency, draft)?);
     let (mut parts, mut rests, mut closes) = (Vec::new(), Vec::new(), Vec::new());
-    for ((order, whole), entered) in orders.iter().zip(&wholes).zip(entered) {
+    for (order, entered) in orders.iter().zip(entered) {
         let all = (order.quantities_left(), order.fees_left());
         let (quantities, fees) = if cancels { &all } else { &entered };
-        for (at, line) in whole
-            .calculation
-            .lines
-            .iter()
-            .enumerate()
-            .filter(|(at, _)| quantities[*at] > whole.left(*at))
-        {
-            let position = draft.lines.len() + at;
-            draft.problems.push(line_error(
-                ErrorCode::BillingCreditTooMuch,
-                position,
-                whole.left(at),
-                line.quantity.unit,
-            ));
+        let mut part = order.credit(quantities, fees)?;
+        order.list(workspace, quantities, &part, draft)?;
+        order.apply_prices(&mut part, new_prices)?;
+        // With the last goods, all earlier reductions are taken back anyway.
+        let is_last = cancels || (entered == all && part.total() > 0 && amount == 0);
+        let (share, taxes) = order.share_of_reductions(&part)?;
+        if share > 0 && !is_last {
+            *draft.deductible.get_or_insert(0) += share;
         }
-        let part = order.credit(quantities, fees)?;
-        draft.list(workspace, whole, &part.calculation)?;
+        if share > 0 && input.deduct_reductions == Some(true) {
+            part.adjust(-1, share, &taxes);
+            part.deducted = Some(share);
+        }
         draft.available += order.left(BilledPart::total);
         rests.push(order.left(BilledPart::total) - part.total());
-        // Earlier reductions are taken back with the goods.
-        closes.push(cancels || (entered == all && part.total() > 0 && amount == 0));
+        closes.push(is_last);
         parts.push(part);
     }
     for (at, share) in apportion(amount, &rests).into_iter().enumerate() {
@@ -231,6 +253,7 @@ fn credit(
         parts.retain(|part| !part.is_empty());
     }
     draft.billed = Billed::of_parts(parts).ok_or_else(|| ErrorCode::BillingAmount.at("total"))?;
+    draft.billed.is_final = input.is_final == Some(true);
     draft.total = draft.billed.total();
     if draft.total > draft.available || draft.available <= 0 {
         draft.problems.push(too_much("total", draft.available, currency));
@@ -245,6 +268,8 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
     if let Some(former) = &replaced.billed {
         input.day.get_or_insert_with(|| former.day.clone());
         input.reason.get_or_insert_with(|| former.reason.clone());
+        input.is_final.get_or_insert(former.is_final);
+        input.deduct_reductions.get_or_insert(former.deducted() > 0);
     }
     if input.afresh == Some(true) {
         return Ok(input);
@@ -254,8 +279,10 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         .as_ref()
         .ok_or_else(|| ErrorCode::BillingNoPrices.with("value", &replaced.number))?;
     let (only_order, mut lines, mut fees) = (replaced.sheet(workspace)?.order, Vec::new(), Vec::new());
+    let mut new_prices = Vec::new();
     for part in former.parts().iter() {
         let order = part.order.as_ref().unwrap_or(&only_order);
+        new_prices.extend(part.entered_prices(order));
         lines.extend(
             part.calculation
                 .lines
@@ -271,7 +298,9 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
     }
     input.lines.get_or_insert(lines);
     input.fees.get_or_insert(fees);
-    input.reduction.get_or_insert(former.adjustment.max(0));
+    input.new_prices.get_or_insert(new_prices);
+    let amount = former.as_stated().adjustment + former.deducted();
+    input.reduction.get_or_insert(amount.max(0));
     Ok(input)
 }
 

@@ -155,6 +155,7 @@ impl BillingDraft {
             billed: Billed::default(),
             total: 0,
             available: 0,
+            deductible: None,
             earlier: Vec::new(),
             problems: Vec::new(),
         }
@@ -185,6 +186,7 @@ impl BillingDraft {
                 number: row.number,
                 name: row.name,
                 price: line.price,
+                reduced_price: None,
                 whole: line.quantity.clone(),
                 before: Quantity::from_millionths((*covered).max(0), unit),
                 key: line_key(whole.order, line),

@@ -14,6 +14,7 @@ pub(crate) mod numbers;
 pub mod opening;
 mod payment;
 pub mod query;
+mod reductions;
 mod repacked;
 mod repeated;
 mod replaced;

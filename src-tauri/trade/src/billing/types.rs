@@ -113,6 +113,30 @@ pub struct BilledPart {
     pub adjustment_taxes: Vec<TaxGroup>,
     /// The order's deposit that is set off or freed.
     pub deposit: i64,
+    /// Of a credit note: the unit prices that it lowers, for all that stays billed of their lines.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<ReducedPrice>>", optional)]
+    pub new_prices: Vec<ReducedPrice>,
+    /// What a credit note states in place of `calculation`: its goods at their reduced prices, and then a line for each of
+    /// `new_prices` at the difference in price. The difference between the two totals is part of `adjustment`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stated: Option<Calculation>,
+    /// Of a credit note: its goods' share of earlier reductions, by which `adjustment` is lower.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub deducted: Option<i64>,
+}
+
+/// A unit price that a credit note has lowered.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ReducedPrice {
+    /// The product.
+    pub product: String,
+    /// Which of its charged lines, from 0.
+    pub ordinal: u32,
+    /// The new price.
+    pub price: UnitPrice,
 }
 
 /// What an invoice or credit note bills: the private field `billed` of the one, `credited` of the other.
@@ -158,6 +182,10 @@ pub struct Billed {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub notify: Option<NamedAddress>,
+    /// Of a credit note: its goods and fees are not to be invoiced again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_final: bool,
     /// The number of the void document that it replaces.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -458,6 +486,10 @@ pub struct OrderBalance {
     pub invoiced: i64,
     /// What is still to invoice; of a closed or cancelled order, only for goods that have left.
     pub uninvoiced: i64,
+    /// What final credit notes have taken back and is therefore not to invoice, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub forgone: Option<i64>,
     /// The total at the order's own prices, if that differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -590,6 +622,19 @@ pub struct BillingQuantity {
     pub discount: Option<Discount>,
 }
 
+/// A lower unit price for goods that stay billed.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct BillingPrice {
+    /// The product.
+    pub product: String,
+    /// The line of the draft; without it, all charged lines of the product.
+    pub key: Option<String>,
+    /// The new price.
+    pub price: UnitPrice,
+}
+
 /// A fee to invoice or credit.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -617,7 +662,7 @@ pub struct BillingChoice {
 }
 
 /// An invoice or a credit note to be made. What is left out is proposed, or in a replacement stays as it was. A credit
-/// note without `lines`, `fees`, `freight` and `reduction` cancels the invoice.
+/// note without `lines`, `new_prices`, `fees`, `freight` and `reduction` cancels the invoice.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields, default)]
 #[ts(optional_fields)]
@@ -663,6 +708,15 @@ pub struct BillingInput {
     pub afresh: Option<bool>,
     /// Of a new credit note: in place of `lines`, credit the goods that have come back, if any.
     pub returned: Option<bool>,
+    /// Of a credit note: its goods and fees are not to be invoiced again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_final: Option<bool>,
+    /// Of a credit note: lower prices, of which it credits the difference. Later notes credit goods at these prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub new_prices: Option<Vec<BillingPrice>>,
+    /// Of a credit note: deduct its goods' share of earlier reductions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub deduct_reductions: Option<bool>,
     /// The fees, freight included; those that are not listed are not billed.
     pub fees: Option<Vec<BillingFee>>,
     /// Of an invoice: the discount on all goods.
@@ -704,6 +758,10 @@ pub struct BillableLine {
     pub name: LocalText,
     /// The unit price.
     pub price: UnitPrice,
+    /// The unit price after earlier credit notes, if they have lowered it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub reduced_price: Option<UnitPrice>,
     /// The quantity ordered; for a credit note, invoiced.
     pub whole: Quantity,
     /// The quantity invoiced before; for a credit note, credited before.
@@ -757,6 +815,10 @@ pub struct BillingDraft {
     pub total: i64,
     /// Of an invoice: the deposit that is not set off yet. Of a credit note: the most that can be credited.
     pub available: i64,
+    /// Of a credit note: what `deduct_reductions` takes off, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub deductible: Option<i64>,
     /// The numbers of the order's earlier invoices, or of the invoice's earlier credit notes.
     pub earlier: Vec<String>,
     /// Why it cannot be signed.

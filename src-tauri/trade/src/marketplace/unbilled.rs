@@ -2,6 +2,7 @@
 
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::returned::unbilled_returns;
+use crate::billing::types::InvoiceSheet;
 use crate::packing::query::shipped_of;
 use crate::packing::types::Shipped;
 use crate::sales::order::load_order;
@@ -115,7 +116,7 @@ pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
 /// Whether more is delivered than is invoiced or has come back.
 fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
     let (view, mut settled) = (&book.view, unbilled_returns(book));
-    for (sign, part) in book.parts() {
+    for (sign, part) in book.settled_parts() {
         for (product, quantity) in part.goods() {
             let sum = settled.entry(product).or_default();
             *sum = sum.saturating_add(sign * quantity);
@@ -154,7 +155,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         };
         named.extend(part.shipments.iter().map(|share| Some(share.shipment.clone())));
         named.extend(part.shipments.is_empty().then_some(None));
-        for line in part.calculation.lines.iter().filter(|_| !sheet.cancelled) {
+        for line in part.calculation.lines.iter().filter(|_| !sheet.is_withdrawn()) {
             let sum = quantities.entry(line.product.to_string()).or_default();
             *sum = sum.saturating_add(millionths(&line.quantity));
         }
@@ -175,7 +176,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     if !view.shipments.iter().any(is_left_out) && is_dormant() {
         return Ok(false);
     }
-    if book.invoices.iter().all(|sheet| sheet.cancelled) {
+    if book.invoices.iter().all(InvoiceSheet::is_withdrawn) {
         return Ok(true);
     }
     let mut delivered: Vec<i64> = view.lines.iter().map(retained).collect();

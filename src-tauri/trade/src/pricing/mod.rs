@@ -8,6 +8,7 @@ mod arithmetic;
 mod calculate;
 mod part;
 mod products;
+mod reprice;
 pub mod types;
 
 pub use arithmetic::apportion;

@@ -7,7 +7,7 @@ use super::basis::Basis;
 use super::edits::{Edited, charged};
 use super::taxation::RateChange;
 use crate::billing::lines::{EnteredLines, assign};
-use crate::billing::query::book::calculations;
+use crate::billing::query::book::{calculations, signed_parts};
 use crate::billing::query::pro_rata;
 use crate::billing::set_off::query::{Penalty, penalties};
 use crate::billing::types::{Billed, BilledPart, BillingDraft, BillingFee};
@@ -131,11 +131,14 @@ impl Share<'_> {
             .iter()
             .map(Penalty::met_otherwise)
             .sum();
-        let deducted: i64 = basis
-            .earlier
-            .iter()
-            .map(|(sign, earlier)| sign * earlier.adjustment.min(0))
-            .sum();
+        let mut deducted = 0;
+        for sheet in &basis.book.invoices {
+            let mut parts = signed_parts(sheet, basis.book.subject.as_str());
+            let own = parts.next().map_or(0, |(_, invoiced)| invoiced.adjustment.min(0));
+            // Credit notes also take back each other's reductions, which are no penalties.
+            let credited: i64 = parts.map(|(_, note)| note.adjustment).sum();
+            deducted += (own - credited).clamp(own, 0);
+        }
         Ok((met + deducted).clamp(0, part.calculation.subtotal - part.calculation.discount))
     }
 
@@ -148,7 +151,7 @@ impl Share<'_> {
             part.calculation.total
         };
         // At the agreed prices, whatever earlier invoices have charged.
-        let covered = basis.agreed.total - (balance.total - balance.invoiced) + value;
+        let covered = basis.agreed.total - (balance.total - balance.invoiced - balance.forgone.unwrap_or(0)) + value;
         match &basis.former {
             Some(former) if former.deposit < former.total() && former.goods() == part.goods() => former.deposit,
             _ if basis.is_last(quantities) => basis.deposit_left(),

@@ -24,7 +24,7 @@ pub(super) struct Basis {
     pub agreed: Calculation,
     pub terms: OrderTerms,
     pub balance: OrderBalance,
-    /// What its invoices bill, and their credit notes take back.
+    /// What its invoices bill, and their credit notes free for another.
     pub earlier: Vec<(i64, BilledPart)>,
     /// What the replaced invoice billed of it, as far as that is to stay.
     pub former: Option<BilledPart>,
@@ -44,7 +44,7 @@ impl Basis {
         let priced = book.view.prices.as_ref().and_then(|record| record.parse::<Hash>().ok());
         let (prices, terms) =
             prices_and_terms(request.workspace, &priced.ok_or_else(no_prices)?, book.view.lines.len())?;
-        let (earlier, mut invoiced) = (book.parts(), Goods::new());
+        let (earlier, mut invoiced) = (book.settled_parts(), Goods::new());
         for (sign, part) in &earlier {
             add_goods(&mut invoiced, *sign, part.goods());
         }

@@ -1,5 +1,6 @@
 //! Reads an order with all its invoices in one pass over its records.
 
+use super::forgone::forgone_parts;
 use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
 use super::return_shipments::GoodsBack;
 use super::view_and_records;
@@ -24,6 +25,8 @@ pub struct OrderBook {
     /// Oldest first, without bank accounts.
     pub invoices: Vec<InvoiceSheet>,
     pub(crate) back: Option<GoodsBack>,
+    /// What final credit notes have taken back.
+    pub(super) forgone: Vec<BilledPart>,
 }
 
 impl OrderBook {
@@ -45,12 +48,15 @@ impl OrderBook {
             .invoices
             .iter()
             .map(|invoice| build_sheet(pending, invoice, records));
-        Ok(Self {
+        let mut book = Self {
             subject: order.clone(),
             invoices: invoices.collect::<Result<_>>()?,
             back: GoodsBack::find(pending, &view)?,
+            forgone: Vec::new(),
             view,
-        })
+        };
+        book.forgone = forgone_parts(pending.workspace, &book, records)?;
+        Ok(book)
     }
 
     pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
@@ -72,6 +78,13 @@ impl OrderBook {
 
     pub(crate) fn has_invoice_for(&self, shipment: &Subject) -> bool {
         self.invoices_of(shipment.as_str()).next().is_some()
+    }
+
+    /// All that no further invoice is to bill: [`Self::parts`], and what is credited finally.
+    pub(crate) fn settled_parts(&self) -> Vec<(i64, BilledPart)> {
+        let mut parts = self.parts();
+        parts.extend(self.forgone.iter().map(|part| (1, part.clone())));
+        parts
     }
 
     /// The [`signed_parts`] of all its invoices.

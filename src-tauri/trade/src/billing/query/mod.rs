@@ -4,6 +4,7 @@ pub(crate) mod bank;
 pub mod book;
 pub mod customer;
 pub mod due;
+mod forgone;
 pub mod invoice;
 pub(super) mod known_accounts;
 pub mod order;

@@ -6,6 +6,7 @@ use super::invoice::MAX_BILLED;
 use super::returned::{order_returns, unbilled_returns, value_of};
 use super::{invoice_sheet, pro_rata, rejected};
 use crate::billing::billed::{Goods, add_goods, millionths};
+use crate::billing::lines::same_line;
 use crate::billing::roles::{FINANCING_ASKED, REPLACES};
 use crate::billing::types::{BilledPart, BillingPage, InvoiceSheet, InvoiceSplit, OrderBalance};
 use crate::packing::query::{orders_of, shipped_of};
@@ -81,7 +82,7 @@ fn value_left(whole: &Calculation, parts: &[(i64, BilledPart)]) -> Result<i64> {
 
 /// What is left to invoice if no further goods leave: those that have, and the rest of the fees if any have.
 pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calculation) -> Result<Calculation> {
-    let (view, parts, mut left) = (&book.view, book.parts(), Goods::new());
+    let (view, parts, mut left) = (&book.view, book.settled_parts(), Goods::new());
     let is_counted = view.shipments.iter().all(|shipment| shipment.counted);
     for (line, packed) in view.lines.iter().zip(shipped_of(workspace, view)?.lines) {
         let delivered = match is_counted {
@@ -112,6 +113,62 @@ fn is_received_purchase(view: &OrderView) -> bool {
         && view.shipments.iter().all(|shipment| shipment.counted)
 }
 
+const fn has_ended(view: &OrderView) -> bool {
+    view.closed || matches!(view.stage, OrderStage::Cancelled | OrderStage::Declined)
+}
+
+/// Whether an invoice has changed the order's prices, or the order has changed them since.
+fn has_other_prices(book: &OrderBook, agreed: &Calculation, parts: &[(i64, BilledPart)]) -> bool {
+    let is_outdated = |billed: &Calculation| {
+        billed.lines.iter().any(|line| {
+            same_line(agreed, line).is_some_and(|now| {
+                now.price != line.price
+                    || now.discount_rate != line.discount_rate
+                    || now.vat_rate != line.vat_rate
+                    || agreed.discount_rate != billed.discount_rate
+            })
+        })
+    };
+    let has_all_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());
+    parts
+        .iter()
+        .any(|(_, part)| part.repriced || (has_all_lines && is_outdated(&part.calculation)))
+}
+
+/// What final credit notes have taken off the invoiced value.
+fn forgone_value(book: &OrderBook) -> i64 {
+    let mut value: i64 = book.forgone.iter().map(BilledPart::total).sum();
+    for sheet in book.invoices.iter().filter(|sheet| sheet.billed.is_none()) {
+        for note in sheet.credit_notes.iter().filter(|note| note.credited.is_final) {
+            value += share_of(sheet, book.subject.as_str(), note.credited.payable());
+        }
+    }
+    value
+}
+
+/// What is still to invoice of the part of an order's total that is `unbilled`.
+fn value_to_invoice(
+    workspace: &Workspace,
+    book: &OrderBook,
+    agreed: impl Fn() -> Result<Calculation>,
+    unbilled: i64,
+) -> Result<i64> {
+    if is_received_purchase(&book.view) {
+        return Ok(final_rest(workspace, book, &agreed()?)?.total);
+    }
+    if has_ended(&book.view) {
+        let rest = final_rest(workspace, book, &agreed()?)?;
+        let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
+        let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, book.subject.as_str())).sum();
+        return Ok((rest.total - billed).min(unbilled));
+    }
+    let returned = unbilled_returns(book);
+    if returned.is_empty() {
+        return Ok(unbilled);
+    }
+    Ok(unbilled - value_of(book, &agreed()?, &returned)?)
+}
+
 /// An order's balance; `None` if we do not read its prices.
 pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Result<Option<OrderBalance>> {
     let Some(record) = book.view.prices.as_ref().and_then(|id| id.parse::<Hash>().ok()) else {
@@ -131,28 +188,20 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let is_incomplete = deposits.is_incomplete || book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some());
     let deposits: Vec<_> = deposits.lines.into_iter().map(|(_, line)| line).collect();
     let received: i64 = deposits.iter().map(|line| line.amount + line.transfer.charges).sum();
-    let (parts, order) = (book.parts(), book.subject.as_str());
+    let parts = book.settled_parts();
+    let order = book.subject.as_str();
     let deposit_agreed = sum_of(|due| due == PaymentTrigger::Deposit);
     let deposit_received = received + contract_deposits(pending, &book.view, total)?;
     let invoiced: i64 = book.invoices.iter().map(|sheet| invoiced_by(sheet, order)).sum();
-    let total = match parts.iter().any(|(_, part)| part.repriced) {
-        true => invoiced + value_left(&calculation_of(&book.view, &prices, &terms)?, &parts)?,
-        false => total,
-    };
-    let has_ended = book.view.closed || matches!(book.view.stage, OrderStage::Cancelled | OrderStage::Declined);
-    let returned = unbilled_returns(book);
-    let uninvoiced = if is_received_purchase(&book.view) {
-        final_rest(pending.workspace, book, &calculation_of(&book.view, &prices, &terms)?)?.total
-    } else if has_ended {
-        let rest = final_rest(pending.workspace, book, &calculation_of(&book.view, &prices, &terms)?)?;
-        let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
-        let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, order)).sum();
-        (rest.total - billed).min(total - invoiced)
-    } else if returned.is_empty() {
-        total - invoiced
+    let forgone = forgone_value(book);
+    let agreed = || calculation_of(&book.view, &prices, &terms);
+    let total = if !parts.is_empty() && has_other_prices(book, &agreed()?, &parts) {
+        invoiced + forgone + value_left(&agreed()?, &parts)?
     } else {
-        total - invoiced - value_of(book, &calculation_of(&book.view, &prices, &terms)?, &returned)?
+        total
     };
+    let has_ended = has_ended(&book.view);
+    let uninvoiced = value_to_invoice(pending.workspace, book, agreed, total - invoiced - forgone)?;
     let (mut paid, mut owed) = (0_i64, uninvoiced.max(0));
     // The deposit is due first, so the first money that comes for the order is the deposit.
     let missing = (deposit_agreed - deposit_received).max(0);
@@ -169,6 +218,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         total,
         ordered: Some(prices.total()).filter(|ordered| *ordered != total),
         invoiced,
+        forgone: (forgone != 0).then_some(forgone),
         uninvoiced: uninvoiced.max(0),
         deposit_agreed,
         deposit_late,

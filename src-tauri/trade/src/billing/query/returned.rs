@@ -154,7 +154,8 @@ pub(crate) fn order_returns(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let last_day = shipments.iter().map(|shipment| &shipment.day).max();
     let invoices = billed_returns(book).into_iter().filter(|(sheet, _)| {
         let mut notes = sheet.credit_notes.iter().map(|note| &note.credited);
-        sheet.is_incomplete.is_none() && !notes.any(|note| note.adjustment > 0 && Some(&note.day) >= last_day)
+        sheet.is_incomplete.is_none()
+            && !notes.any(|note| note.as_stated().adjustment > 0 && Some(&note.day) >= last_day)
     });
     let to_credit = invoices.map(|(sheet, _)| sheet.subject.clone()).collect();
     Ok(Some(OrderReturns {
@@ -207,7 +208,7 @@ fn unbilled_requests(book: &OrderBook) -> Goods {
 
 /// What returned goods would cost at the order's prices.
 pub(super) fn value_of(book: &OrderBook, whole: &Calculation, returned: &Goods) -> Result<i64> {
-    let parts = book.parts();
+    let parts = book.settled_parts();
     let earlier = calculations(&parts);
     let quantities = whole.spread(|product| returned.get(product.as_str()).copied().unwrap_or(0), &earlier);
     let part = whole.part(Part {

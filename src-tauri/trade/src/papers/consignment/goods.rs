@@ -74,6 +74,7 @@ pub(super) fn priced(
             amount: Some(priced.amount),
             terms: LineTerms {
                 order: None,
+                new_price: None,
                 text: priced.text.clone(),
                 is_free: priced.free,
                 customs_value: if has_own_value { priced.value } else { 0 },

@@ -98,7 +98,7 @@ pub(crate) fn of_credit_note(
         Some(issued),
     )?;
     let record = note.record.parse().map_err(|_| ErrorCode::BadRecord)?;
-    let mut credited = note.credited.clone();
+    let mut credited = note.credited.as_stated().into_owned();
     if invoice.billed.as_ref().is_some_and(states_rounded_taxes) {
         credited.stated_taxes = None;
     }
@@ -222,6 +222,13 @@ fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, i
     if let Some(stated) = &billed.stated_taxes {
         state_taxes(&mut charges, stated);
     }
+    let new_prices = billed.parts.iter().flat_map(|part| {
+        let goods = part.calculation.lines.len().saturating_sub(part.new_prices.len());
+        std::iter::repeat_n(None, goods).chain(part.new_prices.iter().map(|reduced| Some(reduced.price)))
+    });
+    for (line, price) in lines.iter_mut().zip(new_prices) {
+        line.terms.new_price = price;
+    }
     charges.included_taxes.extend(billed.adjustment_taxes());
     let deposit = (billed.deposit != 0).then(|| (label("paper.less-deposit"), billed.deposit));
     Ok(Consignment {
@@ -230,6 +237,7 @@ fn with_billed(pending: &PendingView<'_>, terms: Consignment, billed: &Billed, i
             currency: billed.currency.clone(),
             // An opening invoice is only an amount.
             adjustment: if billed.opening { 0 } else { billed.adjustment },
+            deducted: billed.deducted(),
             reason: billed.reason.clone(),
             total: billed.total(),
             deductions: Vec::from_iter(deposit),

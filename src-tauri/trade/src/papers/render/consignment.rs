@@ -145,6 +145,8 @@ pub struct TradeLine {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LineTerms {
+    /// The unit price that remains, if the line credits a difference in price.
+    pub new_price: Option<UnitPrice>,
     /// The number of its order, on an invoice over several.
     pub order: Option<String>,
     pub text: Option<String>,
@@ -180,6 +182,8 @@ pub struct Charges {
     pub adjustment: i64,
     /// The reason for it; may be empty.
     pub reason: String,
+    /// The share of earlier reductions by which `adjustment` is lower.
+    pub deducted: i64,
     /// What the buyer pays in all.
     pub total: i64,
     /// What is set off against the total, such as a deposit.

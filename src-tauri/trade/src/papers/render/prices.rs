@@ -48,7 +48,16 @@ impl<'a> Form<'a> {
             .order
             .as_ref()
             .map(|number| format!("{} {number}", words.label("order")));
+        let reduction = terms
+            .new_price
+            .zip(self.trade.charges.as_ref())
+            .map(|(price, charges)| {
+                let (digits, scale) = price.digits(&charges.currency);
+                let price = words.format().decimal(digits.into(), scale.into(), true);
+                words.join("\n", |f| f.translate("price-reduced", &[("price", &price)]))
+            });
         text(words.local(&line.name))
+            .with_line(Style::CompactStrong, reduction.unwrap_or_default())
             .with_line(Style::Compact, terms.text.as_deref().unwrap_or_default())
             .with_line(Style::CompactStrong, free)
             .with_line(Style::Muted, order.unwrap_or_default())
@@ -218,7 +227,9 @@ impl<'a> Form<'a> {
             "" => words.label("adjustment"),
             reason => reason.to_owned(),
         };
-        rows.extend((charges.adjustment != 0).then_some((adjustment, charges.adjustment, false)));
+        let granted = charges.adjustment + charges.deducted;
+        rows.extend((granted != 0).then_some((adjustment, granted, false)));
+        rows.extend((charges.deducted != 0).then(|| (words.label("less-reductions"), -charges.deducted, false)));
         rows
     }
 

@@ -1,0 +1,37 @@
+//! Calculates a document at other unit prices.
+
+use super::arithmetic::{fraction, percentage, sum};
+use super::types::{Calculation, PricedLine};
+use crate::sales::types::UnitPrice;
+use base::error::{ErrorCode, Result};
+use systems::shared::money::Bps;
+
+/// A discount after the amount that it applies to has changed.
+fn scaled(discount: i64, rate: Option<Bps>, before: i64, after: i64) -> i64 {
+    rate.map_or_else(|| fraction(discount, after, before), |rate| percentage(after, rate))
+}
+
+impl Calculation {
+    /// The same goods and fees at these prices. Discounts keep their proportion.
+    pub fn at_prices(&self, price_of: impl Fn(&PricedLine) -> UnitPrice) -> Result<Self> {
+        let mut changed = self.clone();
+        for line in &mut changed.lines {
+            let price = price_of(line);
+            if line.free || price == line.price {
+                continue;
+            }
+            let value = price.times(&line.quantity, &self.currency);
+            let value = value.ok_or_else(|| ErrorCode::SalesAmount.at("lines"))?;
+            line.discount = scaled(line.discount, line.discount_rate, line.value, value);
+            line.price = price;
+            line.value = value;
+            line.amount = value - line.discount;
+        }
+        if changed == *self {
+            return Ok(changed);
+        }
+        let subtotal = sum(changed.lines.iter().map(|line| line.amount));
+        changed.discount = scaled(self.discount, self.discount_rate, self.subtotal, subtotal);
+        changed.settle(|_, tax| tax)
+    }
+}

@@ -1,0 +1,125 @@
+//! Tests final credits, changes of price, and what credits and corrections do to net sales.
+
+use super::{balance, bill, billing, factory, in_days, pay, refusal, ship, sign};
+use crate::testing::network::Machine;
+use crate::testing::trade::{pieces, place};
+use serde_json::{Value, json};
+
+/// SO-2: 200 of A, at a price in ten-thousandths and with 10% VAT.
+fn order_input(firm: &Machine, customer: &Value, price: i64) -> Value {
+    json!({ "purpose": "sale", "number": "SO-2", "party": customer, "currency": "USD",
+        "lines": [{ "product": { "known": firm.subject("product", "A") }, "quantity": pieces(200), "price": price }],
+        "vat": { "rate": 1_000, "included": false },
+        "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": in_days(firm, 60) } })
+}
+
+/// A firm with the invoice R1 of December 2025 for 200 × 15.00 and VAT.
+fn invoiced() -> (Machine, String) {
+    let (firm, customer, _) = factory();
+    sign(
+        &firm,
+        json!({ "call": "order-review", "input": order_input(&firm, &customer, 150_000) }),
+    );
+    let input = json!({ "about": firm.subject("order", "SO-2"), "number": "R1", "day": "2025-12-10" });
+    sign(&firm, bill(input));
+    let invoice = firm.subject("invoice", "R1");
+    (firm, invoice)
+}
+
+fn goods(firm: &Machine, count: i64) -> Value {
+    json!([{ "product": firm.subject("product", "A"), "quantity": pieces(count) }])
+}
+
+fn draft(firm: &Machine, input: &Value) -> Value {
+    firm.call(json!({ "call": "billing-draft", "input": input }))
+}
+
+#[test]
+fn return_after_a_change_of_price_is_credited_at_the_new_price() {
+    let (firm, invoice) = invoiced();
+    let lower = |price: i64| {
+        bill(json!({ "about": invoice, "new_prices": [{ "product": firm.subject("product", "A"), "price": price }] }))
+    };
+    assert_eq!(
+        refusal(&firm, lower(150_000)),
+        json!(["billing.credit-price", "new_prices.0", "15.00"])
+    );
+    sign(&firm, lower(130_000));
+    assert_eq!(balance(&firm, &invoice)["credited"], 44_000);
+    let order = firm.subject("order", "SO-2");
+    assert_eq!(firm.call(billing(&order))["order"]["uninvoiced"], 0);
+    sign(&firm, bill(json!({ "about": invoice, "lines": goods(&firm, 180) })));
+    // 20 × 13.00 and VAT.
+    assert_eq!(balance(&firm, &invoice)["open"], 28_600);
+    assert_eq!(draft(&firm, &json!({ "about": order }))["billed"]["adjustment"], 0);
+
+    let mut corrected = lower(120_000);
+    corrected["corrects"] =
+        json!({ "record": firm.call(billing(&invoice))["invoices"][0]["credit_notes"][0]["record"] });
+    sign(&firm, corrected);
+    assert_eq!(balance(&firm, &invoice)["open"], 26_400);
+    assert_eq!(draft(&firm, &json!({ "about": invoice }))["total"], 26_400);
+}
+
+#[test]
+fn return_can_deduct_its_share_of_an_earlier_reduction() {
+    let (firm, invoice) = invoiced();
+    sign(&firm, bill(json!({ "about": invoice, "reduction": 44_000 })));
+    let mut input = json!({ "about": invoice, "lines": goods(&firm, 150) });
+    let plain = draft(&firm, &input);
+    assert_eq!([&plain["total"], &plain["deductible"]], [247_500, 33_000]);
+    input["deduct_reductions"] = json!(true);
+    assert_eq!(
+        draft(&firm, &input)["billed"]["parts"][0]["adjustment_taxes"][0]["tax"],
+        -3_000
+    );
+    sign(&firm, bill(input.clone()));
+    input["lines"] = goods(&firm, 30);
+    sign(&firm, bill(input));
+    assert_eq!(balance(&firm, &invoice)["open"], 28_600);
+}
+
+#[test]
+fn finally_credited_goods_are_not_invoiced_again() {
+    let (firm, customer, order) = factory();
+    let first = ship(&firm, (&order, &customer), "S1", [1_000, 3], None);
+    sign(&firm, bill(json!({ "about": first, "number": "R1" })));
+    let rest = firm.call(billing(&order))["order"]["uninvoiced"].take();
+    let invoice = firm.subject("invoice", "R1");
+    sign(
+        &firm,
+        bill(json!({ "about": invoice, "lines": goods(&firm, 480), "is_final": true })),
+    );
+    let sums = firm.call(billing(&order))["order"].take();
+    assert_eq!(sums["uninvoiced"], rest);
+    assert_eq!(sums["forgone"], 16_008);
+    let second = ship(&firm, (&order, &customer), "S2", [2_000, 4], None);
+    sign(&firm, bill(json!({ "about": second, "number": "R2" })));
+    assert_eq!(balance(&firm, &firm.subject("invoice", "R2"))["total"], rest);
+
+    sign(&firm, bill(json!({ "about": invoice, "lines": goods(&firm, 20) })));
+    assert_eq!(
+        draft(&firm, &json!({ "about": first }))["billed"]["lines"][0]["quantity"],
+        pieces(20)
+    );
+}
+
+#[test]
+fn price_raised_after_a_part_invoice_leaves_nothing_to_invoice() {
+    let (firm, customer, _) = factory();
+    sign(
+        &firm,
+        json!({ "call": "order-review", "input": order_input(&firm, &customer, 150_000) }),
+    );
+    let order = firm.subject("order", "SO-2");
+    sign(&firm, bill(json!({ "about": order, "lines": goods(&firm, 40) })));
+    let mut change = order_input(&firm, &customer, 160_000);
+    change["purpose"] = json!("change");
+    change["order"] = json!(order);
+    change["number"] = Value::Null;
+    sign(&firm, json!({ "call": "order-correction-review", "input": change }));
+    // 160 × 16.00 and VAT.
+    assert_eq!(firm.call(billing(&order))["order"]["uninvoiced"], 281_600);
+    sign(&firm, bill(json!({ "about": order })));
+    assert_eq!(firm.call(billing(&order))["order"]["uninvoiced"], 0);
+}
