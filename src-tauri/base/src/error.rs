@@ -46,6 +46,7 @@ error_codes! {
     AccountSetOff = "account.set-off",
     AccountSpent = "account.spent",
     AfterSaleChanged = "after-sale.changed",
+    AfterSaleDay = "after-sale.day",
     AfterSaleLot = "after-sale.lot",
     AfterSaleNothing = "after-sale.nothing",
     AfterSaleNotShipped = "after-sale.not-shipped",

@@ -120,6 +120,16 @@ pub enum SalesRows {
     Product,
 }
 
+/// How consumers' refunds and waived amounts count in net sales.
+#[derive(Clone, Copy, Debug, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum NetSalesBasis {
+    /// A refund lowers all lines of its order in that order's month, and a waiver lowers nothing.
+    Original,
+    /// Both fall on their own lines and day, as credit notes do.
+    Dated,
+}
+
 /// Which sales to report.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -131,6 +141,8 @@ pub struct SalesQuery {
     pub to: Option<String>,
     /// The rows.
     pub by: SalesRows,
+    /// By default `original`; the window shows `dated`.
+    pub basis: Option<NetSalesBasis>,
     /// The subject of one customer; by default all.
     pub customer: Option<String>,
 }

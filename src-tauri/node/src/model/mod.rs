@@ -18,7 +18,7 @@ pub use counters::{ANY_DIGIT, CounterQuery};
 pub use counts::DatedMove;
 pub use money::{FirmBalance, FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
 pub use relations::{Related, RelatedPage, Relation};
-pub use sales::{MonthlySales, SalesEntry, SalesFilter, SalesPage, month_number};
+pub use sales::{MonthlySales, SalesBasis, SalesEntry, SalesFilter, SalesPage, month_number};
 pub use save::DerivedRows;
 pub use stock::{ListedMove, LotStock, MovePage, StockBalance, StockMove, StockPlace};
 

@@ -40,11 +40,14 @@ calls!(
         order: String,
         /// The return's record.
         record: String,
-        /// The right amount in minor units; without it, the return is taken back.
+        /// The right amount in minor units; without it and `day`, the return is taken back.
         #[ts(optional)]
         refund: Option<i64>,
+        /// The right day of the refund.
+        #[ts(optional)]
+        day: Option<String>,
     ) -> Result<SignResult> {
-        returns::correct(workspace, &order, &record, refund)
+        returns::correct(workspace, &order, &record, refund, day.as_deref())
     }
 
     /// How many consumers a recall reaches, and in which languages.

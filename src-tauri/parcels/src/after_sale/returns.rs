@@ -19,6 +19,7 @@ use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine
 use trade::consumers::{RETURN_FIELD, elsewhere};
 use trade::dispatches::unknown;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
@@ -256,6 +257,19 @@ fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {
     Err(error.with("most", money_text(most, currency)))
 }
 
+fn refund_day(workspace: &Workspace, order: &ConsumerOrder, entered: Option<&str>) -> Result<Option<String>> {
+    let Some(entered) = entered else { return Ok(None) };
+    let day = days::parse_day(entered, "day")?;
+    let ordered = days::parse_day(&order.sale.ordered_on, "ordered")?;
+    if !(ordered..=days::today(workspace)).contains(&day) {
+        return Err(ErrorCode::AfterSaleDay
+            .at("day")
+            .with("value", day)
+            .with("expected", ordered));
+    }
+    Ok(Some(day.to_string()))
+}
+
 /// Shipping elsewhere took nothing off the books, so such goods are added only on request.
 fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
     let mut recalled = open
@@ -344,6 +358,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             reason,
             lines,
             refund: check_refund(refund, most, &sale.currency)?,
+            day: refund_day(pending.workspace, order, entry.day.as_deref())?,
             is_whole: is_whole && !is_lost,
             records: Vec::new(),
         },
@@ -383,7 +398,13 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
     sign(workspace, steps, order.order)
 }
 
-pub(super) fn correct(workspace: &Workspace, order: &str, record: &str, refund: Option<i64>) -> Result<SignResult> {
+pub(super) fn correct(
+    workspace: &Workspace,
+    order: &str,
+    record: &str,
+    refund: Option<i64>,
+    day: Option<&str>,
+) -> Result<SignResult> {
     let pending = PendingView::new(workspace);
     let known = find_order(&pending, order)?;
     let (order, sale) = (known.order.clone(), known.paid_sale());
@@ -391,7 +412,8 @@ pub(super) fn correct(workspace: &Workspace, order: &str, record: &str, refund: 
         .into_iter()
         .find(|(id, _)| id.to_string() == record);
     let ((id, mut wrong), mut steps) = (found.ok_or(ErrorCode::AfterSaleChanged)?, Correction::begin(None)?);
-    if let Some(refund) = refund {
+    if let Some(refund) = refund.or(day.map(|_| wrong.refund)) {
+        wrong.day = refund_day(workspace, &known, day)?.or(wrong.day);
         wrong.refund = check_refund(
             refund,
             sale.amounts.total - sale.refunded_here + wrong.refund,

@@ -42,6 +42,8 @@ pub struct ParcelReturnEntry {
     /// Without them, what the consumer has announced, or else all. Empty for a refund alone.
     pub lines: Option<Vec<ParcelReturnLine>>,
     pub refund: Option<i64>,
+    /// The day of the refund, if it is entered late.
+    pub day: Option<String>,
 }
 
 /// The private field `parcel_return`. This is a stored form.
@@ -52,6 +54,10 @@ pub struct ParcelReturn {
     pub reason: ParcelReturnReason,
     pub lines: Vec<ParcelReturnLine>,
     pub refund: i64,
+    /// The day of the refund, if one was entered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub day: Option<String>,
     /// With it, all goods of the order are back.
     pub is_whole: bool,
     /// The records that brought the goods back.

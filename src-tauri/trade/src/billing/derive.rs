@@ -19,7 +19,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Subject, Time};
-use node::model::{MoneyEntry, MonthlySales, SalesEntry, month_number};
+use node::model::MoneyEntry;
 use print::values;
 use serde_json::json;
 use systems::marketplace::state::OrderStage;
@@ -360,7 +360,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
     }
     let sheet = sheet?;
     if derivation.is_ours() && !sheet.entries.is_empty() {
-        derive_sales(derivation, &sheet)?;
+        super::net_sales::derive(derivation, &sheet)?;
     }
     let billed = sheet.billed.as_ref();
     if let Some(replaced) = billed.and_then(|billed| billed.replaces.as_ref()) {
@@ -374,42 +374,6 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
         facts_of(derivation.workspace, &sheet)?,
         is_unpaid.then_some(sheet.late_after),
     );
-    Ok(())
-}
-
-/// A credit note counts in its own month, so that the figures of a past month stay.
-fn derive_sales(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<()> {
-    let Some(balance) = &sheet.balance else { return Ok(()) };
-    let party = names::subject_of(&names::resolve(derivation.workspace, &sheet.buyer)?);
-    let is_opening = sheet.billed.as_ref().is_some_and(|billed| billed.opening);
-    let post = |day: &str, product: Option<Subject>, amount: i64| {
-        let (net, opening) = if is_opening { (0, amount) } else { (amount, 0) };
-        let sales = MonthlySales {
-            month: month_number(day.parse().unwrap_or_default()),
-            net,
-            opening,
-        };
-        if amount != 0 {
-            derivation.add_sales(SalesEntry {
-                party: party.clone(),
-                product,
-                currency: balance.currency.clone(),
-                sales,
-            });
-        }
-    };
-    if sheet.billed.is_none() {
-        post(&sheet.day, None, balance.total);
-    }
-    let credited = sheet.credit_notes.iter().map(|note| (-1, &note.credited));
-    for (sign, billed) in sheet.billed.iter().map(|billed| (1, billed)).chain(credited) {
-        let mut rest = billed.net();
-        for value in billed.calculation().by_product() {
-            rest -= value.net;
-            post(&billed.day, Some(value.product), sign * value.net);
-        }
-        post(&billed.day, None, sign * rest);
-    }
     Ok(())
 }
 

@@ -10,6 +10,7 @@ pub mod entries;
 mod home;
 mod invoice;
 mod lines;
+mod net_sales;
 pub(crate) mod numbers;
 pub mod opening;
 mod payment;

@@ -19,7 +19,15 @@ const SETTLES: &str = "settles";
 /// The part with a parcel's numbers and carriers.
 pub(super) const TRACKING: &str = "tracking";
 
-const PARTS: Shape = Shape::Group(&[("refunded_in_shop", Shape::Computed(greater_refund))]);
+const PARTS: Shape = Shape::Group(&[
+    ("refunded_in_shop", Shape::Computed(greater_refund)),
+    ("refunds", Shape::Computed(later_refunds)),
+]);
+
+/// Net sales read the lists of all versions, so none is lost.
+fn later_refunds([_, ours, _]: Sides<'_>) -> Value {
+    ours.clone()
+}
 
 /// The newer of two exports has refunded more.
 fn greater_refund([_, ours, theirs]: Sides<'_>) -> Value {

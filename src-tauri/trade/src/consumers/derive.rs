@@ -5,12 +5,10 @@ use super::roles::{
     CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_WORDS,
 };
 use super::types::{ConsumerOrder, ParcelStage, ShopSale};
-use super::{read_found, tracking_key};
+use super::{net_sales, read_found, tracking_key};
 use crate::dispatches::{excess, unknown};
 use base::error::Result;
 use chrono::{Datelike as _, NaiveDate};
-use ledger::Subject;
-use node::model::{MonthlySales, SalesEntry, month_number};
 use node::number_key;
 use systems::shared::money::Money;
 use workspace::hooks::home_entries::home_entry;
@@ -97,38 +95,5 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     unknown::derive_order(derivation, &order)?;
     excess::derive_parcels(derivation, order.parcels.len())?;
     derivation.set_facts(facts_of(sale), None);
-    if sale.is_paid && sale.follows.is_none() && order.stage != ParcelStage::Cancelled {
-        add_sales(derivation, &order, day);
-    }
-    Ok(())
-}
-
-/// Exports state neither the day nor the lines of a refund, so it lowers all lines alike, in the order's month.
-fn add_sales(derivation: &Derivation<'_>, order: &ConsumerOrder, day: NaiveDate) {
-    let (sale, total) = (&order.sale, i128::from(order.sale.amounts.total.max(1)));
-    let kept = (total - i128::from(sale.refunded())).max(0);
-    let share =
-        |amount: i64| i64::try_from((i128::from(amount) * kept + total / 2).div_euclid(total)).unwrap_or(amount);
-    let post = |product: Option<Subject>, net: i64| {
-        if net != 0 {
-            let sales = MonthlySales {
-                month: month_number(day),
-                net,
-                opening: 0,
-            };
-            derivation.add_sales(SalesEntry {
-                party: order.shop.clone(),
-                product,
-                currency: sale.currency.clone(),
-                sales,
-            });
-        }
-    };
-    for line in &sale.lines {
-        post(
-            line.product.as_ref().or(sale.product_ahead(line)).cloned(),
-            share(line.net),
-        );
-    }
-    post(None, share(sale.amounts.shipping));
+    net_sales::derive(derivation, &order, day)
 }

@@ -8,7 +8,8 @@ use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIE
 use crate::dispatches;
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
-use ledger::{Hash, Subject};
+use chrono::NaiveDate;
+use ledger::{Hash, Subject, Time};
 use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
 use systems::shared::amendment::Lifecycle;
@@ -160,6 +161,17 @@ impl<'a> Versions<'a> {
         Ok(value.and_then(|value| T::deserialize(value).ok()))
     }
 
+    /// The versions of the sale with the days on which they were signed, oldest first.
+    pub(super) fn dated_sales(&self) -> Result<Vec<(NaiveDate, ShopSale)>> {
+        let mut sales = Vec::new();
+        let records = std::iter::once(self.entered).chain(&self.notes);
+        for decoded in records.filter(|decoded| has_field(decoded, SALE_FIELD)) {
+            let sale = self.field::<ShopSale>(&decoded.stored.record.id(), SALE_FIELD)?;
+            sales.extend(sale.map(|sale| (days::day_of(days::signed_at(&decoded.stored)), sale)));
+        }
+        Ok(sales)
+    }
+
     /// Newest first; `None` for one that was erased.
     pub(super) fn of<T: DeserializeOwned>(&self, name: &'static str) -> impl Iterator<Item = Result<Option<T>>> {
         let records = self.notes.iter().rev().chain([self.entered]);
@@ -177,16 +189,18 @@ impl<'a> Versions<'a> {
 
 /// What an order takes from a return.
 #[derive(serde::Deserialize)]
-struct ReturnTotals {
-    refund: i64,
+pub(super) struct ReturnTotals {
+    pub at: Time,
+    pub day: Option<String>,
+    pub refund: i64,
     is_whole: bool,
-    lines: Vec<ReturnedLine>,
+    pub lines: Vec<ReturnedLine>,
 }
 
 #[derive(serde::Deserialize)]
-struct ReturnedLine {
-    line: usize,
-    quantity: u32,
+pub(super) struct ReturnedLine {
+    pub line: usize,
+    pub quantity: u32,
 }
 
 /// All values that a private field of an order has had, except erased and void ones.

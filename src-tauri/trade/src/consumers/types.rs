@@ -65,6 +65,10 @@ pub struct ShopSale {
     pub is_shipped_elsewhere: bool,
     /// All that the shop's newest export calls refunded.
     pub refunded_in_shop: i64,
+    /// The parts of that sum whose day or article the export states.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub refunds: Option<Vec<ShopRefund>>,
     /// The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
     pub refunded_here: i64,
     /// The refunded amount up to which it is known what is still to be shipped.
@@ -83,6 +87,15 @@ pub struct ShopSale {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub sent_ahead: Option<Vec<SentAhead>>,
+}
+
+/// A refund as an export lists it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ShopRefund {
+    /// With VAT.
+    pub amount: i64,
+    pub day: Option<String>,
+    pub sku: Option<String>,
 }
 
 /// The product of a line that the shop has sent. It is not on the line, where earlier versions would ship it again.

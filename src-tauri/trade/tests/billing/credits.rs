@@ -123,3 +123,28 @@ fn price_raised_after_a_part_invoice_leaves_nothing_to_invoice() {
     sign(&firm, bill(json!({ "about": order })));
     assert_eq!(firm.call(billing(&order))["order"]["uninvoiced"], 0);
 }
+
+#[test]
+fn price_credit_and_cash_discount_lower_their_product_in_their_month() {
+    let (firm, invoice) = invoiced();
+    let sales = |basis: &str| {
+        let query = json!({ "by": "product", "from": "2025-12", "to": "2026-03", "basis": basis });
+        let report = firm.call(json!({ "call": "sales-report", "query": query }));
+        assert_eq!(report["row_count"], 1);
+        report["rows"][0]["sums"]["months"].clone()
+    };
+    let prices = json!([{ "product": firm.subject("product", "A"), "price": 130_000 }]);
+    sign(
+        &firm,
+        bill(json!({ "about": invoice, "new_prices": prices, "day": "2026-01-10" })),
+    );
+    // 2% off 2,860.00.
+    sign(
+        &firm,
+        pay(json!({ "about": invoice, "amount": 280_280, "write_off": true, "day": "2026-02-10" })),
+    );
+    assert_eq!(sales("dated"), json!([300_000, -40_000, -5_200, 0]));
+    assert_eq!(sales("original"), json!([300_000, -40_000, 0, 0]));
+    sign(&firm, bill(json!({ "about": invoice, "day": "2026-03-10" })));
+    assert_eq!(sales("dated"), json!([300_000, -40_000, -5_200, -254_800]));
+}

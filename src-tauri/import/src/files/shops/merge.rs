@@ -150,6 +150,7 @@ impl<'a> Merge<'a> {
                 new < old,
             ) {
                 self.sale.refunded_in_shop = new;
+                self.sale.refunds.clone_from(&file.sale.refunds);
             }
         }
         Ok(())

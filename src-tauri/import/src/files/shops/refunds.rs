@@ -1,6 +1,7 @@
-//! Applies a marketplace's report of returns to the orders that it names.
+//! Reads the days and articles of refunds, and applies a marketplace's report of returns to the orders that it names.
 
 use super::amounts::amount_text;
+use super::lines::labelled_item;
 use super::sheet::{Export, OrderRows};
 use crate::files::context::Context;
 use crate::files::documents::Document;
@@ -8,9 +9,11 @@ use crate::files::notes;
 use crate::files::types::{ImportChange, ImportReport};
 use base::error::Result;
 use formats::cell_value::ImportValue;
+use formats::dates;
+use formats::table::Cell;
 use std::collections::BTreeMap;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ShopSale};
+use trade::consumers::types::{ConsumerOrder, ShopRefund, ShopSale};
 use workspace::query::pending::PendingView;
 
 pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
@@ -40,16 +43,60 @@ pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut Impo
     Ok(all)
 }
 
+impl OrderRows<'_> {
+    /// An unclear date stops no import, since the refund then counts like one without a date.
+    fn refund_day(&self, cell: &Cell) -> Option<String> {
+        let date = dates::parse_cell(cell).filter(|date| date.has_year);
+        let day = date.and_then(|date| date.day(&self.export.date_orders));
+        if day.is_none() {
+            self.warn("", &cell.text, "import.shop.refund-day");
+        }
+        day.map(|day| day.to_string())
+    }
+
+    /// The refunds that an export of orders dates. A single date is that of what it has `added` to the known ones.
+    pub(super) fn dated_refunds(&self, added: i64, currency: &str) -> Option<Vec<ShopRefund>> {
+        if added <= 0 {
+            return None;
+        }
+        let dated = |amount: i64, date: &Cell| {
+            Some(ShopRefund {
+                amount,
+                day: Some(self.refund_day(date)?),
+                sku: None,
+            })
+        };
+        let listed = self.text("refunds").unwrap_or_default();
+        let mut refunds = Vec::from_iter(listed.split(';').filter_map(|item| {
+            let date = item.split('|').find_map(|pair| pair.trim().strip_prefix("date:"))?;
+            let amount = Cell::from_text(&labelled_item(item).remove("amount")?);
+            dated(
+                self.money(self.first, "refunded", &amount, 1, currency)?,
+                &Cell::from_text(date),
+            )
+        }));
+        if refunds.is_empty() {
+            let date = self.cell("refunded_at").or_else(|| self.cell("cancelled_at"))?;
+            refunds.push(dated(added, &date)?);
+        }
+        Some(refunds)
+    }
+}
+
 /// Reports that were pasted together repeat a return.
-fn refunded(rows: &OrderRows<'_>, currency: &str) -> i64 {
-    let amounts = rows.rows.iter().filter_map(|row| {
-        let key = Vec::from_iter(rows.export.cells(row, "mark").into_iter().map(|cell| cell.text));
-        Some((
-            key,
-            rows.sum(row.0, "refunded", &rows.export.cells(row, "refunded"), currency)?,
-        ))
+fn listed_returns(rows: &OrderRows<'_>, currency: &str) -> Vec<ShopRefund> {
+    let export = rows.export;
+    let refunds = rows.rows.iter().filter_map(|row| {
+        let key = Vec::from_iter(export.cells(row, "mark").into_iter().map(|cell| cell.text));
+        let sku = export.cell(row, "product").map(|cell| cell.text);
+        let refund = ShopRefund {
+            amount: rows.sum(row.0, "refunded", &export.cells(row, "refunded"), currency)?,
+            day: export.cell(row, "refunded_at").and_then(|cell| rows.refund_day(&cell)),
+            sku: sku.clone(),
+        };
+        Some(((key, sku), refund))
     });
-    BTreeMap::from_iter(amounts).values().sum()
+    BTreeMap::from_iter(refunds).into_values().collect()
 }
 
 fn document(
@@ -59,7 +106,8 @@ fn document(
     known: &ConsumerOrder,
 ) -> Option<Document> {
     let (old, currency) = (known.sale.refunded_in_shop, &known.sale.currency);
-    let new = refunded(rows, currency);
+    let listed = listed_returns(rows, currency);
+    let new: i64 = listed.iter().map(|refund| refund.amount).sum();
     if new > known.sale.amounts.total || rows.text("currency").is_some_and(|stated| stated != *currency) {
         rows.refuse(
             rows.first,
@@ -87,6 +135,7 @@ fn document(
     if applied {
         let sale = ShopSale {
             refunded_in_shop: new,
+            refunds: Some(listed),
             ..known.sale.clone()
         };
         let changes = consumers::update(pending, known, &sale, None);

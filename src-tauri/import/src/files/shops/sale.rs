@@ -81,6 +81,8 @@ impl SaleReader<'_> {
         status.apply(&mut sale);
         let refunded = self.refunded(&sale);
         sale.refunded_in_shop = refunded.unwrap_or_default();
+        let earlier = self.known.map_or(0, |known| known.sale.refunded_in_shop);
+        sale.refunds = rows.dated_refunds(sale.refunded_in_shop - earlier, &sale.currency);
         sale.refund_assigned = refunded.filter(|_| self.lacks_refunded_pieces(&sale));
         let is_news = self
             .known
