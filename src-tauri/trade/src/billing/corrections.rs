@@ -4,7 +4,7 @@ use super::lines::same_fee;
 use super::query::invoice::read_invoice;
 use super::replaced::Replaced;
 use super::types::BillingInput;
-use super::{credit_note, fee_name, repacked, set_off};
+use super::{credit_note, earlier_years, fee_name, repacked, set_off};
 use crate::papers::issued::is_issued;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
@@ -65,6 +65,10 @@ impl BusinessSystem for InvoiceCorrections {
         let mut effects = Vec::new();
         for document in correction.voided.iter().rev().filter_map(Replaced::of) {
             effects.extend(explain(workspace, &document, replacement_of(correction, &document))?);
+        }
+        // Steps that take nothing back are new business.
+        if !correction.voided.is_empty() || correction.target.is_some() {
+            effects.extend(earlier_years::effects(workspace, correction)?);
         }
         Ok(effects)
     }

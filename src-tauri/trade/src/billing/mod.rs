@@ -6,6 +6,7 @@ pub mod calls;
 mod corrections;
 mod credit_note;
 mod derive;
+pub mod earlier_years;
 pub mod entries;
 mod home;
 mod invoice;

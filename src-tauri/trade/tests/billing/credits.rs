@@ -148,3 +148,38 @@ fn price_credit_and_cash_discount_lower_their_product_in_their_month() {
     sign(&firm, bill(json!({ "about": invoice, "day": "2026-03-10" })));
     assert_eq!(sales("dated"), json!([300_000, -40_000, -5_200, -254_800]));
 }
+
+#[test]
+fn correction_says_what_it_changes_in_an_earlier_year() {
+    let (firm, invoice) = invoiced();
+    let warnings = |call: Value| -> Vec<String> {
+        let review = firm.call(call);
+        let effects = review["correction"].as_array().unwrap().iter();
+        let found = effects.filter_map(|effect| {
+            let code = effect["code"].as_str()?.strip_prefix("consequence.earlier-")?;
+            let period = effect["values"].as_object()?.values().next()?.as_str()?;
+            let amount = effect["names"]["amount"]["en"].as_str()?;
+            Some(format!("{code} {period} {amount}").replace('\u{a0}', " "))
+        });
+        found.collect()
+    };
+    let sheet = || firm.call(billing(&invoice))["invoices"][0].take();
+    let replace =
+        |input: Value| json!({ "call": "billing-review", "input": input, "corrects": { "record": sheet()["record"] } });
+    assert_eq!(
+        warnings(replace(json!({ "about": invoice, "lines": goods(&firm, 190) }))),
+        ["sales-fall 2025-12 USD 150.00", "balance-fall 2025 USD 165.00"]
+    );
+    sign(
+        &firm,
+        pay(json!({ "about": invoice, "amount": 50_000, "day": "2025-12-20" })),
+    );
+    assert_eq!(
+        warnings(replace(json!({ "about": invoice, "note": "Thank you" }))),
+        [""; 0]
+    );
+    assert_eq!(
+        warnings(json!({ "call": "review-void", "record": sheet()["payments"][0]["record"] })),
+        ["balance-rise 2025 USD 500.00"]
+    );
+}

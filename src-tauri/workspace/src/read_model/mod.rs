@@ -15,10 +15,13 @@ pub use refresh::{current, current_or_backlog, is_far_behind, remove_erased, wit
 pub use shared_reads::SharedReads;
 
 use crate::open_ledger::Workspace;
+use crate::query::names;
+use crate::query::pending::PendingView;
 use base::error::Result;
 use ledger::Subject;
-use node::model::RelatedPage;
-use node::{RowPage, RowQuery};
+use node::model::{DerivedRows, RelatedPage};
+use node::{Participation, RowPage, RowQuery};
+use std::rc::Rc;
 
 /// What a target is to the subjects that are listed under it. Declare it beside the code that derives it.
 #[derive(Clone, Copy, Debug)]
@@ -64,6 +67,12 @@ pub fn rows(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
         return refresh::current_page(workspace, query);
     }
     Ok(workspace.node.page(query)?)
+}
+
+/// A subject's rows, without storing them. Unlike the model, they include the steps of a planned correction.
+pub fn preview(pending: &PendingView<'_>, subject: &Subject) -> Result<DerivedRows> {
+    let row = names::row(pending.workspace, subject)?;
+    derivation::derive(pending, subject, &row, Participation::None, &Rc::default())
 }
 
 /// The types of all subjects that have rows.
