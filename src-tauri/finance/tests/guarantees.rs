@@ -1,6 +1,6 @@
 //! Tests the payment of a called guarantee and the guarantor's recourse.
 
-use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
+use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_error_code, call_ok, effect_sentences, party_with_role};
 use serde_json::{Value, json};
 
@@ -14,6 +14,11 @@ struct Called {
 
 impl Called {
     fn new() -> Self {
+        Self::for_days(39)
+    }
+
+    /// The claim covers so many of the forty days of delay.
+    fn for_days(days: i64) -> Self {
         let trade = TradeFixture::new();
         let bank = json!(party_with_role(&trade.app, "lender"));
         let sign = |who: &Value, kind: &str, body: Value| trade.submit(who, kind, body, json!({}));
@@ -48,11 +53,14 @@ impl Called {
             json!({ "call": "lending-assessment", "subject": guarantee }),
         );
         assert_eq!(assessed["firms"][0]["lacks_amounts"], true);
-        let claim = json!({ "contract": contract, "clause": 0, "as_of": trade.days_from_now(-1), "share": 500 });
+        let by: ledger::Time = delivery["by"].as_str().unwrap().parse().unwrap();
+        let share = (days * 50).min(500);
+        let claim =
+            json!({ "contract": contract, "clause": 0, "as_of": by.plus_millis(days * DAY_MILLIS), "share": share });
         sign(&trade.buyer, "contracts.claimed", claim);
         let due = trade.days_from_now(6).parse().unwrap();
         trade.app.workspace().unwrap().set_clock(due);
-        let call = json!({ "guarantee": guarantee, "clause": 0, "met": 0, "share": 400 });
+        let call = json!({ "guarantee": guarantee, "clause": 0, "met": 0, "share": share.min(400) });
         sign(&trade.buyer, "credit.guarantee-called", call);
         Self {
             trade,
@@ -99,6 +107,25 @@ impl Called {
             .filter(|entry| entry["subject"] == self.guarantee)
             .map(describe)
             .collect()
+    }
+
+    /// The buyer sets the penalty off against a new invoice for this amount.
+    fn set_off(&self, amount: i64) {
+        let order = TradeFixture::subject("order", &self.trade.buyer, "T-O");
+        let input = json!({ "about": order, "discount": { "amount": 1_000_000 - amount } });
+        self.sign(&self.trade.seller, json!({ "call": "billing-review", "input": input }));
+        let call =
+            json!({ "call": "set-off-review", "subject": self.contract, "contract": self.contract, "clause": 0 });
+        self.sign(&self.trade.buyer, call);
+    }
+
+    /// What is open of the penalty, and what is set off too much.
+    fn penalty(&self) -> Value {
+        let all = self.call(
+            &self.trade.buyer,
+            json!({ "call": "set-offs", "subject": self.contract }),
+        );
+        json!([all[0]["open"], all[0]["excess"]])
     }
 
     fn exposure(&self) -> Option<i64> {
@@ -213,10 +240,42 @@ fn a_beneficiary_is_warned_of_what_it_has_set_off() {
     let review = called.call(&trade.buyer, set_off.clone());
     assert!(review.to_string().contains("consequence.guarantee-also-called"));
     called.sign(&trade.buyer, set_off);
-    let review = called.call(&trade.buyer, called.payment("received", 40_000));
+    let review = called.call(&trade.buyer, called.payment("received", 30_000));
     let effects = effect_sentences(&review).join(" ").replace('\u{a0}', " ");
     assert!(
         effects.contains("EUR 200.00 of this claim is already set off"),
         "{effects}"
     );
+}
+
+#[test]
+fn a_beneficiary_confirms_no_payment_of_what_it_has_set_off() {
+    let called = Called::new();
+    let Called { trade, .. } = &called;
+    called.set_off(30_000);
+    assert_eq!(
+        call_error_code(&trade.app, called.payment("received", 40_000)),
+        "lending.set-off"
+    );
+    called.sign(&trade.buyer, called.payment("received", 20_000));
+    assert_eq!(called.penalty(), json!([0, 0]));
+    assert_eq!(called.met(), json!([200, 200]));
+}
+
+#[test]
+fn a_set_off_covers_no_later_claim_when_a_guarantor_is_named_as_the_payer() {
+    let called = Called::for_days(5);
+    let Called { trade, contract, .. } = &called;
+    // A colleague confirms the guarantor's payment without knowing of the set-off.
+    let mut body =
+        called.call(&trade.buyer, called.payment("received", 25_000))["records"][0]["payload"]["body"].take();
+    called.set_off(100_000);
+    body["already_met"] = json!(true);
+    trade.submit(&trade.buyer, "credit.guarantee-payment", body, json!({}));
+    assert_eq!(called.penalty(), json!([0, 25_000]));
+    let claim = json!({ "contract": contract, "clause": 0, "as_of": trade.days_from_now(-1), "share": 500 });
+    trade.submit(&trade.buyer, "contracts.claimed", claim, json!({}));
+    let due = trade.days_from_now(6).parse().unwrap();
+    trade.app.workspace().unwrap().set_clock(due);
+    assert_eq!(called.penalty()[0], 25_000);
 }

@@ -76,7 +76,10 @@ impl BusinessSystem for Contracts {
     }
 
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
-        earlier::check_acceptance(workspace, payload)
+        match payload {
+            Payload::ObligationMet(met) => set_off::check_met(workspace, met),
+            _ => earlier::check_acceptance(workspace, payload),
+        }
     }
 
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {

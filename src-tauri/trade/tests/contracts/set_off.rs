@@ -207,3 +207,68 @@ fn set_off_survives_a_bank_receipt_that_cites_its_report() {
     assert_eq!(deal.open_amount("R-1"), 0);
     assert_eq!(deal.penalty(&deal.seller), json!([0, 20_000, null]));
 }
+
+#[test]
+fn set_off_that_cannot_be_read_is_not_proposed_as_a_reduction() {
+    let deal = ContractFixture::with_penalty_due();
+    deal.invoice("R-1", 10, false);
+    let report = deal.sign_call(&deal.buyer, deal.set_off_call()).remove(1);
+    let report = report.as_str().unwrap().parse().unwrap();
+    deal.app.workspace().unwrap().private.withdraw(&report).unwrap();
+    assert_eq!(deal.penalty(&deal.seller), json!([0, 0, null]));
+    deal.invoice("R-2", 10, false);
+    assert_eq!(deal.open_amount("R-2"), 100_000);
+}
+
+mod network {
+    use super::super::dispute::{Case, page};
+    use crate::testing::network::{Machine, TestNetwork};
+    use crate::testing::trade::pieces;
+    use serde_json::{Value, json};
+    use systems::RuleSet;
+
+    /// Returns the number of records.
+    fn sign(firm: &Machine, call: &Value) -> usize {
+        let review = firm.wait_until(call, "a valid review", |review| review["problems"] == json!([]));
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+        firm.wait_until_sent();
+        review["records"].as_array().unwrap().len()
+    }
+
+    #[test]
+    fn set_off_is_not_marked_as_met_while_an_earlier_release_may_deduct_it() {
+        let network = TestNetwork::under(1, RuleSet::Three);
+        let Case {
+            buyer,
+            seller,
+            contract,
+            ..
+        } = &Case::conclude(&network);
+        let as_of = |page: &Value| page["view"]["clauses"][0]["now"]["claim_as_of"].clone();
+        let seen = page(buyer, contract, "a penalty", |page| as_of(page).is_string());
+        let claimed = json!({ "contract": contract, "clause": 0, "as_of": as_of(&seen), "share": 500 });
+        let claim = buyer.sign("contracts.claimed.1", claimed, json!({}));
+        let offered = json!({ "contract": contract, "claim": claim, "share": 200 });
+        let offer = buyer.sign("contracts.settlement-offered.1", offered, json!({}));
+        seller.sign(
+            "contracts.settlement-accepted.1",
+            json!({ "contract": contract, "offer": offer }),
+            json!({}),
+        );
+        let lines = json!([{ "product": seller.subject("product", "MUG"), "quantity": pieces(10) }]);
+        let input = json!({ "about": buyer.subject("order", "PO-1"), "lines": lines });
+        sign(seller, &json!({ "call": "billing-review", "input": input }));
+
+        let set_off = json!({ "call": "set-off-review", "subject": contract, "contract": contract, "clause": 0 });
+        assert_eq!(sign(buyer, &set_off), 1);
+        let met = json!({ "call": "review", "payloads": [{ "kind": "contracts.met.1", "body": { "contract": contract, "clause": 0 } }] });
+        assert_eq!(buyer.call(met.clone())["problems"][0]["code"], "billing.set-off-met");
+        seller.wait_until(
+            &json!({ "call": "set-offs", "subject": contract }),
+            "the set-off",
+            |all| all[0]["step"] == "confirm",
+        );
+        sign(seller, &set_off);
+        sign(buyer, &met);
+    }
+}

@@ -9,11 +9,13 @@ pub(crate) mod types;
 use super::{export, note_field, payment_day};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use ledger::Subject;
 use serde_json::json;
 use systems::Payload;
 use systems::credit::records::{GuaranteeCalled, GuaranteePayment, GuaranteeStep};
 use systems::shared::money::{Bps, Money};
 use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use trade::billing::{money_text, set_off};
 use trade::sales::query::is_currency;
 use types::{GuaranteeDebt, GuaranteePaymentInput};
 use workspace::open_ledger::Workspace;
@@ -46,6 +48,9 @@ pub(super) fn review_payment(workspace: &Workspace, input: &GuaranteePaymentInpu
     let debt = debt.ok_or_else(|| ErrorCode::LendingNothingToPay.at("step"))?;
     check_amount(debt, input)?;
     let is_receipt = input.step == GuaranteeStep::Received;
+    if is_receipt {
+        check_set_offs(workspace, &guarantee.state.contract, input)?;
+    }
     let mut fields = note_field(input.note.as_deref());
     fields.insert(AMOUNT_FIELD.to_owned(), json!(input.amount));
     if is_receipt && let Some(value) = &call.value {
@@ -80,6 +85,17 @@ fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<(
         Some(most) if paid.amount > most.amount || paid.currency != most.currency => {
             let expected = format!("{} {}", most.currency, export::decimal(most.amount, &most.currency));
             Err(ErrorCode::LendingTooMuch.at("amount").with("expected", expected))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The debtor would owe the guarantor what it has paid by set-off, and be overdue in credit reports.
+fn check_set_offs(workspace: &Workspace, contract: &Subject, input: &GuaranteePaymentInput) -> Result<()> {
+    match set_off::left_for_guarantor(&PendingView::new(workspace), contract, input.clause)? {
+        Some(left) if input.amount.amount > left.amount => {
+            let expected = money_text(left.amount, &left.currency);
+            Err(ErrorCode::LendingSetOff.at("amount").with("expected", expected))
         }
         _ => Ok(()),
     }

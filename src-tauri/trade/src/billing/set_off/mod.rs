@@ -5,12 +5,12 @@
 pub(crate) mod query;
 pub mod types;
 
-use super::amount_field;
 use super::query::book::OrderBook;
 use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use super::types::{BankTransfer, Billed, InvoiceSheet};
+use super::{amount_field, money_text};
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use print::values;
 use query::{Next, Penalty, penalties};
@@ -25,6 +25,7 @@ use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
+use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::{Correction, Step};
@@ -63,17 +64,50 @@ pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOf
     Ok(found)
 }
 
-/// What is set off of a clause's penalty while the ledger still counts it as owed, if anything.
-pub fn covered(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Result<Option<Money>> {
+/// A figure of a clause's penalty, if it has one.
+fn figure(
+    pending: &PendingView<'_>,
+    contract: &Subject,
+    clause: u8,
+    amount_of: impl Fn(&Penalty<'_>) -> Option<i64>,
+) -> Result<Option<Money>> {
     let Some(book) = books_of(pending, contract)?.pop() else {
         return Ok(None);
     };
     let all = penalties(pending, &book)?;
-    let penalty = all.iter().find(|one| one.source.clause == clause && one.covered() > 0);
-    Ok(penalty.map(|penalty| Money {
-        amount: penalty.covered(),
-        currency: penalty.value.currency.clone(),
+    let penalty = all.iter().find(|one| one.source.clause == clause);
+    Ok(penalty.and_then(|penalty| {
+        Some(Money {
+            amount: amount_of(penalty)?,
+            currency: penalty.value.currency.clone(),
+        })
     }))
+}
+
+/// What is set off of a clause's penalty while the ledger still counts it as owed, if anything.
+pub fn covered(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Result<Option<Money>> {
+    figure(pending, contract, clause, |penalty| {
+        Some(penalty.covered()).filter(|covered| *covered > 0)
+    })
+}
+
+/// What its set-offs leave for a guarantor to pay, if it has any.
+pub fn left_for_guarantor(pending: &PendingView<'_>, contract: &Subject, clause: u8) -> Result<Option<Money>> {
+    figure(pending, contract, clause, |penalty| {
+        (penalty.total_set_off() > 0).then(|| penalty.rest().max(0))
+    })
+}
+
+/// Refuses to mark a set-off as met while the seller's next invoice may then deduct it again.
+pub(crate) fn check_met(workspace: &Workspace, met: &ObligationMet) -> Result<Option<UserError>> {
+    let at_risk = if_here(figure(
+        &PendingView::new(workspace),
+        &met.contract,
+        met.clause,
+        |penalty| Some(penalty.covered()).filter(|covered| *covered > 0 && !penalty.may_mark_met),
+    ))?;
+    let amount = at_risk.flatten().map(|money| money_text(money.amount, &money.currency));
+    Ok(amount.map(|amount| ErrorCode::BillingSetOffMet.with("value", amount)))
 }
 
 /// Reviews the step that [`list`] names.

@@ -3,6 +3,7 @@
 use super::types::{SetOff, SetOffClause, SetOffStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::annotated_payments;
+use crate::billing::query::order::order_balance;
 use crate::billing::types::{InvoiceSheet, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -69,7 +70,8 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
     let is_incomplete = on_account.is_incomplete || book.invoices.iter().any(lacks_amount);
     let may_mark_met = workspace.node.rule_status().current >= RuleSet::Four
         || book.invoices.iter().any(|sheet| sheet.set_offs.is_named_by_seller)
-        || on_account.lines.iter().any(|(_, line)| line.transfer.set_off.is_some());
+        || on_account.lines.iter().any(|(_, line)| line.transfer.set_off.is_some())
+        || is_all_invoiced(pending, book)?;
     let facts = state.contract();
     let mut found = Vec::new();
     for (clause, term) in (0_u8..).zip(&contract.terms) {
@@ -102,6 +104,10 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
         });
     }
     Ok(found)
+}
+
+fn is_all_invoiced(pending: &PendingView<'_>, book: &OrderBook) -> Result<bool> {
+    Ok(!book.invoices.is_empty() && order_balance(pending, book)?.is_some_and(|balance| balance.uninvoiced == 0))
 }
 
 /// The share that the buyer has marked as met. It does not fall when a guarantor is later named as the payer.
@@ -144,7 +150,7 @@ pub(super) enum Next<'a> {
 }
 
 impl<'a> Penalty<'a> {
-    fn total_set_off(&self) -> i64 {
+    pub(super) fn total_set_off(&self) -> i64 {
         self.lines.iter().map(|line| line.amount).sum()
     }
 
@@ -170,10 +176,14 @@ impl<'a> Penalty<'a> {
         self.open().min(most)
     }
 
+    /// All that was ever due, less what guarantors have paid and what is set off.
+    pub(super) fn rest(&self) -> i64 {
+        Bps(self.term.met_by_debtor().0 + self.due.0).of(self.value.amount) - self.total_set_off()
+    }
+
     /// What is set off beyond all that was ever due, as when both sides did it at once.
     fn excess(&self) -> i64 {
-        let owed = Bps(self.term.met_by_debtor().0 + self.due.0).of(self.value.amount);
-        let excess = self.total_set_off() - owed;
+        let excess = -self.rest();
         // Each claim is rounded by itself.
         let is_rounding = usize::try_from(excess).is_ok_and(|excess| excess < self.lines.len());
         if is_rounding { 0 } else { excess.max(0) }
