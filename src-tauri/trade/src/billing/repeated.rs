@@ -36,6 +36,15 @@ fn is_too_much(derivation: &Derivation<'_>, book: &OrderBook, part: &BilledPart)
     Ok(left.values().any(|quantity| *quantity < 0))
 }
 
+/// The computer that has issued an invoice, where there can be several.
+fn signer(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<Option<ledger::PublicKey>> {
+    let id = sheet.record.parse::<ledger::Hash>().ok();
+    let Some(id) = id.filter(|_| derivation.workspace.is_alliance()) else {
+        return Ok(None);
+    };
+    Ok(derivation.workspace.node.known_record(&id)?.map(|record| *record.key()))
+}
+
 /// Asks on Home about an invoice that bills the same goods as an earlier one of the order.
 pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
     let mut earlier: Vec<(&InvoiceSheet, BilledPart)> = Vec::new();
@@ -51,11 +60,19 @@ pub(super) fn remind(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()
         else {
             continue;
         };
-        let same = earlier
-            .iter()
-            .find(|(_, other)| other.shipments == part.shipments && other.goods() == part.goods());
+        let goods = part.goods();
+        let mut same = None;
+        for (first, other) in &earlier {
+            let is_equal = other.shipments == part.shipments && other.goods() == goods;
+            let overlaps = other.goods().keys().any(|product| goods.contains_key(product));
+            // On one computer, the form has pointed out any other excess.
+            if is_equal || (overlaps && signer(derivation, first)? != signer(derivation, sheet)?) {
+                same = Some(*first);
+                break;
+            }
+        }
         // It may be meant, so the reminder ends.
-        if let Some((first, _)) = same
+        if let Some(first) = same
             && is_too_much(derivation, book, &part)?
             && !derivation.is_dormant()
         {
