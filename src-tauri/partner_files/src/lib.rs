@@ -14,6 +14,7 @@ mod answers;
 mod attested;
 pub mod calls;
 pub mod contents;
+pub mod copies;
 pub mod describe;
 mod entered_invoices;
 pub mod file;

@@ -1,6 +1,7 @@
 //! Signs rejected records again, whole and in signing order (docs/decisions/0080-work-that-waits.md).
 
 pub(crate) mod calls;
+mod copies;
 mod copy;
 mod dates;
 mod dispatched;
@@ -96,6 +97,27 @@ fn allows_next_round(lines: &[SignedAgainLine]) -> bool {
     lines.iter().any(|line| line.problem.is_none()) && problems.any(|problem| problem.code == still_valid)
 }
 
+/// Holds back what the ledger has under the same outside identifier.
+fn copy_problems(workspace: &Workspace, originals: &[Original]) -> Result<plan::Problems> {
+    let mut problems = plan::Problems::new();
+    for original in originals {
+        if let Some(subject) = &original.copy_of {
+            let problem = ErrorCode::RejectedShopOrder.with("value", names::number_of(subject));
+            problems.insert(original.id(), problem);
+        }
+    }
+    for duplicate in copies::find(workspace, originals)? {
+        let problem = ErrorCode::RejectedCopy.with("value", names::number_of(duplicate.subject));
+        problems.extend(
+            duplicate
+                .records
+                .iter()
+                .map(|original| (original.id(), problem.clone())),
+        );
+    }
+    Ok(problems)
+}
+
 fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options) -> Result<Vec<SignedAgainLine>> {
     let originals = original::load_all(workspace)?;
     let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
@@ -105,10 +127,12 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
     }
     let is_chosen = |original: &Original| chosen.contains(&original.id().to_string());
     let mut successors = Successors::load(workspace, &originals)?;
+    let copied = copy_problems(workspace, &originals)?;
     if options.renumber {
-        successors
-            .numbers
-            .renumber(workspace, originals.iter().filter(|original| is_chosen(original)))?;
+        let own = originals
+            .iter()
+            .filter(|original| is_chosen(original) && !copied.contains_key(&original.id()));
+        successors.numbers.renumber(workspace, own)?;
     }
     let mut problems = plan::Problems::new();
     if !options.overwrite {
@@ -120,14 +144,7 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
                 .filter_map(|original| Some((original.id(), successors.numbers.orphan_error(original)?))),
         );
     }
-    for original in &originals {
-        if let Some(subject) = &original.copy_of {
-            problems.insert(
-                original.id(),
-                ErrorCode::RejectedShopOrder.with("value", names::number_of(subject)),
-            );
-        }
-    }
+    problems.extend(copied);
     // What builds on a record that is not chosen must wait for it.
     let others = originals.iter().filter(|original| !is_chosen(original));
     problems.extend(others.map(|original| (original.id(), ErrorCode::RejectedDepends.into())));

@@ -9,10 +9,11 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::view::Row;
+use trade::series::{self, infer::Example};
 use workspace::open_ledger::Workspace;
-use workspace::query::numbering;
 use workspace::query::pending::PendingView;
-use workspace::records::subjects::{created_subjects, main_subject};
+use workspace::query::{days, numbering};
+use workspace::records::subjects::{created_subjects, main_subject, parse_payload};
 
 /// Local store namespace: the numbers that a rejected record has given up, by its id.
 const NAMESPACE: &str = "lost-numbers";
@@ -49,6 +50,21 @@ pub(super) struct Numbers {
 
 fn number_of(subject: &Subject) -> String {
     Row::from_subject(subject).number
+}
+
+/// The next number of the subject's series that is not yet `planned`.
+fn free_number(workspace: &Workspace, original: &Original, subject: &Subject, planned: &[String]) -> Result<String> {
+    if let Some((kind, number)) = series::numbered(&original.payload, &workspace.party()) {
+        let day = days::day_of(original.record().claimed());
+        return series::next_instead_of(workspace, kind, &Example { number, day }, planned);
+    }
+    let mut number = number_of(subject);
+    loop {
+        number = numbering::next_after(workspace, subject.type_name(), &number)?;
+        if !planned.contains(&number) {
+            return Ok(number);
+        }
+    }
 }
 
 /// Notes the subjects that a record which is about to be discarded will never create.
@@ -123,7 +139,8 @@ impl Numbers {
         workspace: &Workspace,
         originals: impl Iterator<Item = &'a Original>,
     ) -> Result<()> {
-        let (pending, mut newest) = (PendingView::new(workspace), BTreeMap::<(&str, String), String>::new());
+        let pending = PendingView::new(workspace);
+        let mut planned = BTreeMap::<&str, Vec<String>>::new();
         // The shop numbers its orders.
         for original in originals.filter(|original| original.shop_subject().is_none()) {
             let Some(subject) = original
@@ -136,11 +153,10 @@ impl Numbers {
             if pending.try_state(subject)?.is_none() {
                 continue;
             }
-            let (subject_type, number) = (subject.type_name(), number_of(subject));
-            let series = (subject_type, numbering::split_counter(&number).0.to_owned());
-            let last = newest.entry(series).or_insert(number);
-            *last = numbering::next_after(workspace, subject_type, last)?;
-            let successor = Subject::owned(subject_type, &workspace.party(), last.as_str());
+            let planned = planned.entry(subject.type_name()).or_default();
+            let number = free_number(workspace, original, subject, planned)?;
+            let successor = Subject::owned(subject.type_name(), &workspace.party(), &number);
+            planned.push(number);
             self.add(LostNumber {
                 subject: subject.clone(),
                 rejected_at: original.rejected.at.max(original.record().claimed()),
@@ -218,6 +234,13 @@ impl Numbers {
             {
                 *number = json!(number_of(new));
             }
+        }
+        // A credit note that is named after its invoice follows it.
+        let stem = format!("{}-C", number_of(subject));
+        if let Some(Payload::Credited(note)) = parse_payload(record)
+            && let Some(counter) = note.number.strip_prefix(&stem)
+        {
+            body["number"] = json!(format!("{}-C{counter}", number_of(new)));
         }
         Ok(body.to_string())
     }

@@ -1,7 +1,7 @@
 //! Deals with the rejected records that need no decision at this computer: packings of goods that have left, and
-//! copies of what a colleague has imported from the same shop.
+//! copies of what a colleague has entered from the same source.
 
-use super::{Replacing, dispatched, original, shop_copies};
+use super::{Replacing, copies, dispatched, original, shop_copies};
 use base::error::Result;
 use ledger::Hash;
 use parking_lot::Mutex;
@@ -24,12 +24,13 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
     if *examined.0.lock() == ids {
         return Ok(());
     }
-    let copies = shop_copies::settle(workspace, &original::load_all(workspace)?);
+    let documents = copies::settle(workspace, &original::load_all(workspace)?);
+    let shop_orders = shop_copies::settle(workspace, &original::load_all(workspace)?);
     let are_packings_done = dispatched::settle(workspace)?;
     if workspace.node.rejected_count()? as usize != ids.len() {
         workspace.listeners.emit_session_changed();
     }
-    if copies? && are_packings_done {
+    if shop_orders? && documents? && are_packings_done {
         *examined.0.lock() = ids;
     }
     Ok(())

@@ -1,5 +1,6 @@
 //! A desktop signs routine work of every kind without a validator, and connects days later.
 
+mod done_twice;
 mod partners;
 mod rejected_work;
 mod two_computers;

@@ -11,7 +11,7 @@ use workspace::query::numbering;
 use workspace::signing::correction::Correction;
 
 /// The first computer works and is stopped; then the second works, without having heard of it.
-fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
+pub(super) fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
     work_apart_as(ColleagueRole::All, online, offline)
 }
 
@@ -398,5 +398,8 @@ fn a_partners_file_that_both_import_is_entered_once() {
         );
         assert_eq!(list["total"], 1, "{table}");
     }
+    second.wait_until(&json!({ "call": "session" }), "the copy to go", |_| {
+        rejected(&second) == json!([])
+    });
     assert_eq!(first.call(request)["entries"][0]["outcome"], "same");
 }
