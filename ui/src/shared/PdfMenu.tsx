@@ -12,13 +12,11 @@ import { formPageUrl } from "./form/open";
 import { useLocale } from "./format";
 import { OutdatedPapers, RevisionItems } from "./PaperRevisions";
 import { routeUrl, subjectUrl } from "./route";
-import { type ExportState, useExport } from "./useExport";
+import { type ExportState, REPORTS, useExport } from "./useExport";
 import "./papers.css";
 
 export const LANGUAGES = ["en", "zh", "de"];
 export const LANGUAGE_PAIRS = ["en+zh", "en+de", "de+zh"];
-/** Reports exist only as PDF and in one language. */
-const REPORTS: readonly PdfKind[] = ["penalties", "credit-report", "customs-case"];
 /** Subjects whose documents the core lists. */
 const TRADE_SUBJECT = /^(order|invoice|shipment):/;
 
@@ -43,6 +41,7 @@ function Gaps({ all, language }: { all: PaperGap[]; language: string }) {
       {gaps.map((gap) => (
         <Link key={gap.code} href={gapUrl(gap)} data-testid={`paper-gap-${gap.code}`}>
           {t(`papers.gap.${gap.code}`)}
+          {gap.code.startsWith("vat-") && t("papers.gap-correct")}
         </Link>
       ))}
     </p>
@@ -212,6 +211,11 @@ export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly P
       <ExportResult exporter={single} />
       <ExportResult exporter={set} />
       {options && <Gaps all={options.gaps} language={language} />}
+      {options?.e_invoice && (
+        <p className="sr-paper-gaps" data-testid="e-invoice">
+          {f.local(options.e_invoice)}
+        </p>
+      )}
       <OutdatedPapers issued={issued} onPrint={revise}>
         {shipment && (
           <SecondaryButton loading={set.pending} onClick={() => makeSet("next")} data-testid="revise-set">

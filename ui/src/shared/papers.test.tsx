@@ -36,10 +36,18 @@ it("saves the whole set in one action, in the remembered language, and links wha
   await userEvent.click(screen.getByTestId("paper-sales-contract"));
   await screen.findByTestId("exported");
   expect(requestsOf(transport, "paper-set")).toEqual([
-    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh" },
+    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh", revision: "issued" },
   ]);
   expect(requestsOf(transport, "paper")).toEqual([
-    { call: "paper", paper: "sales-contract", subject: M.ORDER, language: "de", evidence: false, format: "xlsx" },
+    {
+      call: "paper",
+      paper: "sales-contract",
+      subject: M.ORDER,
+      language: "de",
+      evidence: false,
+      format: "xlsx",
+      revision: "issued",
+    },
   ]);
 });
 
@@ -62,7 +70,8 @@ it("says what differs, revises in one click, and saves a set with a warning only
     open: () => M.orderDetail(),
     "paper-options": () => options,
     paper: () => FILE,
-    "paper-set": ({ revision }) => (revision ? revised : { ...FILE, name: "old.zip", warnings: [disagree, outdated] }),
+    "paper-set": ({ revision }) =>
+      revision === "next" ? revised : { ...FILE, name: "old.zip", warnings: [disagree, outdated] },
   });
   expect(await screen.findByTestId("papers-outdated")).toHaveTextContent("B/L no.: – → C1");
   await userEvent.click(screen.getByTestId("make-document-set"));

@@ -3,13 +3,15 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Call, ExportReply } from "../api/generated";
+import type { Call, ExportReply, PdfKind } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
 import { saveFile } from "./saving";
 
 export type ExportCall = Extract<Call, { call: "export" | "paper" | "paper-set" }>;
 export type ExportState = ReturnType<typeof useExport>;
 
+/** Reports exist only as PDF, in one language and without revisions. */
+export const REPORTS: readonly PdfKind[] = ["penalties", "credit-report", "customs-case"];
 /** Export formats that take no subject or record; the core rejects an anchor request that names one. */
 const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
 /** Export formats of a subject that are made for an audience. */
@@ -32,7 +34,9 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   const request = (call: ExportCall, atOnce = false) => {
     reset();
     setConfirms(!atOnce);
-    mutation.mutate(call, {
+    // Without a revision, the core may issue one unasked for the sake of old scripts.
+    const isTrade = call.call === "paper-set" || (call.call === "paper" && !REPORTS.includes(call.paper));
+    mutation.mutate(isTrade ? { ...call, revision: call.revision ?? "issued" } : call, {
       onSuccess: (file: ExportReply) => !file.warnings && (atOnce || !file.disclosure) && save(file),
     });
   };

@@ -55,8 +55,14 @@ export function BilledSums({ billed, isCredit, span }: { billed: Billed; isCredi
   const goods = sumOf(linesOf(billed).map((line) => line.amount));
   const discount = sumOf(calculations.map((calculation) => calculation.discount));
   const total = sumOf(billed.lines.map((line) => line.amount)) + freight + adjustment;
-  const taxes = (isIncluded: boolean) =>
+  const taxOf = (groups: TaxGroup[]) => sumOf(groups.map((group) => group.tax));
+  const taxesOfParts = (isIncluded: boolean) =>
     calculations.flatMap((part) => (part.vat_included === isIncluded ? part.taxes : []));
+  const taxes = (isIncluded: boolean) => {
+    const groups = taxesOfParts(isIncluded);
+    return groups.some(({ rate }) => rate > 0) ? (billed.stated_taxes ?? groups) : groups;
+  };
+  const rounding = taxOf(taxesOfParts(false)) - taxOf(taxes(false));
   const vatRows = (label: string, groups: TaxGroup[]) =>
     [...new Set(groups.map(({ rate }) => rate))].map((rate): SumRow => {
       const tax = sumOf(groups.map((group) => (group.rate === rate ? group.tax : 0)));
@@ -70,6 +76,7 @@ export function BilledSums({ billed, isCredit, span }: { billed: Billed; isCredi
       fees.map((fee): SumRow => [fee.text ?? t(`sales.fee.${fee.kind}`), fee.amount, true]),
     ),
     ...vatRows("sales.vat-added", taxes(false)),
+    [t("billing.vat.rounding"), rounding, rounding !== 0],
     [
       t(adjustment > 0 ? "billing.credit-amount" : "billing.reduction"),
       adjustment,
@@ -127,6 +134,9 @@ export function BilledTable({ billed, names, isCredit }: { billed: Billed; names
           billed.opening && t("fields.marketplace.invoiced.opening"),
           billed.replaces && t("billing.replaces", { number: billed.replaces }),
           ...[...new Set(shipments)].map((shipment) => shipment && numberOf(shipment)),
+          billed.supply && f.pair(t("billing.vat.label"), t(`billing.vat.treatment.${billed.supply.treatment}`)),
+          billed.supply?.note,
+          billed.supply?.day && f.pair(t("billing.vat.supply-day"), f.date(billed.supply.day)),
           billed.letter_of_credit && f.pair(t("sales.letter-of-credit"), billed.letter_of_credit),
           billed.consignee && f.pair(t("sales.consignee"), billed.consignee),
           billed.notify && f.pair(t("billing.notify-name"), `${billed.notify.name}, ${billed.notify.address}`),

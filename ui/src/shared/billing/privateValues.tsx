@@ -48,13 +48,25 @@ function isPart({ order, shipments, calculation, adjustment_taxes }: Partial<Bil
   );
 }
 
+function hasReadableVat({ supply, stated_taxes = [] }: Partial<Billed>): boolean {
+  const isSupply =
+    !supply || (isText(supply.treatment) && isOptionalText(supply.note) && (!supply.day || isDay(supply.day)));
+  return isSupply && isListOf(stated_taxes, isTax);
+}
+
 function isBilled(value: unknown): value is Billed {
   const { day, currency, lines, freight, adjustment, deposit, reason, shipment } = (value ?? {}) as Partial<Billed>;
   const { parts = [], replaces, letter_of_credit, consignee, notify } = (value ?? {}) as Partial<Billed>;
   const texts = [reason, shipment, replaces, letter_of_credit, consignee, notify?.name, notify?.address];
   const hasSums = [freight, adjustment, deposit].every(Number.isSafeInteger);
   const hasTexts = isDay(day) && isCurrency(currency) && texts.every(isOptionalText);
-  return hasSums && hasTexts && isListOf(lines, isLine) && isListOf(parts, isPart);
+  return (
+    hasSums &&
+    hasTexts &&
+    hasReadableVat(value as Partial<Billed>) &&
+    isListOf(lines, isLine) &&
+    isListOf(parts, isPart)
+  );
 }
 
 function isAccount(value: unknown): value is BankAccount {

@@ -129,7 +129,7 @@ function Charges({ draft, typed, problems, set }: PartProps) {
         label={t("sales.total-discount")}
         hint={t("sales.discount-hint", { currency: draft.billed.currency })}
       />
-      <TextField {...field("vat")} label={t("sales.vat")} />
+      <TextField {...field("vat")} label={t("sales.vat")} set={(rate) => set({ ...rate, vat_treatment: undefined })} />
       {field("vat").value && (
         <NativeSelect
           label={t("sales.vat_mode")}

@@ -24,10 +24,11 @@ import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { dayText, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND } from "./kinds";
 import { SetOffChoice } from "./SetOffs";
+import { VatFields } from "./VatFields";
 import { assemble, type BillingTask, type BillingValues, hasNoOrder, notifyOf, type PartProps } from "./values";
 
 const FIELDS_WITH_ERRORS =
-  /^(number|day|due|currency|discount|vat|reduction|deposit|reason|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
+  /^(number|day|due|currency|discount|vat|supply_day|reduction|deposit|reason|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
 
 function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
   const { t } = useLocale();
@@ -135,6 +136,7 @@ function BillingFields(part: FieldsProps) {
       )}
       {credits ? box("cancels") : replaces && !hasNoOrder(draft) && box("afresh")}
       {!typed.cancels && <BillingAmounts {...part} />}
+      <VatFields {...part} />
       {(typed.exceed || problems.some(({ code }) => code === "billing.exceeds")) && box("exceed")}
       {(credits || draft.billed.adjustment < 0 || reason) && (
         <TextField {...{ problems, set }} name="reason" label={t("fields.reason")} value={reason} />

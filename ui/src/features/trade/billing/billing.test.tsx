@@ -91,6 +91,7 @@ describe("invoice form", () => {
       about: M.ORDER,
       combine: true,
       require_due: true,
+      propose_vat: true,
       lines,
     });
   });
@@ -119,6 +120,37 @@ describe("invoice form", () => {
     expect(await screen.findByTestId("review-private")).toHaveTextContent("Replaces INV-0");
     const input = { about: M.INVOICE, lines: [{ key: "towel", quantity: M.pieces(10), price: 115_000 }] };
     expect(requestsOf(transport, "billing-review")[0]).toMatchObject({ input, corrects: { record } });
+  });
+
+  it("names a missing rate and the duty to send an e-invoice, and adds the rate on request", async () => {
+    const user = userEvent.setup();
+    const domestic: BillingDraft = {
+      ...draft(),
+      billed: { ...BILLED, supply: { treatment: "taxed", case: "domestic", is_entered: false } },
+      vat: {
+        destination: "DE",
+        proposed: "taxed",
+        is_remembered: false,
+        rate: 1_900,
+        days: ["2026-11-02"],
+        gaps: [{ code: "vat-rate", subject: M.ORDER }],
+        e_invoice: { en: "Germany asks for one." },
+      },
+    };
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+      "billing-draft": () => domestic,
+      "bank-accounts": () => [],
+      "billing-review": () => review({ billed: domestic.billed }),
+    });
+    expect(await screen.findByTestId("vat-gap-vat-rate")).toHaveTextContent(/lacks the VAT rate.*Add 19/);
+    expect(screen.getByTestId("e-invoice")).toHaveTextContent("Germany asks for one.");
+    await user.click(screen.getByTestId("charge-vat"));
+    await user.tripleClick(screen.getByTestId("field-supply_day"));
+    await user.paste("2026-10-30");
+    await user.click(screen.getByTestId("review"));
+    expect(await screen.findByTestId("review-private")).toHaveTextContent("VAT treatment: Taxed");
+    const input = { vat_treatment: "taxed", supply_day: "2026-10-30" };
+    expect(requestsOf(transport, "billing-review")[0]?.input).toMatchObject(input);
   });
 
   it("bills a service with VAT to a customer without an order", async () => {

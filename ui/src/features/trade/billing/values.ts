@@ -9,6 +9,7 @@ import type {
   FeeKind,
   Unit,
   UserError,
+  VatTreatment,
 } from "../../../api/generated";
 import { decimalToTrimmedInput } from "../../../shared/form/numbers";
 import type { GridRow } from "../../../shared/grid/Grid";
@@ -34,6 +35,9 @@ export interface BillingValues {
   discount: string;
   vat: string;
   vat_mode: string;
+  vat_treatment: VatTreatment;
+  vat_note: string;
+  supply_day: string;
   reduction: string;
   deposit: string;
   /** Of an opening invoice. */
@@ -193,6 +197,7 @@ export function assemble(
     returned: (credits && !replaces && !typed.cancels && !typed.rows) || undefined,
     combine: !credits || undefined,
     require_due: !credits || undefined,
+    propose_vat: !credits || undefined,
   };
   if (!draft) return { input: start, problems: [] };
   const parser = new Parser();
@@ -205,6 +210,9 @@ export function assemble(
     about: typed.customer ?? about,
     currency: typed.currency?.trim().toUpperCase(),
     set_off: typed.set_off,
+    vat_treatment: typed.vat_treatment,
+    vat_note: typed.vat_note,
+    supply_day: typed.supply_day?.trim() && parser.day("supply_day", typed.supply_day),
     afresh: typed.afresh || typed.cancels,
     day: parser.day("day", typed.day),
     due: parser.day("due", typed.due),

@@ -209,7 +209,14 @@ describe("order page", () => {
     await user.click(screen.getByTestId("paper-order-confirmation"));
     expect(await screen.findByTestId("exported")).toHaveTextContent(file.name);
     expect(requestsOf(transport, "paper")).toEqual([
-      { call: "paper", paper: "order-confirmation", subject: M.ORDER, language: "zh", evidence: false },
+      {
+        call: "paper",
+        paper: "order-confirmation",
+        subject: M.ORDER,
+        language: "zh",
+        evidence: false,
+        revision: "issued",
+      },
     ]);
   });
 });
