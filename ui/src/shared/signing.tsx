@@ -73,6 +73,7 @@ export function hasWarnings(review: Review): boolean {
   if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0) return true;
+  if (review.correction?.some(({ code }) => code.startsWith("consequence.earlier-"))) return true;
   if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);

@@ -11,6 +11,7 @@ import type { SubjectNames } from "../RecordBody";
 import { subjectUrl } from "../route";
 import { StateChip } from "../State";
 import { PaymentNotes } from "./Money";
+import { deductedOf, plainAmountOf, statedParts } from "./stated";
 import "./billing.css";
 
 /** Unit prices are in ten-thousandths. */
@@ -43,24 +44,34 @@ type SumRow = [string, number, boolean];
 const sumOf = (amounts: number[]) => amounts.reduce((sum, amount) => sum + amount, 0);
 
 /** The commercial lines, or else the products. */
-function linesOf({ parts, lines }: Billed): Array<BilledLine & Partial<PricedLine> & { order?: string | null }> {
-  return parts?.flatMap(({ order, calculation }) => calculation.lines.map((line) => ({ ...line, order }))) ?? lines;
+function linesOf(
+  billed: Billed,
+): Array<BilledLine & Partial<PricedLine> & { order?: string | null; newPrice?: number }> {
+  if (!billed.parts) return billed.lines;
+  return statedParts(billed).flatMap(({ order, calculation: { lines }, new_prices = [] }) =>
+    lines.map((line, n) => ({ ...line, order, newPrice: new_prices[n - lines.length + new_prices.length]?.price })),
+  );
 }
 
 /** The sums below the lines, from the goods to the amount payable. */
 export function BilledSums({ billed, isCredit, span }: { billed: Billed; isCredit: boolean; span?: number }) {
   const { t, f } = useLocale();
-  const { currency, freight, adjustment, deposit, parts = [] } = billed;
+  const { currency, freight, deposit } = billed;
+  const parts = statedParts(billed);
+  const adjustment = plainAmountOf(billed);
+  const deducted = deductedOf(billed);
   const calculations = parts.map((part) => part.calculation);
   const goods = sumOf(linesOf(billed).map((line) => line.amount));
   const discount = sumOf(calculations.map((calculation) => calculation.discount));
-  const total = sumOf(billed.lines.map((line) => line.amount)) + freight + adjustment;
+  const total = sumOf(billed.lines.map((line) => line.amount)) + freight + billed.adjustment;
   const taxOf = (groups: TaxGroup[]) => sumOf(groups.map((group) => group.tax));
   const taxesOfParts = (isIncluded: boolean) =>
     calculations.flatMap((part) => (part.vat_included === isIncluded ? part.taxes : []));
+  // These are at the invoice's prices.
+  const exactTaxes = billed.parts?.some((part) => part.stated) ? undefined : billed.stated_taxes;
   const taxes = (isIncluded: boolean) => {
     const groups = taxesOfParts(isIncluded);
-    return groups.some(({ rate }) => rate > 0) ? (billed.stated_taxes ?? groups) : groups;
+    return groups.some(({ rate }) => rate > 0) ? (exactTaxes ?? groups) : groups;
   };
   const rounding = taxOf(taxesOfParts(false)) - taxOf(taxes(false));
   const vatRows = (label: string, groups: TaxGroup[]) =>
@@ -82,6 +93,7 @@ export function BilledSums({ billed, isCredit, span }: { billed: Billed; isCredi
       adjustment,
       adjustment !== 0 && !billed.opening,
     ],
+    [t("billing.earlier-reductions"), -deducted, deducted !== 0],
     ...vatRows(
       "sales.vat-included",
       parts.flatMap((part) => part.adjustment_taxes),
@@ -141,15 +153,21 @@ export function BilledTable({ billed, names, isCredit }: { billed: Billed; names
           billed.consignee && f.pair(t("sales.consignee"), billed.consignee),
           billed.notify && f.pair(t("billing.notify-name"), `${billed.notify.name}, ${billed.notify.address}`),
           billed.reason,
+          billed.is_final === true && t("billing.forgone"),
         )}
       </caption>
-      {billed.lines.length > 0 && <TableHead columns={columns} />}
+      {linesOf(billed).length > 0 && <TableHead columns={columns} />}
       <tbody>
         {linesOf(billed).map((line, n) => (
           <tr key={n}>
             <th scope="row">
               <Link href={subjectUrl(line.product)}>{numberOf(line.product)}</Link> {f.local(names[line.product]?.name)}
               <Subline>{joinParts(line.order && numberOf(line.order), line.text, discountOf(line))}</Subline>
+              {line.newPrice !== undefined && (
+                <Subline>
+                  {f.pair(t("billing.new-price"), f.digits(priceDigits(line.newPrice, billed.currency)))}
+                </Subline>
+              )}
             </th>
             <td>{f.quantity(line.quantity)}</td>
             <td>{f.digits(priceDigits(line.price, billed.currency))}</td>
@@ -157,7 +175,7 @@ export function BilledTable({ billed, names, isCredit }: { billed: Billed; names
           </tr>
         ))}
       </tbody>
-      <BilledSums billed={billed} isCredit={isCredit} span={billed.lines.length > 0 ? 3 : 1} />
+      <BilledSums billed={billed} isCredit={isCredit} span={linesOf(billed).length > 0 ? 3 : 1} />
     </BillTable>
   );
 }

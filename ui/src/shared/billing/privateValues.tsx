@@ -54,6 +54,15 @@ function hasReadableVat({ supply, stated_taxes = [] }: Partial<Billed>): boolean
   return isSupply && isListOf(stated_taxes, isTax);
 }
 
+function hasValidReductions(part: BilledPart): boolean {
+  const { stated, new_prices = [], deducted = 0, adjustment, calculation } = part;
+  return (
+    [deducted, adjustment, ...(stated ? [stated.total, calculation.total] : [])].every(Number.isSafeInteger) &&
+    isListOf(new_prices, ({ price }) => Number.isSafeInteger(price)) &&
+    (!stated || isPart({ ...part, calculation: stated }))
+  );
+}
+
 function isBilled(value: unknown): value is Billed {
   const { day, currency, lines, freight, adjustment, deposit, reason, shipment } = (value ?? {}) as Partial<Billed>;
   const { parts = [], replaces, letter_of_credit, consignee, notify } = (value ?? {}) as Partial<Billed>;
@@ -65,7 +74,8 @@ function isBilled(value: unknown): value is Billed {
     hasTexts &&
     hasReadableVat(value as Partial<Billed>) &&
     isListOf(lines, isLine) &&
-    isListOf(parts, isPart)
+    isListOf(parts, isPart) &&
+    parts.every(hasValidReductions)
   );
 }
 

@@ -124,7 +124,7 @@ function Filters({ query, onChange }: { query: SalesQuery; onChange(query: Sales
 export function SalesPage() {
   const { t, f } = useLocale();
   const [shown, show] = useState<{ query: SalesQuery; currency?: string; offset?: number }>({
-    query: { by: "customer" },
+    query: { by: "customer", basis: "dated" },
   });
   const { query, currency, offset = 0 } = shown;
   const asked = useCall({ call: "sales-report", ...shown, limit: PAGE_SIZE }, { keepPrevious: true });

@@ -24,6 +24,7 @@ import {
 } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
+import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
@@ -53,6 +54,31 @@ function useRefund(proposed: number, currency: string) {
     />
   );
   return { field, amount: typeof parsed === "number" ? parsed : undefined };
+}
+
+/** The field of a refund's day. While it is empty, the day of the entry counts. */
+function useRefundDay(booked?: ParcelReturn) {
+  const { t, f } = useLocale();
+  const [typed, setTyped] = useState(localiseDateInput(booked?.day ?? ""));
+  const day = parseDate(typed)?.day;
+  const isValid = !typed.trim() || day !== undefined;
+  const years = [day, booked?.day].flatMap((one) => (one ? Number(one.slice(0, 4)) : []));
+  if (booked && !booked.day) years.push(new Date(booked.at).getFullYear());
+  const year = Math.min(...years);
+  const field = (
+    <>
+      <TextInput
+        label={t("after-sale.refund-day")}
+        placeholder={booked ? f.day(booked.at) : t("after-sale.today")}
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+        error={!isValid && t("errors.billing.day", { value: typed })}
+        data-testid="return-day"
+      />
+      {year < new Date().getFullYear() && <Warning>{t("after-sale.earlier-year", { year: String(year) })}</Warning>}
+    </>
+  );
+  return { field, day, isValid };
 }
 
 function Recalled({ open }: { open: ParcelReturnable }) {
@@ -124,12 +150,13 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
   );
   const { next, delivery, currency, only_in_shop } = preview.data ?? known;
   const refund = useRefund(next.refund, currency);
+  const refundDay = useRefundDay();
   const money = (amount: number) => ({ amount: f.money({ amount, currency }) });
-  const isReady = preview.isSuccess && !preview.isPlaceholderData && refund.amount !== undefined;
+  const isReady = preview.isSuccess && !preview.isPlaceholderData && refund.amount !== undefined && refundDay.isValid;
   const booked = known.booked.length;
   const submit = () =>
     book.mutate(
-      { call: "parcel-return", order, entry: { ...entry, refund: refund.amount }, booked },
+      { call: "parcel-return", order, entry: { ...entry, refund: refund.amount, day: refundDay.day }, booked },
       { onSuccess: onClose },
     );
   const returnable = known.lines.filter((open) => open.left > 0);
@@ -158,6 +185,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
         {known.is_elsewhere && <Hint>{t("after-sale.elsewhere")}</Hint>}
         {refund.field}
         {delivery > 0 && refund.amount === next.refund && <Hint>{t("after-sale.delivery", money(delivery))}</Hint>}
+        {refundDay.field}
         {only_in_shop > 0 && <Warning>{t("after-sale.in-shop", money(only_in_shop))}</Warning>}
         <Hint>{t("after-sale.pay-in-shop")}</Hint>
         {reason !== "withdrawal" && <Hint>{t("after-sale.resend")}</Hint>}
@@ -178,13 +206,18 @@ function CorrectDialog({
 }: DialogProps & { booked: [string, ParcelReturn] }) {
   const { t } = useLocale();
   const { field, amount } = useRefund(wrong.refund, known.currency);
+  const refundDay = useRefundDay(wrong);
   const correct = useRefreshingMutation<"parcel-return-correct">();
-  const send = (refund?: number) =>
-    correct.mutate({ call: "parcel-return-correct", order, record, refund }, { onSuccess: onClose });
+  const send = (refund?: number, day?: string) =>
+    correct.mutate({ call: "parcel-return-correct", order, record, refund, day }, { onSuccess: onClose });
   return (
     <Dialog opened onClose={onClose} title={t("fields.parcel_return")}>
-      <SubmitForm className="sr-stack" onSubmit={() => amount !== undefined && send(amount)}>
+      <SubmitForm
+        className="sr-stack"
+        onSubmit={() => amount !== undefined && refundDay.isValid && send(amount, refundDay.day)}
+      >
         {field}
+        {refundDay.field}
         <ErrorBanner error={correct.error} />
         <ButtonRow>
           <Button type="submit" size="sm" loading={correct.isPending}>
@@ -220,7 +253,7 @@ export function Returns({ order }: { order: string }) {
         {known.booked.map(([record, one]) => (
           <li key={record}>
             {joinParts(
-              f.day(one.at),
+              one.day ? f.date(one.day) : f.day(one.at),
               t(one.lines.length || one.reason === "lost" ? `after-sale.reason.${one.reason}` : "after-sale.refund"),
               money(one.refund),
             )}{" "}

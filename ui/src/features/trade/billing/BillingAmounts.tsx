@@ -4,12 +4,13 @@ import { NativeSelect } from "@mantine/core";
 import { useMemo } from "react";
 import type { BillableLine, BillingDraft, Row } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
+import { plainAmountOf } from "../../../shared/billing/stated";
 import { amountText } from "../../../shared/billing/Tables";
 import { ProductField } from "../../../shared/form/ProductField";
 import { joinParts, useLocale } from "../../../shared/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
 import { moneyText, TextField } from "./inputs";
-import { chargesOf, feeRows, hasNoOrder, lineRows, type PartProps } from "./values";
+import { chargesOf, feeRows, hasNoOrder, lineRows, type PartProps, priceChangeOf } from "./values";
 
 function useLineColumns(draft: BillingDraft, credits: boolean): GridColumn[] {
   const { t, f } = useLocale();
@@ -40,13 +41,16 @@ function useLineColumns(draft: BillingDraft, credits: boolean): GridColumn[] {
       ...(hasNoOrder(draft) ? [] : earlier),
       cell("quantity", "fields.quantity"),
       { ...cell("price", "billing.price"), show: show((_, row) => (credits ? row.price : undefined)) },
+      ...(credits
+        ? [{ ...cell("new_price", "billing.new-price"), show: show((line) => (line.billed.free ? "" : undefined)) }]
+        : []),
       {
         ...cell("discount", "sales.discount"),
         show: show((line, row) => (line.billed.free ? t("sales.free") : credits ? row.discount : undefined)),
       },
       {
         ...cell("amount", "fields.amount"),
-        show: show((line) => amountText(f, line.billed.amount, draft.billed.currency), ""),
+        show: show((line) => amountText(f, priceChangeOf(draft, line).amount, draft.billed.currency), ""),
       },
     ];
   }, [draft, credits, t, f]);
@@ -70,6 +74,7 @@ function Lines({ credits, draft, typed, problems, set }: PartProps) {
     <>
       {rows.length > 0 && <Grid {...grid} fixed edit={editLine} onChange={(next) => set({ rows: next })} />}
       {draft.billed.parts?.some((part) => part.repriced) && <Hint>{t("billing.repriced")}</Hint>}
+      {credits && rows.length > 0 && <Hint>{t("billing.new-price-hint")}</Hint>}
       {hasNoOrder(draft) && (
         <>
           <ProductField
@@ -161,7 +166,7 @@ export function BillingAmounts(part: PartProps) {
       <div className="sr-bill-fields">
         {!credits && <Charges {...part} />}
         <TextField
-          {...money("reduction", credits ? Math.max(replaces ? adjustment : 0, 0) : -adjustment)}
+          {...money("reduction", credits ? Math.max(replaces ? plainAmountOf(draft.billed) : 0, 0) : -adjustment)}
           label={t(credits ? "billing.credit-amount" : "billing.reduction")}
           hint={isTaxed ? t(credits ? "billing.with-vat" : "billing.after-vat") : undefined}
         />

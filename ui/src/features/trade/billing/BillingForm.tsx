@@ -21,6 +21,7 @@ import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { navigate } from "../../../shared/route";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
+import { CreditChoices } from "./CreditChoices";
 import { dayText, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND } from "./kinds";
 import { SetOffChoice } from "./SetOffs";
@@ -28,7 +29,7 @@ import { VatFields } from "./VatFields";
 import { assemble, type BillingTask, type BillingValues, hasNoOrder, notifyOf, type PartProps } from "./values";
 
 const FIELDS_WITH_ERRORS =
-  /^(number|day|due|currency|discount|vat|supply_day|reduction|deposit|reason|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
+  /^(number|day|due|currency|discount|vat|supply_day|reduction|deposit|reason|is_final|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
 
 function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
   const { t } = useLocale();
@@ -136,6 +137,7 @@ function BillingFields(part: FieldsProps) {
       )}
       {credits ? box("cancels") : replaces && !hasNoOrder(draft) && box("afresh")}
       {!typed.cancels && <BillingAmounts {...part} />}
+      {credits && <CreditChoices {...part} />}
       <VatFields {...part} />
       {(typed.exceed || problems.some(({ code }) => code === "billing.exceeds")) && box("exceed")}
       {(credits || draft.billed.adjustment < 0 || reason) && (

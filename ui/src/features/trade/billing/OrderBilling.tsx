@@ -35,7 +35,7 @@ export function useAwaitsDeposit(view: OrderView): boolean {
 export function useIsBilledOut(view: OrderView): boolean {
   const { page, isLive } = useOrderBilling(view);
   if (page?.order?.uninvoiced !== 0) return false;
-  if (isLive) return page.order.invoiced > 0;
+  if (isLive) return page.order.invoiced > 0 || !!page.order.forgone;
   return view.invoices.length > 0 || !view.shipments.length || !!page.returns;
 }
 
@@ -91,7 +91,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
   const actions = sells && order && (
     <WhenUnlocked>
       <ButtonRow>
-        {isLive && (order.invoiced + unused < order.total || order.deposit_open > 0) && (
+        {isLive && (order.invoiced + (order.forgone ?? 0) + unused < order.total || order.deposit_open > 0) && (
           <SecondaryButton onClick={() => openForm(DEPOSIT_KIND, view.subject)} data-testid="record-deposit">
             {t(`actions.${DEPOSIT_KIND}`)}
           </SecondaryButton>
@@ -117,6 +117,7 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
             [t("billing.deposit-open"), !stated.length && money(order?.deposit_open)],
             [t("billing.repriced-total"), order?.ordered !== undefined && money(order.total)],
             [t("billing.invoiced"), money(sums?.invoiced)],
+            [t("billing.forgone"), money(order?.forgone)],
             [t("billing.uninvoiced"), money(sums?.uninvoiced)],
           ]}
         />

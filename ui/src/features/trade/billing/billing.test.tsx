@@ -67,6 +67,28 @@ function invoicePage(overrides: Partial<InvoiceSheet>, bank: BankNotice | null =
   return () => ({ order: null, invoices: [sheet], bank });
 }
 
+describe("credit note form", () => {
+  it("sends a new price, deducts earlier reductions, and asks whether the credit is final", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.credited", M.INVOICE), {
+      "billing-draft": () => ({ ...draft(), deductible: 300 }),
+      "billing-review": () => review({ credited: { ...BILLED, is_final: true } }),
+    });
+    await user.type(await screen.findByTestId("field-lines.0.new_price"), "11");
+    expect(screen.getByTestId("field-deduct_reductions")).toBeChecked();
+    await user.click(screen.getByTestId("review"));
+    expect(requestsOf(transport, "billing-review")).toEqual([]);
+    await user.click(screen.getByTestId("credit-final"));
+    await user.click(screen.getByTestId("review"));
+    expect(await screen.findByTestId("review-private")).toHaveTextContent("Finally credited");
+    expect(requestsOf(transport, "billing-review")[0]?.input).toMatchObject({
+      new_prices: [{ product: M.TOWEL, key: "towel", price: 110_000 }],
+      deduct_reductions: true,
+      is_final: true,
+    });
+  });
+});
+
 describe("invoice form", () => {
   it("sends only what was changed, and reviews lines, deposit and account readably", async () => {
     const user = userEvent.setup();

@@ -5,6 +5,7 @@ import type {
   BillingDraft,
   BillingFee,
   BillingInput,
+  BillingPrice,
   BillingQuantity,
   FeeKind,
   Unit,
@@ -55,6 +56,8 @@ export interface BillingValues {
   afresh: boolean;
   /** The credit note cancels the whole invoice. */
   cancels: boolean;
+  is_final: boolean;
+  deduct_reductions: boolean;
 }
 
 type Typed = Partial<BillingValues>;
@@ -77,14 +80,37 @@ const NO_DISCOUNT = { amount: 0 };
 
 export const hasNoOrder = ({ target }: BillingDraft): boolean => target.type === "party" || target.type === "partner";
 
+/** Whether a credit note takes back goods or fees that an order could bill again. */
+export const freesGoods = ({ lines, billed }: BillingDraft): boolean =>
+  lines.some((line) => line.order) && (billed.lines.length > 0 || billed.freight > 0);
+
+/** Whether a credit is final. For typed quantities or fees either answer is common, so none is proposed. */
+export function finalityOf({ replaces }: BillingTask, typed: Typed, draft: BillingDraft): boolean | undefined {
+  if (typed.is_final !== undefined) return typed.is_final;
+  if (replaces) return draft.billed.is_final ?? false;
+  return !typed.cancels && (typed.rows || typed.fees) ? undefined : false;
+}
+
+/** The price that a credit note gives a line, if any, and all that it credits of the line. */
+export function priceChangeOf({ billed }: BillingDraft, line: BillableLine) {
+  const part = billed.parts?.find(({ order }) => !order || line.key.startsWith(`${order} `));
+  const prices = line.billed.free ? [] : (part?.new_prices ?? []);
+  const changed = prices.find(({ product, ordinal }) => product === line.product && ordinal === line.billed.ordinal);
+  const stated = part?.stated?.lines.filter(
+    ({ product, ordinal, free }) =>
+      product === line.product && ordinal === line.billed.ordinal && free === line.billed.free,
+  );
+  return { price: changed?.price, amount: stated?.reduce((sum, one) => sum + one.amount, 0) ?? line.billed.amount };
+}
+
 function discountInput(rate: number | undefined, amount: number, currency: string): string {
   return ((rate || amount) && discountText(rate ? { rate } : { amount }, currency)) || "";
 }
 
-function rowOf({ key, product, number, billed }: BillableLine, currency: string): GridRow {
+function rowOf({ key, product, number, billed, reduced_price }: BillableLine, currency: string): GridRow {
   const { value, scale, unit } = billed.quantity;
   const [price, discount] = [
-    priceText(billed.price, currency),
+    priceText(reduced_price ?? billed.price, currency),
     discountInput(billed.discount_rate, billed.discount, currency),
   ];
   const quantity = value ? decimalToTrimmedInput(value, scale) : "";
@@ -93,7 +119,11 @@ function rowOf({ key, product, number, billed }: BillableLine, currency: string)
 
 /** The grid's rows: the draft's lines with what was typed into them. Without an order the typed rows are the lines. */
 export function lineRows(draft: BillingDraft, rows: GridRow[] | undefined): GridRow[] {
-  const proposed = draft.lines.map((line) => rowOf(line, draft.billed.currency));
+  const { currency } = draft.billed;
+  const proposed = draft.lines.map((line): GridRow => {
+    const { price } = priceChangeOf(draft, line);
+    return { ...rowOf(line, currency), ...(price !== undefined && { new_price: priceText(price, currency) }) };
+  });
   if (!rows) return proposed;
   if (hasNoOrder(draft)) return rows.map((row) => ({ ...row, key: row.quantity?.trim() && proposed.shift()?.key }));
   const typed = new Map(rows.map((row) => [row.key ?? row.product, row]));
@@ -145,6 +175,17 @@ function parseLines(draft: BillingDraft, rows: GridRow[], currency: string, pars
       line.discount = parseDiscount(row.discount, currency, `lines.${n}.discount`, problems) ?? NO_DISCOUNT;
     return [line];
   });
+}
+
+function parseCredit(task: BillingTask, typed: Typed, draft: BillingDraft, parser: Parser): Partial<BillingInput> {
+  if (freesGoods(draft) && finalityOf(task, typed, draft) === undefined) parser.fail("is_final", "required");
+  const rows = typed.cancels || !typed.rows ? undefined : lineRows(draft, typed.rows);
+  const new_prices = rows?.flatMap((row, n): BillingPrice[] => {
+    const price = parsePrice(row.new_price, `lines.${n}.new_price`, parser.problems);
+    return price === undefined ? [] : [{ product: row.product ?? "", key: row.key, price }];
+  });
+  const deduct_reductions = typed.deduct_reductions ?? (task.replaces ? undefined : true);
+  return { is_final: typed.is_final, new_prices, deduct_reductions };
 }
 
 function parseFees(rows: GridRow[], currency: string, parser: Parser): BillingFee[] {
@@ -206,6 +247,7 @@ export function assemble(
     ...start,
     ...{ source, orders, shipments, number, reason, bank, note, exceed, letter_of_credit, consignee },
     ...(!typed.cancels && parseAmounts(typed, draft, parser)),
+    ...(credits && parseCredit({ about, credits, replaces }, typed, draft, parser)),
     ...((typed["notify.name"] ?? typed["notify.address"]) !== undefined && { notify: notifyOf(typed, draft) }),
     about: typed.customer ?? about,
     currency: typed.currency?.trim().toUpperCase(),
