@@ -26,6 +26,28 @@ pub const TIMEOUT: Duration = Duration::from_secs(60);
 /// Polling interval while waiting for the page.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
+/// The driver aims first and presses later. This swallows a click that begins outside the element, and notes it.
+const WATCH_CLICK: &str = "const [element] = arguments;
+    // A pinned footer is in view, and scrolling would displace it until the next frame.
+    const footer = element.closest('footer');
+    const isPinned = footer !== null && getComputedStyle(footer).position === 'sticky';
+    if (!isPinned) element.scrollIntoView({ block: 'nearest' });
+    const watch = { listeners: new AbortController(), hitInstead: null };
+    const check = (event) => {
+        const isMiss = event.type === 'mousedown' && element.isConnected && !element.contains(event.target);
+        if (isMiss) watch.hitInstead = event.target.cloneNode().outerHTML;
+        if (watch.hitInstead === null) return;
+        event.preventDefault();
+        event.stopImmediatePropagation();
+    };
+    for (const type of ['mousedown', 'mouseup', 'click'])
+        addEventListener(type, check, { capture: true, signal: watch.listeners.signal });
+    window.clickWatch = watch;";
+
+/// Returns what a click hit instead of its element, or null.
+const END_CLICK_WATCH: &str = "window.clickWatch?.listeners.abort();
+    return window.clickWatch?.hitInstead ?? null;";
+
 /// The three languages of the product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Language {
@@ -233,19 +255,23 @@ impl Desktop {
         self.click(&format!("nav-{page}")).await
     }
 
-    /// Scrolls the element into view, then clicks; the driver would otherwise click a half-hidden element.
+    /// Scrolls the element into view and clicks it, again if the page moved it away from under the pointer.
     pub async fn click_on(&self, element: &Element) -> Result<()> {
-        let scroll = "arguments[0].scrollIntoView({ block: 'nearest' })";
-        let (arguments, deadline) = (vec![serde_json::to_value(element)?], Instant::now() + TIMEOUT);
+        let arguments = vec![serde_json::to_value(element)?];
+        let deadline = Instant::now() + TIMEOUT;
         loop {
-            self.page.execute(scroll, arguments.clone()).await?;
-            match element.click().await {
+            self.page.execute(WATCH_CLICK, arguments.clone()).await?;
+            let clicked = element.click().await;
+            let hit_instead = self.page.execute(END_CLICK_WATCH, Vec::new()).await?;
+            match clicked {
                 // A menu may still be fading out above it.
                 Err(CmdError::Standard(refusal)) if refusal.error == ErrorStatus::ElementClickIntercepted => {}
+                Ok(()) if !hit_instead.is_null() => println!("a click missed, and hit {hit_instead}"),
                 clicked => return Ok(clicked?),
             }
             if Instant::now() >= deadline {
-                let (html, picture) = (element.html(false).await?, self.screenshot("covered").await?);
+                let html = element.html(false).await?;
+                let picture = self.screenshot("covered").await?;
                 return Err(format!("{html} stays covered; see {}", picture.display()).into());
             }
             time::sleep(POLL_INTERVAL).await;
