@@ -109,8 +109,8 @@ pub(super) fn insert(views: &Connection, id: i64, entries: &[MoneyEntry]) -> Res
     }
     if !entries.is_empty() {
         let sql = "INSERT INTO open_items
-                   SELECT party, account, currency, min(due), id, coalesce(sum(amount), 0), count(*) - count(amount)
-                   FROM money_entries WHERE id = ?1 GROUP BY party, account, currency
+                   SELECT party, account, currency, due, id, coalesce(sum(amount), 0), count(*) - count(amount)
+                   FROM money_entries WHERE id = ?1 GROUP BY party, account, currency, due
                    HAVING sum(amount) <> 0 OR count(*) > count(amount)";
         views.execute_cached(sql, [id])?;
     }

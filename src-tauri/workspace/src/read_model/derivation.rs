@@ -188,6 +188,16 @@ impl<'a> Derivation<'a> {
         }
     }
 
+    /// Like [`Self::relate_ranked`], without looking for an equal relation among what may be thousands.
+    pub fn add_relation(&self, role: Role, target: &str, rank: i64, data: String) {
+        self.rows.borrow_mut().relations.push(Relation {
+            role: role.name,
+            target: target.to_owned(),
+            rank,
+            data: Some(data),
+        });
+    }
+
     /// Stores what its list shows, for sorting and filtering. From the day after `running_after`, its delay grows daily.
     pub fn set_facts(&self, facts: TradeFacts, running_after: Option<NaiveDate>) {
         let is_running = running_after.is_some_and(|day| self.is_day_past(day));
