@@ -50,7 +50,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &partner_files::renumbering::Renumbering,
     &partner_files::receipt_changes::LateFiles,
     &partner_files::members::derive::Twins,
-    &partner_files::payables::Payables,
+    &trade::payables::Payables,
     // After all systems that add lots to a correction.
     &recall::cases::extension::LaterDeliveries,
     &crate::home::answers::Answers,
@@ -84,6 +84,7 @@ pub(crate) const DETAILS: &[&[Declaration]] = &[
     trade::marketplace::DETAILS,
     trade::packing::DETAILS,
     trade::papers::DETAILS,
+    trade::payables::DETAILS,
     trade::purchases::DETAILS,
     trade::sales::DETAILS,
     workspace::DETAILS,

@@ -80,6 +80,7 @@ route!(
     trade::packing::calls,
     trade::papers::calls,
     trade::returns::calls,
+    trade::payables::calls,
     trade::purchases::calls,
     trade::sales::calls,
     trade::series::calls,

@@ -793,6 +793,8 @@ error_codes! {
     SupplierInvoiceElsewhere = "supplier-invoice.elsewhere",
     SupplierInvoiceGone = "supplier-invoice.gone",
     SupplierInvoiceHasPostings = "supplier-invoice.has-postings",
+    SupplierDepositInTheWay = "supplier-invoice.deposit-in-the-way",
+    SupplierInvoiceWithdrawn = "supplier-invoice.withdrawn",
     SupplierInvoiceInTheWay = "supplier-invoice.in-the-way",
     SupplierInvoiceMarked = "supplier-invoice.marked",
     SupplierInvoiceNoPurchase = "supplier-invoice.no-purchase",

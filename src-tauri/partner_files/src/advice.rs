@@ -2,7 +2,6 @@
 //!
 //! Other programs read this form: rename no member, and make a new one optional.
 
-use super::types::StatedInvoice;
 use base::error::Result;
 use chrono::NaiveDate;
 use goods::supply_chain::suppliers::StatedRecall;
@@ -16,6 +15,8 @@ use systems::marketplace::records::{Delivery, ReceivedLine};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use systems::supply_chain::records::Hazard;
+use trade::payables::bookings::Booking;
+use trade::payables::types::StatedInvoice;
 use trade::pricing::Pricing;
 use trade::sales::types::OrderTerms;
 use workspace::query::days::parse_day;
@@ -138,6 +139,9 @@ pub struct Order {
     /// All of a sale that are not void; none if the file says nothing of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<StatedInvoice>>,
+    /// What the seller has booked on those, and as the deposit.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bookings: Vec<Booking>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

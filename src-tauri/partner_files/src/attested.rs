@@ -244,6 +244,7 @@ impl Reader<'_> {
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
             delivery: order.delivery,
             invoices: None,
+            bookings: Vec::new(),
         })
     }
 

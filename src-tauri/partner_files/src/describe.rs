@@ -245,6 +245,7 @@ impl<'a> Outgoing<'a> {
             pricing: pricing_of(&sheet)?,
             delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
             invoices: None,
+            bookings: Vec::new(),
         };
         self.link(subject, orders::values_of(&sheet)?)?;
         self.advice.products = self.products(sheet.lines.iter().map(|line| &line.product).collect())?;
@@ -260,7 +261,7 @@ impl<'a> Outgoing<'a> {
     /// Adds the invoices of a sale. A member reads them on the ledger, so only files have them.
     pub fn add_invoices(&mut self) -> Result<()> {
         if let Some(order) = self.advice.order.as_mut().filter(|order| order.sender_sells) {
-            order.invoices = super::invoices::of_sale(self.workspace, &order.ids.id)?;
+            super::invoices::describe(self.workspace, order)?;
         }
         Ok(())
     }

@@ -3,41 +3,80 @@
 use super::advice::Order;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome, StatedInvoice};
+use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::suppliers::foreign_key;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::money::Money;
 use trade::billing::query::book::OrderBook;
 use trade::billing::query::invoice::MAX_BILLED;
-use trade::billing::types::InvoiceSheet;
+use trade::payables::bookings::{self, Booking, BookingKind};
+use trade::payables::types::StatedInvoice;
+use trade::payables::{is_currency, statement_key};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::query::pending::PendingView;
 use workspace::records::details;
 
-fn stated(sheet: &InvoiceSheet) -> Option<StatedInvoice> {
-    let balance = sheet.balance.as_ref().filter(|_| sheet.is_incomplete != Some(true))?;
-    Some(StatedInvoice {
-        number: sheet.number.clone(),
-        day: sheet.day.clone(),
-        due: sheet.due.clone(),
-        currency: balance.currency.clone(),
-        total: balance.total,
-        credited: sheet.credited_total(),
-        open: balance.open,
-    })
+/// With more, a sum of their amounts could overflow.
+const MAX_BOOKINGS: usize = 10_000;
+
+/// Adds those that are not void, unless this computer lacks one of their amounts.
+pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let Some(book) = OrderBook::find(&pending, &order.ids.id)? else {
+        return Ok(());
+    };
+    let standing = book.invoices.iter().filter(|sheet| !sheet.void);
+    order.invoices = standing
+        .map(|sheet| bookings::heading(sheet).filter(|_| sheet.is_incomplete.is_none()))
+        .collect();
+    if order.invoices.is_some() {
+        order.bookings = bookings::of_sale(&pending, &book)?;
+    }
+    Ok(())
 }
 
-/// Those that are not void; none if this computer lacks one of their amounts.
-pub(super) fn of_sale(workspace: &Workspace, order: &Subject) -> Result<Option<Vec<StatedInvoice>>> {
-    let book = OrderBook::find(&PendingView::new(workspace), order)?;
-    Ok(book.and_then(|book| book.invoices.iter().filter(|sheet| !sheet.void).map(stated).collect()))
-}
-
-pub(super) const fn is_currency(code: &str) -> bool {
-    matches!(code.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z'])
+/// The file's bookings, and what only its difference from earlier files tells.
+fn bookings_after(link: &Link, invoices: &[StatedInvoice], stated: &[Booking]) -> Result<Vec<Booking>> {
+    let is_valid = |one: &Booking| {
+        (-MAX_BILLED..=MAX_BILLED).contains(&one.amount) && one.day.parse::<chrono::NaiveDate>().is_ok()
+    };
+    if stated.len() > MAX_BOOKINGS || !stated.iter().all(is_valid) {
+        return Err(ErrorCode::PartnerFileUnreadable.with("what", "bookings"));
+    }
+    let has = |list: &[StatedInvoice], number: &str| list.iter().any(|one| one.number == number);
+    let dropped = Vec::from_iter(link.invoices.iter().filter(|known| !has(invoices, &known.number)));
+    let added = Vec::from_iter(invoices.iter().filter(|one| !has(&link.invoices, &one.number)));
+    let mut all = link.bookings.clone();
+    all.retain(|known| match known.kind {
+        BookingKind::Withdrawn => !has(invoices, &known.invoice),
+        BookingKind::Replaces => !stated.contains(known),
+        _ => false,
+    });
+    all.extend(
+        dropped
+            .iter()
+            .map(|old| BookingKind::Withdrawn.on(&old.number, &old.day, 0)),
+    );
+    // Release 0.2.0 does not say which invoice a new one replaces.
+    if let [old] = dropped.as_slice()
+        && let [new] = added.as_slice()
+        && stated.iter().all(|one| one.number != old.number)
+    {
+        for earlier in all
+            .iter_mut()
+            .filter(|one| one.kind == BookingKind::Replaces && one.invoice == old.number)
+        {
+            earlier.invoice.clone_from(&new.number);
+        }
+        all.push(Booking {
+            number: old.number.clone(),
+            ..BookingKind::Replaces.on(&new.number, &new.day, 0)
+        });
+    }
+    all.extend_from_slice(stated);
+    Ok(all)
 }
 
 fn is_valid(invoice: &StatedInvoice) -> bool {
@@ -48,18 +87,9 @@ fn is_valid(invoice: &StatedInvoice) -> bool {
         && parse_day(&invoice.due, "due").is_ok()
 }
 
-/// The subject of our details about a supplier's invoice.
-pub(super) fn key_of(workspace: &Workspace, partner: &Subject, number: &str) -> Result<Subject> {
-    foreign_key(workspace, &format!("{partner} invoice {number}"))
-}
-
 /// The purchase whose file has last stated or dropped an invoice. One for several orders comes in the file of each.
-pub(super) fn newest_statement(
-    workspace: &Workspace,
-    partner: &Subject,
-    number: &str,
-) -> Result<Option<(Subject, Link)>> {
-    let Some(Target(order)) = details::read(workspace, &key_of(workspace, partner, number)?)? else {
+fn newest_statement(workspace: &Workspace, partner: &Subject, number: &str) -> Result<Option<(Subject, Link)>> {
+    let Some(Target(order)) = details::read(workspace, &statement_key(workspace, partner, number)?)? else {
         return Ok(None);
     };
     Ok(Links::read(workspace, &order)?
@@ -101,10 +131,11 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link:
     for number in BTreeSet::from_iter(link.invoices.iter().chain(invoices).map(|invoice| &invoice.number)) {
         let newest = newest_statement(intake.workspace, &intake.partner, number)?;
         if newest.is_none_or(|(order, known)| order != *ours && known.as_of < Some(intake.file.as_of)) {
-            let key = key_of(intake.workspace, &intake.partner, number)?;
+            let key = statement_key(intake.workspace, &intake.partner, number)?;
             intake.store(&key, &Target(ours.clone()))?;
         }
     }
+    link.bookings = bookings_after(link, invoices, &order.bookings)?;
     link.invoices.clone_from(invoices);
     Ok(())
 }

@@ -16,7 +16,6 @@ pub mod calls;
 pub mod contents;
 pub mod copies;
 pub mod describe;
-mod entered_invoices;
 pub mod file;
 mod intake;
 mod invoices;
@@ -29,9 +28,7 @@ mod notices;
 mod numbers;
 mod order_threads;
 mod orders;
-pub mod payables;
 mod plans;
-mod postings;
 mod products;
 pub mod receipt_changes;
 mod receipts;
@@ -60,12 +57,10 @@ use workspace::signing::review;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
-    Declaration::of::<entered_invoices::EnteredInvoices>(),
     Declaration::of::<late_lots::Statement>(),
     Declaration::of::<links::Links>(),
     Declaration::of::<links::Target>(),
     Declaration::of::<lots::OwnLotNumbers>(),
-    Declaration::of::<payables::PaidMark>(),
     Declaration::of::<plans::Adopted>(),
     Declaration::of::<senders::Pin>(),
 ];

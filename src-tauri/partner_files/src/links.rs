@@ -2,7 +2,7 @@
 
 use super::advice::Lot;
 use super::late_lots::LateLots;
-use super::types::{PartnerCopy, StatedInvoice};
+use super::types::PartnerCopy;
 use base::error::Result;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -13,6 +13,8 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
+use trade::payables::bookings::Booking;
+use trade::payables::types::StatedInvoice;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 use workspace::reads::if_here;
@@ -59,6 +61,9 @@ pub(super) struct Link {
     pub recalled: Option<Hazard>,
     /// Its invoices for our purchase.
     pub invoices: Vec<StatedInvoice>,
+    /// What it has booked on those and as the deposit, and the invoices that it has withdrawn.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub bookings: Vec<Booking>,
 }
 
 impl Link {

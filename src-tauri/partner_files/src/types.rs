@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::shared::money::Money;
 use systems::supply_chain::records::Hazard;
+use trade::payables::types::StatedInvoice;
 use ts_rs::TS;
 
 /// What the user has decided about a file.
@@ -166,101 +167,6 @@ pub struct PartnerCopy {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled: Option<Hazard>,
-}
-
-/// An invoice as its seller's file states it. Amounts are in minor units, and cover all its orders.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct StatedInvoice {
-    /// The seller's number.
-    pub number: String,
-    /// Its date.
-    pub day: String,
-    /// The last day for payment.
-    pub due: String,
-    /// ISO 4217 code.
-    pub currency: String,
-    /// Before the deposit.
-    pub total: i64,
-    /// What credit notes take off.
-    pub credited: i64,
-    /// What the seller still awaits; negative if it owes.
-    pub open: i64,
-}
-
-/// A supplier's invoice as we enter it.
-#[derive(Clone, Debug, Serialize, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct SupplierInvoiceInput {
-    /// The supplier's number; 1–64 characters.
-    pub number: String,
-    /// Its date.
-    pub day: String,
-    /// The last day for payment.
-    pub due: String,
-    /// What it asks for this purchase.
-    pub total: Money,
-}
-
-/// What changes the open amount of an entered invoice.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum PostingKind {
-    /// We paid the supplier.
-    Payment,
-    /// The supplier reduced the invoice.
-    CreditNote,
-    /// The supplier paid us back.
-    Refund,
-}
-
-/// A payment, credit note or refund of an entered invoice.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct Posting {
-    /// Which of them.
-    pub kind: PostingKind,
-    /// Its date; today at the latest.
-    pub day: String,
-    /// Above zero, in minor units of the invoice's currency.
-    pub amount: i64,
-}
-
-/// An invoice that we have from a supplier's file, or have entered.
-#[derive(Clone, Debug, Serialize, Deserialize, TS)]
-pub struct SupplierInvoice {
-    /// As the newest file states it, or else as we entered it.
-    pub invoice: StatedInvoice,
-    /// The purchase of that file or entry.
-    pub order: String,
-    /// Our number of that purchase.
-    pub order_number: String,
-    /// Our partner's subject.
-    pub partner: String,
-    /// Its name.
-    pub supplier: LocalText,
-    /// We have paid what the supplier still states as open.
-    pub is_marked_paid: bool,
-    /// We have entered it, and can correct it.
-    #[serde(default)]
-    pub is_entered: bool,
-    /// True if two computers have changed it while apart, until it is saved again.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub has_conflict: Option<bool>,
-    /// Those of an entered invoice, by ids that sort in the order of entry.
-    #[serde(default)]
-    pub postings: std::collections::BTreeMap<String, Posting>,
-}
-
-/// A page of suppliers' invoices.
-#[derive(Clone, Debug, Serialize, TS)]
-pub struct SupplierInvoicePage {
-    /// The invoices.
-    pub rows: Vec<SupplierInvoice>,
-    /// How many there are on all pages.
-    pub total: u32,
-    /// What is to be paid of all those, by currency.
-    pub open: Vec<Money>,
 }
 
 /// A lot that a shipment brings from a supplier on another ledger.

@@ -39,7 +39,10 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
         (early, "billing.early-day"),
         (entry(first, " ", 1), "billing.text"),
         (entry(first, "R-2", 0), "billing.amount"),
-        (entry(&supplier, "R-2", 1), "supplier-invoice.no-purchase"),
+        (
+            entry(&json!(buyer.subject("product", "POT")), "R-2", 1),
+            "supplier-invoice.no-purchase",
+        ),
         (entry(first, "r 1", 1), "supplier-invoice.twice"),
         (entry(second, "r 1", 1), "supplier-invoice.elsewhere"),
         (void.clone(), "supplier-invoice.in-the-way"),

@@ -157,12 +157,16 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     let (first, early) = (json!(first), recall_lot(&seller, "L-1"));
     let [purchase, incoming, _] = [&sale, &first, &early].map(|about| take(buyer, &send(&seller, about, &to_buyer)));
     assert_eq!(outcomes(&incoming), "recall new, shipment new, lot new, lot new");
+    buyer.call(
+        json!({ "call": "supplier-posting-add", "order": purchase["entries"][0]["id"], "number": "I",
+        "confirmed": true, "posting": { "kind": "payment", "day": "2020-01-05", "amount": 3_000 } }),
+    );
     if buyer.party != network.validators[0].party {
         move_into(network, buyer);
     }
     move_into(network, &seller);
     accept(&seller, "partner-mail-link");
-    listed(buyer, "invoices", |page| page["trade"][0]["balance"]["amount"] == 5_000);
+    listed(buyer, "invoices", |page| page["trade"][0]["balance"]["amount"] == 2_000);
     let stated = json!({ "call": "supplier-invoices", "unpaid": false, "text": "", "offset": 0, "limit": 9 });
     buyer.wait_until(&stated, "the invoice only once", |page| page["total"] == 0);
     assert_eq!(acknowledge(buyer, 1, &seller, &early), 40);

@@ -7,6 +7,7 @@ mod late_paperwork;
 mod later_changes;
 mod meeting;
 mod member_articles;
+mod own_payments;
 mod part_shipments;
 mod purchases;
 mod recalls;

@@ -16,6 +16,7 @@ pub mod dispatches;
 pub mod marketplace;
 pub mod packing;
 pub mod papers;
+pub mod payables;
 pub mod pricing;
 pub mod purchases;
 mod repeated;

@@ -100,13 +100,24 @@ pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> 
 
 /// Notes a part of a customer's payment. Two clerks may have allocated the same money differently.
 pub(crate) fn note_receipt(derivation: &Derivation<'_>, buyer: &str, currency: &str, line: &PaymentLine) -> Result<()> {
+    note_transfer(derivation, RECEIPT_CODE, buyer, currency, line)
+}
+
+/// Likewise in either direction, with the code of its entry on Home.
+pub(crate) fn note_transfer(
+    derivation: &Derivation<'_>,
+    code: &str,
+    firm: &str,
+    currency: &str,
+    line: &PaymentLine,
+) -> Result<()> {
     if derivation.workspace.is_alliance()
         && let Ok(id) = line.record.parse::<ledger::Hash>()
         && let Some(record) = find_record(derivation.workspace, &id)?
         && is_recent(derivation, &record)
     {
         let arrived = line.arrived(currency);
-        let target = format!("{RECEIPT_CODE} {buyer} {} {}", line.transfer.day, arrived.currency);
+        let target = format!("{code} {firm} {} {}", line.transfer.day, arrived.currency);
         let money = Money {
             amount: arrived.amount,
             currency: arrived.currency,

@@ -38,7 +38,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     pin-network unpin-network pinned import-preview import-template \
     import-history import-undo-preview import-undo import-undo-progress similar-partners \
     partner-file partner-file-preview partner-file-import sender-code supplier-invoice-mark supplier-invoice-save \
-    supplier-posting-add supplier-posting-remove \
+    supplier-posting-add supplier-posting-remove supplier-lines-confirm \
     import-answers import-answer-forget feed-file \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     partner-mail-answer review-purchase-receipt review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
@@ -270,6 +270,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "goods-receipts", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "supplier-invoices", "order": subject, "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
+            json!({ "call": "payable-book", "subject": subject }),
+            json!({ "call": "payables", "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "supplier-returnable", "order": subject }),
             json!({ "call": "review-supplier-return", "order": subject }),
             json!({ "call": "review-rejected-scrap", "order": subject }),

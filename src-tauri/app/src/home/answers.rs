@@ -1,8 +1,10 @@
 //! Derives the answers that we owe or await on a subject, and the systems' other notes on it.
 
 use base::error::Result;
+use systems::KindId;
 use systems::shared::goods::PartyRef;
 use trade::consumers::is_shop_subject;
+use trade::payables::owed_on;
 use workspace::hooks;
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
@@ -50,6 +52,12 @@ impl BusinessSystem for Answers {
                 // We are involved, but the answer is owed between other parties.
                 _ => continue,
             };
+            // A deposit or money on account pays an invoice without a report.
+            if owed.kind == KindId::InvoicePaid
+                && owed_on(derivation.pending, derivation.subject)?.is_some_and(|open| open <= 0)
+            {
+                continue;
+            }
             let mut entry = entry_with_party(code, row, owed.until, display_name(workspace, other)?);
             entry.values.insert("kind".to_owned(), owed.kind.name().to_owned());
             derivation.add_task(column, entry);

@@ -53,6 +53,7 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>, limit: Option<u32>, expanded
             .push(home_entry("indexing", None, None, &[("total", backlog.to_string())]));
         return Ok(home);
     }
+    trade::payables::current(workspace)?;
     read_model::without_collecting(|| add_sections(workspace, &mut home))?;
     groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded)?;
     Ok(home)

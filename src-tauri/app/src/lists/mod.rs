@@ -95,6 +95,12 @@ pub(crate) fn whole_lots(workspace: &Workspace, list: &ListQuery, offset: u32, l
 /// A range of the rows that a query selects.
 fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) -> Result<RowPage> {
     let workspace = pending.workspace;
+    if matches!(list.table, Table::Invoices)
+        && workspace.is_alliance()
+        && !read_model::is_far_behind(workspace, &["order", "invoice"])?
+    {
+        trade::payables::current(workspace)?;
+    }
     let mut query = RowQuery {
         type_filter: subject_types(list.table),
         text: list.text.clone(),

@@ -478,6 +478,10 @@ fn payments_and_corrections_of_a_suppliers_invoice_all_count() {
     office.work_apart(pay, pay);
     let row = settled(&office, 500, "R-1");
     assert_eq!(row["has_conflict"], true, "it may be one payment, entered twice");
+    for clerk in [&office.first, &office.second] {
+        let home = clerk.call(json!({ "call": "home" })).to_string();
+        assert!(home.contains("supplier-payment-repeated"), "{home}");
+    }
 
     let id = row["postings"].as_object().unwrap().keys().next();
     office.work_apart(pay, |clerk| {

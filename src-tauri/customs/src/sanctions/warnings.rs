@@ -46,6 +46,7 @@ fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<S
         Payload::Credited(record) => vec![record.invoice.clone()],
         // A deposit or refund.
         Payload::MarketplaceAnnotated(record) if is_transfer => vec![record.about.clone()],
+        Payload::MarketplaceAnnotated(_) => vec![trade::payables::paid_holder(private?)?],
         Payload::ContractOffered(record) => vec![record.order.clone()],
         Payload::ContractAccepted(record) => vec![record.contract.clone()],
         // The plan names its firms itself.

@@ -30,7 +30,6 @@ use systems::view::{InvoiceView, Row};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
-use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -67,11 +66,7 @@ impl BusinessSystem for Billing {
         if row.r#type != "invoice" {
             return Ok(None);
         }
-        facts_of(
-            pending.workspace,
-            &read_invoice(pending, &parse_subject(&row.subject)?)?,
-        )
-        .map(Some)
+        facts_of(pending, &read_invoice(pending, &parse_subject(&row.subject)?)?).map(Some)
     }
 }
 
@@ -82,7 +77,10 @@ fn money(amount: i64, currency: &str) -> Money {
     }
 }
 
-fn facts_of(workspace: &Workspace, sheet: &InvoiceSheet) -> Result<TradeFacts> {
+fn facts_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<TradeFacts> {
+    let workspace = pending.workspace;
+    // A buyer counts its own payments, confirmed or not.
+    let owed = crate::payables::owed_on(pending, &parse_subject(&sheet.subject)?)?;
     let shipment = sheet
         .billed
         .as_ref()
@@ -94,11 +92,14 @@ fn facts_of(workspace: &Workspace, sheet: &InvoiceSheet) -> Result<TradeFacts> {
         .orders()
         .map(|order| Ok(names::row(workspace, &parse_subject(order)?)?.number));
     let orders = orders.collect::<Result<Vec<String>>>()?;
+    let is_paid_unconfirmed = owed.is_some_and(|owed| owed <= 0) && complete.is_some_and(|balance| balance.open > 0);
     Ok(TradeFacts {
         amount: balance.map(|balance| money(balance.total, &balance.currency)),
         unreadable: sheet.is_incomplete.map(|_| ErrorCode::DetailsNotHere.into()),
-        balance: complete.map(|balance| money(balance.open, &balance.currency)),
-        days_late: complete.map(|balance| balance.days_late).filter(|days| *days > 0),
+        balance: complete.map(|balance| money(owed.unwrap_or(balance.open), &balance.currency)),
+        days_late: complete
+            .map(|balance| balance.days_late)
+            .filter(|days| *days > 0 && !is_paid_unconfirmed),
         order: (!orders.is_empty()).then(|| orders.join(", ")),
         container: shipment.as_ref().and_then(|shipment| shipment.code.clone()),
         bill_of_lading: shipment.and_then(|shipment| shipment.bill_of_lading),
@@ -371,7 +372,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
     }
     let is_unpaid = sheet.balance.as_ref().is_some_and(|balance| balance.open > 0);
     derivation.set_facts(
-        facts_of(derivation.workspace, &sheet)?,
+        facts_of(derivation.pending, &sheet)?,
         is_unpaid.then_some(sheet.late_after),
     );
     Ok(())

@@ -70,7 +70,12 @@ fn lacks_amount(workspace: &Workspace, record: &Record) -> Result<bool> {
 }
 
 /// The payment in a record's private fields, if it is in this currency.
-fn read_payment(workspace: &Workspace, record: &Hash, currency: &str, day: NaiveDate) -> Result<Option<PaymentLine>> {
+pub(crate) fn read_payment(
+    workspace: &Workspace,
+    record: &Hash,
+    currency: &str,
+    day: NaiveDate,
+) -> Result<Option<PaymentLine>> {
     let found = read_transfer(workspace, record, day)?.filter(|(paid_in, _)| paid_in == currency);
     Ok(found.map(|(_, line)| line))
 }

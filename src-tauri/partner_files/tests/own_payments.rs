@@ -1,0 +1,183 @@
+//! Our payments count once, whatever the supplier's files say.
+
+use super::entered_invoices::entry;
+use super::trade::order_input;
+use super::*;
+
+const TOTAL: i64 = 126_250;
+
+struct Firms {
+    seller: Machine,
+    buyer: Machine,
+    to_buyer: Value,
+}
+
+impl Firms {
+    fn new() -> Self {
+        let seller = firm("Ningbo Lamps", "CN");
+        product(&seller, "LAMP", "Lamp");
+        Self {
+            to_buyer: partner(&seller, "B", "Rhein Import", "DE"),
+            buyer: firm("Rhein Import", "DE"),
+            seller,
+        }
+    }
+
+    fn seller_signs(&self, call: Value) {
+        sign(&self.seller, &self.seller.call(call));
+    }
+
+    /// Sends the file of a sale, and returns the purchase.
+    fn send(&self, sale: &str) -> Value {
+        let file = send(&self.seller, &json!(self.seller.subject("order", sale)), &self.to_buyer);
+        take(&self.buyer, &file)["entries"][0]["id"].take()
+    }
+
+    fn order(&self, number: &str) -> Value {
+        let mut input = order_input(&self.seller, "sale", "LAMP", 100);
+        input["number"] = json!(number);
+        input["party"] = json!({ "partner": self.to_buyer });
+        self.seller_signs(json!({ "call": "order-review", "input": input }));
+        self.send(number)
+    }
+
+    fn invoice(&self, sale: &str, number: &str) {
+        let input = json!({ "about": self.seller.subject("order", sale), "number": number, "due": "2099-01-01" });
+        self.seller_signs(json!({ "call": "billing-review", "input": input }));
+    }
+
+    fn replace(&self, old: &str, new: &str) {
+        let invoice = json!(self.seller.subject("invoice", old));
+        let record = open(&self.seller, &invoice)["view"]["record"].take();
+        let input = json!({ "about": invoice, "number": new, "note": new });
+        self.seller_signs(json!({ "call": "billing-review", "input": input, "corrects": { "record": record } }));
+    }
+
+    fn book(&self, kind: &str, number: &str, amount: i64) {
+        let input = json!({ "about": self.seller.subject(kind, number), "amount": amount });
+        self.seller_signs(json!({ "call": "payment-review", "input": input }));
+    }
+
+    fn post(&self, purchase: &Value, number: &str, kind: &str, amount: i64) {
+        let today = workspace::query::days::today(&self.buyer.app().workspace().unwrap());
+        self.buyer.call(
+            json!({ "call": "supplier-posting-add", "order": purchase, "number": number,
+            "posting": { "kind": kind, "day": today.to_string(), "amount": amount } }),
+        );
+    }
+
+    /// The open amounts by number.
+    fn owed(&self) -> Value {
+        let list = json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 });
+        let page = self.buyer.call(list);
+        let mut owed = json!({});
+        for row in page["rows"].as_array().unwrap() {
+            let open = &mut owed[row["invoice"]["number"].as_str().unwrap()];
+            assert!(open.is_null(), "listed twice: {page}");
+            *open = row["invoice"]["open"].clone();
+        }
+        owed
+    }
+}
+
+#[test]
+fn a_payment_survives_the_file_a_revision_and_a_new_number() {
+    let firms = Firms::new();
+    let purchase = &firms.order("O-1");
+    firms.buyer.call(entry(purchase, "INV-2", TOTAL));
+    firms.post(purchase, "INV-2", "payment", 30_000);
+    firms.invoice("O-1", "INV-2");
+    firms.send("O-1");
+    assert_eq!(firms.owed(), json!({ "INV-2": 96_250 }));
+    for (old, new) in [("INV-2", "INV-2-R2"), ("INV-2-R2", "B-7")] {
+        firms.replace(old, new);
+        firms.send("O-1");
+        assert_eq!(firms.owed(), json!({ new: 96_250 }));
+    }
+    firms.book("invoice", "B-7", 29_000);
+    firms.send("O-1");
+    assert_eq!(firms.owed(), json!({ "B-7": 96_250 }), "banks kept the rest");
+}
+
+#[test]
+fn a_revision_of_an_invoice_that_is_marked_as_paid_is_paid() {
+    let firms = Firms::new();
+    let purchase = &firms.order("O-1");
+    firms.invoice("O-1", "INV-2");
+    firms.send("O-1");
+    firms
+        .buyer
+        .call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "INV-2", "paid": true }));
+    firms.replace("INV-2", "INV-2-R2");
+    firms.send("O-1");
+    assert_eq!(firms.owed(), json!({}));
+}
+
+#[test]
+fn a_payment_that_the_supplier_books_on_another_purchase_counts_once() {
+    let firms = Firms::new();
+    let first = &firms.order("O-1");
+    firms.order("O-2");
+    firms.buyer.call(entry(first, "I-1", TOTAL));
+    firms.post(first, "I-1", "payment", 30_000);
+    firms.invoice("O-2", "I-2");
+    firms.book("invoice", "I-2", 30_000);
+    firms.send("O-2");
+    assert_eq!(firms.owed(), json!({ "I-1": 96_250, "I-2": TOTAL }));
+    crate::testing::read_model::assert_equals_rebuilt(firms.buyer.app());
+}
+
+#[test]
+fn an_unrecorded_deposit_a_payment_and_a_credit_note_each_count_once() {
+    let firms = Firms::new();
+    let purchase = &firms.order("O-1");
+    firms.book("order", "O-1", 37_875);
+    firms.invoice("O-1", "I-1");
+    firms.send("O-1");
+    firms.post(purchase, "I-1", "payment", 8_000);
+    firms.post(purchase, "I-1", "credit-note", 375);
+    assert_eq!(firms.owed(), json!({ "I-1": 80_000 }));
+
+    firms.book("invoice", "I-1", 8_000);
+    let input = json!({ "about": firms.seller.subject("invoice", "I-1"), "reduction": 375, "reason": "Scratches" });
+    firms.seller_signs(json!({ "call": "billing-review", "input": input }));
+    firms.send("O-1");
+    assert_eq!(firms.owed(), json!({ "I-1": 80_000 }));
+}
+
+#[test]
+fn an_invoice_that_was_entered_on_the_wrong_purchase_is_owed_once() {
+    let firms = Firms::new();
+    let wrong = &firms.order("O-1");
+    firms.order("O-2");
+    firms.buyer.call(entry(wrong, "i 2", TOTAL));
+    firms.post(wrong, "i 2", "payment", 30_000);
+    firms.invoice("O-2", "I-2");
+    firms.send("O-2");
+    assert_eq!(firms.owed(), json!({ "I-2": 96_250 }));
+}
+
+#[test]
+fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
+    let firms = Firms::new();
+    let buyer = &firms.buyer;
+    let purchase = &firms.order("O-1");
+    buyer.call(entry(purchase, "I-1", 100_000));
+    firms.post(purchase, "I-1", "payment", 30_000);
+    buyer.call(entry(purchase, "I-1-R2", 90_000));
+    assert_eq!(firms.owed(), json!({ "I-1-R2": 60_000 }));
+
+    let duplicate = open(buyer, purchase)["view"]["seller"]["partner"].take();
+    let survivor = partner(buyer, "S", "Ningbo Lighting", "CN");
+    buyer.call(entry(&duplicate, "OLD-9", 500));
+    buyer.sign(
+        "parties.partner-merged.1",
+        json!({ "partner": duplicate, "into": survivor }),
+        json!({}),
+    );
+    let list = json!({ "call": "payables", "supplier": survivor, "unpaid": true, "text": "", "offset": 0, "limit": 9 });
+    assert_eq!(
+        buyer.call(list)["open"],
+        json!([{ "amount": 60_500, "currency": "USD" }])
+    );
+}

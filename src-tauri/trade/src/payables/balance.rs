@@ -1,0 +1,330 @@
+//! Calculates what is open of one supplier's invoice.
+
+use super::bookings::{Booking, BookingKind};
+use super::documents::Document;
+use super::journal::{Entered, InvoiceRef, Mark, OwnLine};
+use super::numbers::is_same;
+use super::reader::Reader;
+use super::reconcile;
+use super::tally::{self, Tally, is_near};
+use super::types::{Payable, PayableShare, PayableSource, StatedInvoice};
+use base::error::Result;
+use chrono::{DateTime, Local};
+use ledger::Subject;
+use std::collections::BTreeMap;
+use workspace::query::names;
+
+/// All facts about one invoice.
+#[derive(Clone)]
+pub(super) struct Invoice {
+    /// The subject from which it is derived.
+    pub holder: Subject,
+    pub source: PayableSource,
+    pub heading: StatedInvoice,
+    /// The best first.
+    pub documents: Vec<Document>,
+    /// Our entries of it, with their purchases or suppliers.
+    pub entered: Vec<(Subject, Entered)>,
+    pub lines: Vec<OwnLine>,
+    pub removed: Vec<OwnLine>,
+    /// By the id of an entry; under `None` that of the whole invoice, which takes precedence.
+    pub marks: BTreeMap<Option<String>, Mark>,
+    pub is_cancelled: bool,
+    /// Two computers have entered it differently.
+    pub has_rival: bool,
+}
+
+/// An invoice's figures, and what explains them.
+pub(super) struct Balance {
+    pub payable: Payable,
+    /// The payments that only the supplier has booked here, including those that we have recorded on another item.
+    pub surplus: Vec<Booking>,
+    /// The supplier's payments, refunds and credit notes that count beside our lines.
+    pub adopted: Vec<Booking>,
+    /// What we have waived although it is no longer owed.
+    pub needless_waiver: i64,
+    /// Each purchase's deposit that is set off, with its day.
+    pub deposit_uses: Vec<(String, i64)>,
+}
+
+pub(super) fn day_of_millis(millis: i64) -> String {
+    let time = DateTime::from_timestamp_millis(millis).unwrap_or_default();
+    time.with_timezone(&Local).date_naive().to_string()
+}
+
+impl Invoice {
+    pub fn new(holder: &Subject, source: PayableSource, heading: StatedInvoice) -> Self {
+        Self {
+            holder: holder.clone(),
+            source,
+            heading,
+            documents: Vec::new(),
+            entered: Vec::new(),
+            lines: Vec::new(),
+            removed: Vec::new(),
+            marks: BTreeMap::new(),
+            is_cancelled: false,
+            has_rival: false,
+        }
+    }
+
+    pub fn id(&self) -> String {
+        format!("{}\n{}\n{}", self.holder, self.heading.currency, self.heading.number)
+    }
+
+    pub fn reference(&self) -> InvoiceRef {
+        let entered = self.entered.first().filter(|_| self.documents.is_empty());
+        InvoiceRef {
+            number: self.heading.number.clone(),
+            entered: entered.map(|(_, entered)| entered.id.clone()),
+        }
+    }
+
+    pub fn is_listed(&self) -> bool {
+        !self.is_cancelled || self.lines.iter().any(|own| !own.line.is_credit())
+    }
+
+    pub fn is_on(&self, holder: &Subject) -> bool {
+        self.holder == *holder || self.shares().contains_key(holder)
+    }
+
+    /// What the supplier states, unless it has taken that back.
+    pub fn document(&self) -> Option<&Document> {
+        self.documents.first().filter(|_| !self.is_cancelled)
+    }
+
+    pub fn bookings(&self) -> &[Booking] {
+        self.document().map_or(&[], |document| document.bookings.as_slice())
+    }
+
+    /// Its purchases, each with what it bills of that. Our entries name those that the supplier has not.
+    pub fn shares(&self) -> BTreeMap<Subject, Option<i64>> {
+        let mut shares = BTreeMap::new();
+        for document in self.documents.iter().rev() {
+            shares.extend(document.purchase.clone().map(|purchase| (purchase, document.share())));
+        }
+        if shares.values().flatten().sum::<i64>() < self.heading.total {
+            for (holder, entered) in self.entered.iter().filter(|(holder, _)| holder.type_name() == "order") {
+                shares
+                    .entry(holder.clone())
+                    .or_default()
+                    .get_or_insert(entered.invoice.total.amount);
+            }
+        }
+        if shares.len() <= 1 && self.holder.type_name() == "order" {
+            shares
+                .entry(self.holder.clone())
+                .or_default()
+                .get_or_insert(self.heading.total);
+        }
+        shares
+    }
+
+    /// What the supplier has set off of a purchase's deposit.
+    pub fn stated_deposit(&self, purchase: &Subject) -> i64 {
+        let document = self
+            .documents
+            .iter()
+            .find(|document| document.purchase.as_ref() == Some(purchase));
+        document
+            .filter(|_| !self.is_cancelled)
+            .map_or(0, |document| BookingKind::DepositUse.sum(&document.bookings))
+    }
+
+    pub const fn total(&self) -> i64 {
+        if self.is_cancelled { 0 } else { self.heading.total }
+    }
+
+    pub fn credits(&self) -> Tally {
+        let stated = self.document().map_or(0, |document| document.invoice.credited);
+        Tally::of_credits(&self.lines, stated, self.total())
+    }
+
+    pub fn credited(&self) -> i64 {
+        let credits = self.credits();
+        if self.is_cancelled {
+            0
+        } else {
+            credits.own + credits.unrecorded(0)
+        }
+    }
+
+    fn stated_refunds(&self) -> i64 {
+        match self.document() {
+            // Sums alone show a refund only in that nothing is left of the credit.
+            Some(document) if document.share().is_none() && document.invoice.open == 0 => {
+                tally::refunded(&self.lines).min(document.invoice.credited)
+            }
+            _ => BookingKind::Refund.sum(self.bookings()),
+        }
+    }
+
+    /// The supplier's sum includes the deposit that it has set off.
+    pub fn payments(&self) -> Tally {
+        let stated = self.document().map(|document| &document.invoice);
+        let paid = stated.map_or(0, |stated| stated.total - stated.credited - stated.open);
+        Tally::of_payments(&self.lines, paid + self.stated_refunds(), self.total())
+    }
+
+    /// Finds the lines that cannot be what the supplier states, although they were entered before it did.
+    pub fn set_lines_apart(&mut self) {
+        let Some(document) = self.document().cloned() else {
+            return;
+        };
+        let deposit = BookingKind::DepositUse.sum(&document.bookings);
+        let entered: i64 = self
+            .entered
+            .iter()
+            .map(|(_, entered)| entered.invoice.total.amount)
+            .sum();
+        let left_out = document.invoice.total - entered;
+        let is_entered_net = match document.share() {
+            Some(_) => left_out == deposit,
+            None => left_out <= self.payments().stated && self.documents.len() == self.entered.len(),
+        };
+        for own in &mut self.lines {
+            let line = &own.line;
+            let booked = if line.is_credit() {
+                let number = &line.transfer.reference;
+                let mut notes = BookingKind::CreditNote.among(&document.bookings);
+                let is_stated = notes.any(|note| note.amount == line.amount || is_same(&note.number, number));
+                if is_stated || number.is_empty() {
+                    0
+                } else {
+                    BookingKind::CreditNote.sum(&document.bookings)
+                }
+            } else if is_entered_net && own.invoice.entered.is_some() {
+                left_out
+            } else if line.transfer.day > document.invoice.day
+                && line.transfer.moved.is_none()
+                && !is_near(line.gross(), deposit)
+            {
+                deposit
+            } else {
+                0
+            };
+            own.on_top_of = own.on_top_of.max(booked);
+        }
+    }
+
+    /// The marks that say that it is paid.
+    pub fn paid_marks(&self) -> impl Iterator<Item = &Mark> {
+        let is_whole = self.marks.contains_key(&None);
+        self.marks
+            .values()
+            .filter(move |mark| mark.is_paid && mark.invoice.entered.is_none() == is_whole)
+    }
+
+    /// How much of what is open its marks cover.
+    fn marked(&self, open: i64) -> i64 {
+        let mut covered = 0_i64;
+        let mut added = 0;
+        for mark in self.paid_marks() {
+            if self.documents.is_empty() {
+                return open;
+            }
+            let id = &mark.invoice.entered;
+            if let Some((_, entered)) = self
+                .entered
+                .iter()
+                .find(|(_, entered)| Some(&entered.id) == id.as_ref())
+            {
+                let lines = self.lines.iter().filter(|own| own.invoice.entered == *id);
+                covered +=
+                    entered.invoice.total.amount - mark.deposit - lines.map(|own| own.line.settled()).sum::<i64>();
+            } else {
+                covered += mark.amount;
+                added = mark.total.map_or(0, |total| (self.total() - total).max(0));
+            }
+        }
+        covered.min(open - added).max(0)
+    }
+
+    /// `elsewhere` is what the supplier has booked here of our payments on other items.
+    fn balance(&self, mut payable: Payable, deposit_uses: Vec<(String, i64)>, elsewhere: i64) -> Balance {
+        let day = self
+            .document()
+            .map(|document| day_of_millis(document.as_of))
+            .unwrap_or_default();
+        let itemise =
+            |kind: BookingKind, amount: i64| tally::itemise(amount, self.bookings(), &self.lines, kind.on("", &day, 0));
+        let payments = self.payments();
+        let refunded = tally::refunded(&self.lines);
+        payable.deposit = deposit_uses.iter().map(|(_, amount)| amount).sum();
+        let surplus = itemise(BookingKind::Payment, payments.unrecorded(payable.deposit));
+        let mut adopted = tally::reduced(&surplus, elsewhere);
+        let unrecorded: i64 = adopted.iter().map(|booking| booking.amount).sum();
+        let owed = payable.total - payable.credited - payable.deposit;
+        let rest = owed - payments.own + refunded;
+        // The supplier's word alone does not make a payment of ours due again.
+        let returned = (self.stated_refunds() - refunded)
+            .min(unrecorded + (-rest).max(0))
+            .max(0);
+        adopted.extend(itemise(BookingKind::Refund, returned));
+        adopted.extend(itemise(BookingKind::CreditNote, self.credits().unrecorded(0)));
+        payable.unrecorded = (unrecorded - returned).max(0);
+        let rest = rest - unrecorded + returned;
+        let needless_waiver = self
+            .lines
+            .iter()
+            .map(|own| own.line.waived())
+            .sum::<i64>()
+            .min(-rest)
+            .max(0);
+        payable.marked = self.marked(rest + needless_waiver);
+        payable.open = rest + needless_waiver - payable.marked;
+        payable.paid = owed - payable.open;
+        let is_marked = payable.marked != 0 || (self.documents.is_empty() && self.paid_marks().next().is_some());
+        payable.is_marked_paid = is_marked && payable.open == 0;
+        Balance {
+            payable,
+            surplus,
+            adopted,
+            needless_waiver,
+            deposit_uses,
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub fn balance(&mut self, invoice: &Invoice) -> Result<Balance> {
+        let workspace = self.pending.workspace;
+        let id = invoice.id();
+        let mut shares = Vec::new();
+        let mut deposit_uses = Vec::new();
+        for (purchase, amount) in invoice.shares() {
+            for deposit in self.deposits(&purchase)?.iter() {
+                deposit_uses.extend(deposit.uses.get(&id).cloned());
+            }
+            shares.push(PayableShare {
+                order: purchase.to_string(),
+                number: names::number_of(&purchase),
+                amount: amount.map(|amount| if invoice.is_cancelled { 0 } else { amount }),
+            });
+        }
+        let elsewhere = reconcile::recorded_elsewhere(workspace, &id)?;
+        let heading = invoice.heading.clone();
+        let payable = Payable {
+            id,
+            subject: invoice.holder.to_string(),
+            supplier: names::subject_of(&self.supplier).to_string(),
+            supplier_name: names::display_name(workspace, &self.supplier)?,
+            source: invoice.source,
+            number: heading.number,
+            day: heading.day,
+            due: heading.due,
+            currency: heading.currency,
+            shares,
+            total: invoice.total(),
+            credited: invoice.credited(),
+            deposit_limit: invoice.entered.first().and_then(|(_, entered)| entered.invoice.deposit),
+            stated_open: invoice.document().map(|document| document.invoice.open),
+            is_cancelled: invoice.is_cancelled,
+            has_conflict: invoice.has_rival || tally::repeated(&invoice.lines).is_some(),
+            is_incomplete: invoice.document().is_some_and(|document| document.is_incomplete),
+            lines: invoice.lines.iter().map(|own| own.line.clone()).collect(),
+            ..Payable::default()
+        };
+        Ok(invoice.balance(payable, deposit_uses, elsewhere))
+    }
+}

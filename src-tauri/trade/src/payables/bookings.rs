@@ -1,0 +1,159 @@
+//! What a seller has booked on an order and its invoices, in the one form that files carry and members' records yield.
+
+use super::types::StatedInvoice;
+use crate::billing::query::book::{OrderBook, signed_parts};
+use crate::billing::query::order::order_balance;
+use crate::billing::query::read_invoice;
+use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookingKind {
+    /// What the invoice bills of the order.
+    Share,
+    /// What it sets off of the order's deposit.
+    DepositUse,
+    /// With bank charges; negative if the money was moved away.
+    Payment,
+    Refund,
+    CreditNote,
+    /// A waiver or set-off.
+    NoMoney,
+    /// The invoice replaces the one with `number`.
+    Replaces,
+    /// A later file no longer had the invoice.
+    Withdrawn,
+    #[serde(other)]
+    Unknown,
+}
+
+/// Other programs read this form: rename no member, and make a new one optional.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Booking {
+    /// The invoice's number; empty for the order's deposit.
+    pub invoice: String,
+    pub kind: BookingKind,
+    pub day: String,
+    pub amount: i64,
+    /// Of a credit note or a replaced invoice.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub number: String,
+}
+
+impl BookingKind {
+    pub fn on(self, invoice: &str, day: &str, amount: i64) -> Booking {
+        Booking {
+            invoice: invoice.to_owned(),
+            kind: self,
+            day: day.to_owned(),
+            amount,
+            number: String::new(),
+        }
+    }
+
+    pub(super) fn among(self, bookings: &[Booking]) -> impl DoubleEndedIterator<Item = &Booking> {
+        bookings.iter().filter(move |booking| booking.kind == self)
+    }
+
+    pub(super) fn sum(self, bookings: &[Booking]) -> i64 {
+        self.among(bookings).map(|booking| booking.amount).sum()
+    }
+}
+
+/// `None` if this device lacks its amount.
+pub fn heading(sheet: &InvoiceSheet) -> Option<StatedInvoice> {
+    let balance = sheet.balance.as_ref()?;
+    Some(StatedInvoice {
+        number: sheet.number.clone(),
+        day: sheet.day.clone(),
+        due: sheet.due.clone(),
+        currency: balance.currency.clone(),
+        total: balance.total,
+        credited: sheet.credited_total(),
+        open: balance.open,
+    })
+}
+
+fn of_payment(invoice: &str, line: &PaymentLine) -> Booking {
+    let day = &line.transfer.day;
+    if line.transfer.set_off.is_some() {
+        BookingKind::NoMoney.on(invoice, day, line.gross())
+    } else if line.amount < 0 && line.transfer.moved.is_none() {
+        BookingKind::Refund.on(invoice, day, -line.gross())
+    } else {
+        BookingKind::Payment.on(invoice, day, line.gross())
+    }
+}
+
+/// The numbers of all invoices that this one has replaced, one after the other.
+fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Vec<String>> {
+    let seller = parse_subject(&sheet.subject)?.owner();
+    let mut numbers = Vec::new();
+    let mut next = sheet.billed.as_ref().and_then(|billed| billed.replaces.clone());
+    while let Some(number) = next.take().filter(|number| !numbers.contains(number)) {
+        if let Some(seller) = &seller
+            && let Ok(invoice) = Subject::owned("invoice", seller, &number)
+            && pending.try_state(&invoice)?.is_some()
+        {
+            next = read_invoice(pending, &invoice)?
+                .billed
+                .and_then(|billed| billed.replaces);
+        }
+        numbers.push(number);
+    }
+    Ok(numbers)
+}
+
+pub(super) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet, order: &str) -> Result<Vec<Booking>> {
+    let number = &sheet.number;
+    let whole = sheet.balance.as_ref().map_or(0, |balance| balance.total);
+    let part = sheet.billed.as_ref().and_then(|billed| billed.part_of(order));
+    let deposit: i64 = signed_parts(sheet, order).map(|(sign, part)| sign * part.deposit).sum();
+    let mut bookings = vec![BookingKind::Share.on(number, &sheet.day, part.map_or(whole, |part| part.total()))];
+    bookings.extend((deposit != 0).then(|| BookingKind::DepositUse.on(number, &sheet.day, deposit)));
+    let confirmed = sheet.payments.iter().filter(|line| line.confirmed);
+    bookings.extend(confirmed.map(|line| of_payment(number, line)));
+    if let Some(balance) = sheet.balance.as_ref().filter(|balance| balance.written_off > 0) {
+        let day = balance.paid_on.as_ref().unwrap_or(&sheet.day);
+        bookings.push(BookingKind::NoMoney.on(number, day, balance.written_off));
+    }
+    bookings.extend(sheet.credit_notes.iter().map(|note| Booking {
+        number: note.number.clone(),
+        ..BookingKind::CreditNote.on(number, &note.credited.day, note.credited.total())
+    }));
+    bookings.extend(replaced_numbers(pending, sheet)?.into_iter().map(|replaced| Booking {
+        number: replaced,
+        ..BookingKind::Replaces.on(number, &sheet.day, 0)
+    }));
+    Ok(bookings)
+}
+
+pub(super) fn of_deposit(pending: &PendingView<'_>, order: &Subject, balance: &OrderBalance) -> Result<Vec<Booking>> {
+    let mut bookings = Vec::from_iter(balance.deposits.iter().map(|line| of_payment("", line)));
+    let under_contract = balance.deposit_received - balance.deposits.iter().map(PaymentLine::gross).sum::<i64>();
+    if under_contract != 0
+        && let Some(first) = pending.history(order)?.first()
+    {
+        let day = days::day_of(first.stored.time).to_string();
+        bookings.push(BookingKind::Payment.on("", &day, under_contract));
+    }
+    Ok(bookings)
+}
+
+/// Those of our sale, for its buyer.
+pub fn of_sale(pending: &PendingView<'_>, book: &OrderBook) -> Result<Vec<Booking>> {
+    let mut bookings = Vec::new();
+    if let Some(balance) = order_balance(pending, book)? {
+        bookings = of_deposit(pending, &book.subject, &balance)?;
+    }
+    for sheet in book.invoices.iter().filter(|sheet| !sheet.void) {
+        bookings.extend(of_invoice(pending, sheet, book.subject.as_str())?);
+    }
+    Ok(bookings)
+}

@@ -1,0 +1,155 @@
+//! The calls of `payables`.
+
+use super::types::{PayableBook, PayableFilter, PayablePage, Posting, SupplierInvoiceInput, SupplierInvoicePage};
+use base::convert::check_limit;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
+
+const MAX_PAGE_ROWS: u32 = 500;
+
+calls!(
+    /// Suppliers' invoices, whichever way they came, the newest first.
+    fn payables(
+        workspace: &Workspace,
+        /// Only those of this party or partner.
+        #[ts(optional, type = "string")]
+        supplier: Option<ledger::Subject>,
+        /// Only those that are not settled, the earliest due first.
+        unpaid: bool,
+        /// Part of the invoice's or a purchase's number, or of the supplier's name.
+        text: String,
+        /// First row, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    ) -> Result<PayablePage> {
+        let filter = PayableFilter {
+            supplier: supplier.as_ref(),
+            unpaid,
+            text: &text,
+            without_members: false,
+        };
+        super::page(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)
+    }
+
+    /// What we owe and have paid on a subject; null if it has no supplier, or this computer reads no prices.
+    fn payable_book(
+        workspace: &Workspace,
+        /// Our purchase, a member's invoice to us, or a supplier for what belongs to no purchase.
+        #[ts(type = "string")]
+        subject: ledger::Subject,
+    ) -> Result<Option<PayableBook>> {
+        super::book(workspace, &subject)
+    }
+
+    /// Confirm that what two computers have entered on an item is right as it is shown; signs at once.
+    fn supplier_lines_confirm(
+        workspace: &Workspace,
+        /// The `id` of the invoice or advance.
+        item: String,
+    ) -> Result<SignResult> {
+        super::entering::confirm(workspace, &item)
+    }
+
+    /// The invoices that came in suppliers' files or that we entered, the newest first.
+    fn supplier_invoices(
+        workspace: &Workspace,
+        /// Only those of this purchase, the oldest first.
+        #[ts(optional, type = "string")]
+        order: Option<ledger::Subject>,
+        /// Only those to pay, the earliest due first.
+        unpaid: bool,
+        /// Part of the invoice's or the purchase's number, or of the supplier's name.
+        text: String,
+        /// First row, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    ) -> Result<SupplierInvoicePage> {
+        let filter = PayableFilter {
+            supplier: None,
+            unpaid,
+            text: &text,
+            without_members: true,
+        };
+        super::postings::page(
+            workspace,
+            order.as_ref(),
+            filter,
+            offset,
+            check_limit(limit, MAX_PAGE_ROWS)?,
+        )
+    }
+
+    /// Mark such an invoice as paid or unpaid, for our firm only; signs at once.
+    fn supplier_invoice_mark(
+        workspace: &Workspace,
+        /// Its purchase, or else its `subject` in `payables`.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// Whether we have paid what is open.
+        paid: bool,
+    ) -> Result<SignResult> {
+        super::entering::mark(workspace, &order, &number, paid)
+    }
+
+    /// Enter, correct or remove the invoice of a supplier without a key; signs at once.
+    fn supplier_invoice_save(
+        workspace: &Workspace,
+        /// Its purchase, or else its `subject` in `payables`.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// Absent to remove the one that `replaces` names.
+        #[ts(optional)]
+        invoice: Option<SupplierInvoiceInput>,
+        /// The number of an entered invoice. If that is marked as paid, so is its replacement.
+        #[ts(optional)]
+        replaces: Option<String>,
+        /// Accept a number that another purchase from this supplier has.
+        #[ts(optional)]
+        allow_repeat: Option<bool>,
+    ) -> Result<SignResult> {
+        super::entering::save(
+            workspace,
+            &order,
+            invoice,
+            replaces.as_deref(),
+            allow_repeat == Some(true),
+        )
+    }
+
+    /// Add a payment, credit note or refund to a supplier's invoice; signs at once.
+    fn supplier_posting_add(
+        workspace: &Workspace,
+        /// Its purchase, or else its `subject` in `payables`.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// What to add.
+        posting: Posting,
+        /// Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
+        #[ts(optional)]
+        confirmed: Option<bool>,
+    ) -> Result<SignResult> {
+        super::postings::add(workspace, &order, &number, posting, confirmed == Some(true))
+    }
+
+    /// Remove a payment, credit note or refund from a supplier's invoice; signs at once.
+    fn supplier_posting_remove(
+        workspace: &Workspace,
+        /// Its purchase, or else its `subject` in `payables`.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// The supplier's number.
+        number: String,
+        /// Its key in the invoice's `postings`.
+        id: String,
+    ) -> Result<SignResult> {
+        super::postings::remove(workspace, &order, &number, &id)
+    }
+);

@@ -1,0 +1,224 @@
+//! Calculates the deposit of a purchase and sets it off against its invoices; likewise money on account, which stays.
+
+use super::balance::{Invoice, day_of_millis};
+use super::bookings::{Booking, BookingKind};
+use super::documents::Sources;
+use super::journal::{self, OwnLine};
+use super::reader::Reader;
+use super::reconcile;
+use super::tally::{self, Tally};
+use super::types::SupplierAdvance;
+use crate::pricing::apportion;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use workspace::query::names;
+
+/// The money of a purchase or supplier in one currency.
+#[derive(Default)]
+pub(super) struct Deposit {
+    pub advance: SupplierAdvance,
+    pub lines: Vec<OwnLine>,
+    pub bookings: Vec<Booking>,
+    /// The day and the amount that each invoice sets off, by its id; negative if a cancelled one gives its payments.
+    pub uses: BTreeMap<String, (String, i64)>,
+    /// As of an invoice's `Balance`.
+    pub surplus: Vec<Booking>,
+    pub adopted: Vec<Booking>,
+    /// What the supplier has booked neither here nor on the purchase's invoices.
+    pub unconfirmed: i64,
+    /// What is left of the purchase's total after its invoices.
+    pub uninvoiced: i64,
+}
+
+/// A purchase's part of an amount of an invoice.
+fn share_of(invoice: &Invoice, purchase: &Subject, amount: i64) -> i64 {
+    let shares = invoice.shares();
+    let weights = Vec::from_iter(shares.values().map(|share| share.unwrap_or(invoice.total())));
+    let mut parts = shares.keys().zip(apportion(amount.max(0), &weights));
+    parts.find(|(other, _)| *other == purchase).map_or(0, |(_, part)| part)
+}
+
+/// The most that an invoice takes of a purchase's deposit, where the supplier has not said so.
+fn capacity(invoice: &Invoice, purchase: &Subject) -> i64 {
+    let payments = invoice.payments();
+    // A credit note after the last payment leaves its amount on the invoice, to be refunded there.
+    let mut most = invoice.total() - payments.own.max(invoice.credited() - tally::refunded(&invoice.lines));
+    if let Some(mark) = invoice.paid_marks().next() {
+        most = most.min(mark.deposit.max(payments.stated - payments.own - mark.amount));
+    }
+    let limit = match invoice.document() {
+        Some(document) if document.share().is_none() && payments.stated > 0 => Some(payments.stated),
+        Some(_) => None,
+        None => invoice.entered.first().and_then(|(_, entered)| entered.invoice.deposit),
+    };
+    share_of(invoice, purchase, most.min(limit.unwrap_or(most)))
+}
+
+impl Deposit {
+    fn used_by(&self, invoice: &Invoice) -> i64 {
+        self.uses.get(&invoice.id()).map_or(0, |(_, amount)| *amount)
+    }
+
+    fn add_use(&mut self, invoice: &Invoice, amount: i64) {
+        if amount != 0 {
+            let first_paid = self.lines.iter().map(|own| &own.line.transfer.day).min();
+            let day = first_paid.cloned().unwrap_or_default().max(invoice.heading.day.clone());
+            self.uses.entry(invoice.id()).or_insert((day, 0)).1 += amount;
+            self.advance.free -= amount;
+        }
+    }
+
+    /// First as the supplier has, then the oldest invoice first. What the supplier keeps for later invoices stays.
+    fn set_off(&mut self, purchase: &Subject, invoices: &[&Invoice]) {
+        let (cancelled, standing): (Vec<&Invoice>, Vec<&Invoice>) =
+            invoices.iter().copied().partition(|invoice| invoice.is_cancelled);
+        for invoice in &cancelled {
+            let paid = invoice.lines.iter().filter(|own| !own.line.is_credit());
+            let money = paid.map(|own| own.line.settled() - own.line.waived()).sum();
+            self.add_use(invoice, -share_of(invoice, purchase, money));
+        }
+        let mut kept = BookingKind::Payment.sum(&self.bookings) - BookingKind::Refund.sum(&self.bookings);
+        for invoice in &standing {
+            let stated = invoice.stated_deposit(purchase);
+            kept -= stated;
+            let entered = invoice.entered.first().filter(|_| invoice.documents.is_empty());
+            let printed = entered.and_then(|(_, entered)| entered.invoice.deposit);
+            let deducted = printed.map_or(stated, |deposit| deposit.min(invoice.total() - invoice.credited()));
+            self.add_use(invoice, deducted.min(self.advance.free).max(0));
+        }
+        for invoice in &standing {
+            let available = self.advance.free - invoice.document().map_or(0, |_| kept.max(0));
+            let wanted = capacity(invoice, purchase) - self.used_by(invoice);
+            self.add_use(invoice, wanted.min(available).max(0));
+        }
+        for invoice in &cancelled {
+            self.add_use(invoice, (-self.used_by(invoice)).min(self.advance.free).max(0));
+        }
+    }
+
+    fn calculate(&mut self, holder: &Subject, invoices: &[&Invoice], as_of: i64, elsewhere: i64) {
+        let payments = Tally::of_payments(&self.lines, BookingKind::Payment.sum(&self.bookings), i64::MAX);
+        let refunded = tally::refunded(&self.lines);
+        self.advance.free = payments.own - refunded;
+        self.set_off(holder, invoices);
+        let mut unrecorded = payments.unrecorded(0);
+        self.unconfirmed = payments.unconfirmed(0) - refunded;
+        for invoice in invoices {
+            let stated = invoice.stated_deposit(holder);
+            let further = self.used_by(invoice).max(0) - stated;
+            let paid = invoice.payments();
+            // Each is accounted for on the invoice.
+            unrecorded -= (-further).max(0);
+            self.unconfirmed -= further.min(paid.stated - stated - paid.own).max(0);
+        }
+        let day = day_of_millis(as_of);
+        self.surplus = tally::itemise(
+            unrecorded,
+            &self.bookings,
+            &self.lines,
+            BookingKind::Payment.on("", &day, 0),
+        );
+        self.adopted = tally::reduced(&self.surplus, elsewhere);
+        let adopted = BookingKind::Payment.sum(&self.adopted);
+        let returned = (BookingKind::Refund.sum(&self.bookings) - refunded)
+            .min(self.advance.free + adopted)
+            .max(0);
+        self.adopted.extend(tally::itemise(
+            returned,
+            &self.bookings,
+            &self.lines,
+            BookingKind::Refund.on("", &day, 0),
+        ));
+        let advance = &mut self.advance;
+        advance.free += adopted - returned;
+        advance.unrecorded = (adopted - returned).max(0);
+        advance.paid = payments.own + payments.unrecorded(0) - (unrecorded.max(0) - adopted) - refunded - returned;
+        advance.has_conflict = tally::repeated(&self.lines).is_some();
+        advance.lines = self.lines.iter().map(|own| own.line.clone()).collect();
+    }
+
+    fn add_terms(&mut self, purchase: &Subject, sources: &Sources, invoices: &[&Invoice]) {
+        let Some(order) = sources.balance.as_ref().filter(|_| sources.takes_deposit) else {
+            return;
+        };
+        let advance = &mut self.advance;
+        let invoiced: i64 = invoices
+            .iter()
+            .map(|invoice| share_of(invoice, purchase, invoice.total()))
+            .sum();
+        self.uninvoiced = order.total - invoiced;
+        // A deposit may be entered after the invoice that sets it off.
+        let recorded: i64 = advance.lines.iter().map(|line| line.gross()).sum();
+        let paid: i64 = invoices
+            .iter()
+            .map(|invoice| share_of(invoice, purchase, invoice.payments().own))
+            .sum();
+        advance.most = (order.total.max(invoiced) - recorded - paid).max(0);
+        if sources.awaits_goods && invoiced == 0 {
+            let agreed = if advance.paid < order.deposit_agreed {
+                order.deposit_agreed
+            } else {
+                order.advance_agreed
+            };
+            advance.open = (agreed - advance.paid).clamp(0, advance.most);
+        }
+    }
+}
+
+impl Reader<'_> {
+    /// By currency; that of a purchase first.
+    pub fn deposits(&mut self, holder: &Subject) -> Result<Rc<Vec<Deposit>>> {
+        if let Some(known) = self.deposits.get(holder) {
+            return Ok(Rc::clone(known));
+        }
+        let is_purchase = holder.type_name() == "order";
+        let sources = self.sources(holder)?.unwrap_or_default();
+        let (lines, _) = journal::lines_of(&self.journal(holder)?);
+        let invoices = if is_purchase {
+            self.invoices(holder)?
+        } else {
+            Rc::default()
+        };
+        let ordered_in = sources.balance.as_ref().map(|balance| &balance.currency);
+        let mut deposits = Vec::<Deposit>::new();
+        for currency in ordered_in.into_iter().chain(lines.iter().map(|own| &own.line.currency)) {
+            if deposits.iter().any(|known| known.advance.currency == *currency) {
+                continue;
+            }
+            let mut deposit = Deposit {
+                advance: SupplierAdvance {
+                    id: holder.to_string(),
+                    number: if is_purchase {
+                        names::number_of(holder)
+                    } else {
+                        String::new()
+                    },
+                    supplier: names::subject_of(&self.supplier).to_string(),
+                    currency: currency.clone(),
+                    ..SupplierAdvance::default()
+                },
+                lines: lines
+                    .iter()
+                    .filter(|own| own.line.currency == *currency)
+                    .cloned()
+                    .collect(),
+                ..Deposit::default()
+            };
+            let invoices = Vec::from_iter(invoices.iter().filter(|invoice| invoice.heading.currency == *currency));
+            if ordered_in == Some(currency) {
+                let elsewhere = reconcile::recorded_elsewhere(self.pending.workspace, holder.as_str())?;
+                deposit.bookings.clone_from(&sources.deposits);
+                deposit.calculate(holder, &invoices, sources.as_of, elsewhere);
+                deposit.add_terms(holder, &sources, &invoices);
+            } else {
+                deposit.calculate(holder, &invoices, 0, 0);
+            }
+            deposits.push(deposit);
+        }
+        let deposits = Rc::new(deposits);
+        self.deposits.insert(holder.clone(), Rc::clone(&deposits));
+        Ok(deposits)
+    }
+}

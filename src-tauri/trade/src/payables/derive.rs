@@ -1,0 +1,348 @@
+//! Derives the lists, money entries and reminders of what we owe.
+
+use super::balance::{Balance, Invoice, day_of_millis};
+use super::bookings::BookingKind;
+use super::deposits::Deposit;
+use super::documents::Sources;
+use super::journal::OwnLine;
+use super::reader::Reader;
+use super::reconcile::{self, Unmatched};
+use super::statement::Entries;
+use super::tally::{self, day_number};
+use super::types::{Payable, PayableSource, PlacedLine, SupplierLineKind};
+use crate::billing::entries::EntryKind;
+use crate::billing::money_reminder;
+use crate::billing::roles::MONEY_HOLDERS;
+use crate::billing::types::{BankTransfer, PayableItem, PaymentLine};
+use crate::repeated;
+use base::error::{ErrorCode, Result};
+use chrono::Days;
+use formats::spelling::spelling_key;
+use ledger::Subject;
+use node::model::MoneyEntry;
+use serde_json::json;
+use systems::Payload;
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::money::Money;
+use workspace::hooks::home_types::HomeEntry;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
+use workspace::read_model::{Derivation, Role};
+use workspace::signing::correction::Correction;
+
+/// The account of suppliers' invoices.
+pub const PAYABLE: &str = "payable";
+/// That of the invoices on which the supplier owes us money.
+pub const PAYABLE_CREDIT: &str = "payable-credit";
+/// That of our deposits on purchases.
+pub const DEPOSITS_PAID: &str = "deposits-paid";
+/// That of the money that we have allocated to nothing.
+pub const PAID_ON_ACCOUNT: &str = "paid-on-account";
+
+/// What this device lacks an amount of, by supplier.
+pub const INCOMPLETE_PURCHASE: Role = Role::new("incomplete-purchase", MONEY_HOLDERS);
+/// Each invoice under its id. Its data is the `Payable`.
+pub(super) const INVOICE: Role = Role::new("payable", MONEY_HOLDERS);
+/// Each invoice under its [`list_name`]s. Its data is its id, the text to search, its currency and what is open.
+pub(super) const LISTED: Role = Role::new("payable-listed", MONEY_HOLDERS);
+/// Each invoice under the spelling key of its number. Its data is its id.
+pub(super) const NUMBERED: Role = Role::new("payable-number", MONEY_HOLDERS);
+/// What can take money, by supplier. Its data is the `PayableItem`.
+pub(super) const PAYABLE_TO: Role = Role::new("payable-to", MONEY_HOLDERS);
+/// Our lines under the empty target, their supplier and their payment, the newest first. Its data is the `PlacedLine`.
+pub(super) const LINES: Role = Role::new("payable-line", MONEY_HOLDERS);
+/// Each item by supplier. Its data is its list of `SupplierEntry`.
+pub(super) const ENTRIES: Role = Role::new("payable-entries", MONEY_HOLDERS);
+/// The scopes of lists beside a supplier and, if empty, all.
+pub(super) const WITHOUT_MEMBERS: &str = "without-members";
+pub(super) const MEMBERS: &str = "members";
+/// How long before its due day an invoice requires action.
+const NOTICE: Days = Days::new(7);
+
+pub(super) fn list_name(scope: &str, unpaid: bool) -> String {
+    format!("{scope}\n{unpaid}")
+}
+
+/// Suppliers' invoices and our payments.
+pub struct Payables;
+
+impl BusinessSystem for Payables {
+    fn derived_types(&self) -> &'static [&'static str] {
+        MONEY_HOLDERS
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let Some(reader) = Reader::find(derivation.pending, derivation.subject)? else {
+            return Ok(());
+        };
+        let mut account = Account {
+            derivation,
+            supplier: names::subject_of(&reader.supplier),
+            reader,
+        };
+        if derivation.or_mark(account.add_holder())? != Some(true) {
+            derivation.relate(INCOMPLETE_PURCHASE, account.supplier.as_str());
+        }
+        Ok(())
+    }
+
+    /// A void purchase frees its number, and the next to take that would get its invoices and payments.
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let steps = correction.added.iter();
+        let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
+        let subjects = voids.flat_map(|step| step.record.subjects());
+        for order in subjects.filter(|subject| subject.type_name() == "order") {
+            let book = Correction::before(|| super::book_in(&PendingView::new(workspace), order))?.unwrap_or_default();
+            let number = names::number_of(order);
+            let mut invoices = book.invoices.iter();
+            if let Some(own) = invoices.find(|one| one.source == PayableSource::Entered || !one.lines.is_empty()) {
+                return Err(ErrorCode::SupplierInvoiceInTheWay
+                    .with("value", &own.number)
+                    .with("number", number));
+            }
+            if book.advances.iter().any(|advance| !advance.lines.is_empty()) {
+                return Err(ErrorCode::SupplierDepositInTheWay.with("number", number));
+            }
+        }
+        Ok(())
+    }
+}
+
+struct Account<'a> {
+    derivation: &'a Derivation<'a>,
+    supplier: Subject,
+    reader: Reader<'a>,
+}
+
+impl Account<'_> {
+    /// Returns whether all its amounts are here.
+    fn add_holder(&mut self) -> Result<bool> {
+        let holder = self.derivation.subject;
+        let sources = self.reader.sources(holder)?.unwrap_or_default();
+        for invoice in self
+            .reader
+            .invoices(holder)?
+            .iter()
+            .filter(|invoice| invoice.holder == *holder)
+        {
+            let balance = self.reader.balance(invoice)?;
+            let payable = &balance.payable;
+            let account = if payable.open < 0 { PAYABLE_CREDIT } else { PAYABLE };
+            self.post(account, &Entries::of_invoice(invoice, &balance));
+            self.list(payable);
+            self.add_lines(&payable.id, &payable.number, &invoice.lines)?;
+            self.remind(invoice, payable)?;
+            self.report_unmatched(invoice, &balance)?;
+        }
+        for deposit in self.reader.deposits(holder)?.iter() {
+            self.add_deposit(deposit, &sources)?;
+        }
+        reconcile::report_holders(self.derivation, &self.reader.unlisted)?;
+        Ok(!sources.is_incomplete)
+    }
+
+    fn post(&self, account: &'static str, entries: &Entries<'_>) {
+        for (kind, entry) in &entries.all {
+            self.derivation.add_money(MoneyEntry {
+                record: None,
+                party: self.supplier.clone(),
+                account,
+                kind: kind.name(),
+                day: entry.day.parse().unwrap_or_default(),
+                due: entry.due.as_ref().and_then(|due| due.parse().ok()),
+                currency: entry.currency.clone(),
+                amount: Some(entry.amount),
+            });
+        }
+        if !entries.all.is_empty() {
+            let data = json!(Vec::from_iter(entries.all.iter().map(|(_, entry)| entry)));
+            self.derivation
+                .add_relation(ENTRIES, self.supplier.as_str(), 0, data.to_string());
+        }
+    }
+
+    fn offer_for_payment(&self, item: &PayableItem) {
+        let rank = item.due.as_deref().map_or(i64::MAX, day_number);
+        self.derivation
+            .add_relation(PAYABLE_TO, self.supplier.as_str(), rank, json!(item).to_string());
+    }
+
+    fn list(&self, payable: &Payable) {
+        let derivation = self.derivation;
+        derivation.add_relation(INVOICE, &payable.id, 0, json!(payable).to_string());
+        derivation.add_relation(NUMBERED, &spelling_key(&payable.number), 0, payable.id.clone());
+        let data = json!([payable.id, payable.search_text(), payable.currency, payable.open]).to_string();
+        let channel = if payable.source == PayableSource::Ledger {
+            MEMBERS
+        } else {
+            WITHOUT_MEMBERS
+        };
+        for scope in ["", self.supplier.as_str(), channel] {
+            derivation.add_relation(
+                LISTED,
+                &list_name(scope, false),
+                -day_number(&payable.day),
+                data.clone(),
+            );
+            if payable.is_unsettled() {
+                derivation.add_relation(LISTED, &list_name(scope, true), day_number(&payable.due), data.clone());
+            }
+        }
+        if payable.open > 0 {
+            self.offer_for_payment(&payable.payable_item());
+        }
+    }
+
+    fn reminder(&self, code: &str, number: &str, amount: i64, currency: &str) -> Result<HomeEntry> {
+        let money = Money {
+            amount: amount.saturating_abs(),
+            currency: currency.to_owned(),
+        };
+        let mut entry = money_reminder(code, self.derivation.row, None, &money);
+        let name = names::display_name(self.derivation.workspace, &self.reader.supplier)?;
+        entry.names.insert("party".to_owned(), name);
+        entry.values.insert("invoice".to_owned(), number.to_owned());
+        Ok(entry)
+    }
+
+    fn add_lines(&self, item: &str, number: &str, lines: &[OwnLine]) -> Result<()> {
+        for OwnLine { line, record, .. } in lines.iter().rev() {
+            if let Some(record) =
+                record.filter(|_| line.kind == SupplierLineKind::Payment && line.transfer.moved.is_none())
+            {
+                let part = PaymentLine {
+                    record: record.to_string(),
+                    amount: line.amount,
+                    transfer: BankTransfer {
+                        receipt: Some(line.payment().to_owned()),
+                        ..line.transfer.clone()
+                    },
+                    confirmed: true,
+                };
+                repeated::note_transfer(
+                    self.derivation,
+                    "supplier-transfer-repeated",
+                    self.supplier.as_str(),
+                    &line.currency,
+                    &part,
+                )?;
+            }
+            let placed = PlacedLine {
+                item: item.to_owned(),
+                number: number.to_owned(),
+                supplier: self.supplier.to_string(),
+                line: line.clone(),
+            };
+            let data = json!(placed).to_string();
+            for target in ["", self.supplier.as_str(), line.payment()] {
+                self.derivation
+                    .add_relation(LINES, target, -day_number(&line.transfer.day), data.clone());
+            }
+        }
+        if let Some(line) = tally::repeated(lines) {
+            let entry = self.reminder("supplier-payment-repeated", number, line.gross(), &line.currency)?;
+            self.derivation.add_task(HomeColumn::Now, entry);
+        }
+        Ok(())
+    }
+
+    fn remind(&self, invoice: &Invoice, payable: &Payable) -> Result<()> {
+        let derivation = self.derivation;
+        let reminder = |code: &str| self.reminder(code, &payable.number, payable.open, &payable.currency);
+        if invoice.has_rival {
+            derivation.add_task(HomeColumn::Now, reminder("supplier-invoice-conflict")?);
+        }
+        if payable.open < 0 {
+            derivation.add_task(HomeColumn::Waiting, reminder("supplier-refund")?);
+        }
+        if payable.open <= 0 || payable.is_incomplete {
+            return Ok(());
+        }
+        let due = days::parse_day(&payable.due, "due")?;
+        match invoice.document().and_then(|document| document.standing) {
+            Some(InvoiceStatus::Disputed) => return Ok(()),
+            // Home asks for the answer or the first payment already.
+            Some(InvoiceStatus::Open | InvoiceStatus::Owed) if !derivation.is_day_past(due) => return Ok(()),
+            _ => {}
+        }
+        let is_soon = derivation.is_day_past(due.checked_sub_days(NOTICE).unwrap_or(due));
+        let mut entry = reminder(if derivation.is_day_past(due) {
+            "supplier-invoice-overdue"
+        } else {
+            "supplier-invoice"
+        })?;
+        entry.time = days::end_of(due).ok().map(|time| time.to_string());
+        derivation.add_task(if is_soon { HomeColumn::Now } else { HomeColumn::Watch }, entry);
+        Ok(())
+    }
+
+    fn report_unmatched(&mut self, invoice: &Invoice, balance: &Balance) -> Result<()> {
+        let payable = &balance.payable;
+        let account = format!("{}\n{}", self.supplier, payable.currency);
+        let as_of = invoice.document().map_or(0, |document| document.as_of);
+        let is_current = payable.source == PayableSource::Ledger || payable.is_cancelled;
+        let unmatched = Unmatched {
+            item: payable.id.clone(),
+            purchase: payable.shares.first().map(|share| share.number.clone()),
+            time: as_of,
+            unbooked_on: if is_current {
+                i64::MAX
+            } else {
+                day_number(&day_of_millis(as_of))
+            },
+            is_unstated: invoice.documents.is_empty() && !invoice.is_cancelled,
+            ..Unmatched::default()
+        };
+        let mut surplus = balance.surplus.clone();
+        // A deposit came before the day on which it is set off.
+        if let Some(purchase) = invoice.document().and_then(|document| document.purchase.as_ref())
+            && let Some(sources) = self.reader.sources(purchase)?
+            && let Some(paid) = BookingKind::Payment.among(&sources.deposits).next_back()
+        {
+            for booking in surplus
+                .iter_mut()
+                .filter(|booking| booking.kind == BookingKind::DepositUse)
+            {
+                booking.day.clone_from(&paid.day);
+            }
+        }
+        if invoice.paid_marks().next().is_none() {
+            unmatched.report_surplus(self.derivation, &account, &surplus);
+        }
+        let unconfirmed = invoice.payments().unconfirmed(payable.deposit);
+        unmatched.report_unconfirmed(self.derivation, &account, &invoice.lines, unconfirmed);
+        Ok(())
+    }
+
+    fn add_deposit(&self, deposit: &Deposit, sources: &Sources) -> Result<()> {
+        let advance = &deposit.advance;
+        let is_purchase = !advance.number.is_empty();
+        if is_purchase {
+            self.post(DEPOSITS_PAID, &Entries::of_deposit(deposit, EntryKind::Deposit));
+        } else {
+            self.post(PAID_ON_ACCOUNT, &Entries::of_deposit(deposit, EntryKind::OnAccount));
+        }
+        self.add_lines(&advance.id, &advance.number, &deposit.lines)?;
+        if sources.awaits_goods && deposit.uninvoiced > 0 && advance.most > 0 {
+            self.offer_for_payment(&advance.payable_item());
+        }
+        if is_purchase && !sources.takes_deposit && advance.free > 0 && !self.derivation.is_dormant() {
+            let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
+            self.derivation.add_task(HomeColumn::Waiting, entry);
+        }
+        let account = format!("{}\n{}", self.supplier, advance.currency);
+        let is_current = sources.is_on_ledger || !is_purchase;
+        let unmatched = Unmatched {
+            item: advance.id.clone(),
+            purchase: is_purchase.then(|| advance.number.clone()),
+            time: sources.as_of,
+            unbooked_on: if is_current { i64::MAX } else { 0 },
+            ..Unmatched::default()
+        };
+        unmatched.report_surplus(self.derivation, &account, &deposit.surplus);
+        unmatched.report_unconfirmed(self.derivation, &account, &deposit.lines, deposit.unconfirmed);
+        Ok(())
+    }
+}

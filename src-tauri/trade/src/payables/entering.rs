@@ -1,0 +1,312 @@
+//! Enters, corrects, removes and marks suppliers' invoices.
+
+use super::balance::Invoice;
+use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine, new_id};
+use super::numbers::{is_same, split_revision, stem_key};
+use super::paying::new_line;
+use super::query::{Located, find, locate};
+use super::reader::Reader;
+use super::reconcile::current;
+use super::types::{PayableSource, StatedInvoice, SupplierInvoiceInput, SupplierLine};
+use crate::billing::check_text;
+use crate::billing::query::invoice::MAX_BILLED;
+use crate::billing::types::BankTransfer;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use std::sync::{Mutex, PoisonError};
+use systems::shared::goods::PartyRef;
+use workspace::hooks::effects::load_order;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
+use workspace::records::details::Change;
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+pub(super) const MAX_NUMBER_CHARS: usize = 64;
+
+/// Held from checking to signing, so that two calls do not both find their entry new.
+#[derive(Default)]
+struct Editing(Mutex<()>);
+
+pub(super) fn edit(
+    workspace: &Workspace,
+    holder: &Subject,
+    changes: impl FnOnce(&mut Reader<'_>) -> Result<Vec<Change>>,
+) -> Result<SignResult> {
+    let editing = workspace.extension::<Editing>();
+    let _alone = editing.0.lock().unwrap_or_else(PoisonError::into_inner);
+    current(workspace)?;
+    let mut reader = Reader::open(&PendingView::new(workspace), holder)?;
+    sign_changes(workspace, changes(&mut reader)?)
+}
+
+pub const fn is_currency(code: &str) -> bool {
+    matches!(code.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z'])
+}
+
+impl SupplierInvoiceInput {
+    pub(super) fn heading(&self) -> StatedInvoice {
+        StatedInvoice {
+            number: self.number.clone(),
+            day: self.day.clone(),
+            due: self.due.clone(),
+            currency: self.total.currency.clone(),
+            total: self.total.amount,
+            credited: 0,
+            open: self.total.amount,
+        }
+    }
+
+    fn checked(self, holder: &Subject) -> Result<Self> {
+        let number = check_text(&self.number, 1, MAX_NUMBER_CHARS, "number")?;
+        let day = days::parse_day(&self.day, "day")?;
+        let due = days::parse_day(&self.due, "due")?;
+        if due < day {
+            return Err(ErrorCode::BillingEarlyDay.at("due").with("expected", day));
+        }
+        let least = if holder.type_name() == "order" { 1 } else { -MAX_BILLED };
+        if self.total.amount == 0 || !(least..=MAX_BILLED).contains(&self.total.amount) {
+            return Err(ErrorCode::BillingAmount.at("total"));
+        }
+        if !is_currency(&self.total.currency) {
+            return Err(ErrorCode::SalesCurrency.at("total").with("value", &self.total.currency));
+        }
+        if self.deposit.is_some_and(|deposit| !(0..=MAX_BILLED).contains(&deposit)) {
+            return Err(ErrorCode::BillingAmount.at("deposit"));
+        }
+        Ok(Self {
+            number,
+            day: day.to_string(),
+            due: due.to_string(),
+            ..self
+        })
+    }
+}
+
+/// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it.
+fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoiceInput) -> Result<Option<Invoice>> {
+    let (_, revision) = split_revision(&new.number);
+    if revision == 1 {
+        return Ok(None);
+    }
+    let Some(mut reader) = Reader::find(&PendingView::new(workspace), holder)? else {
+        return Ok(None);
+    };
+    Ok(reader.connected(holder, &new.number)?.into_iter().find(|known| {
+        known.holder == *holder
+            && known.documents.is_empty()
+            && known.credited() < known.total()
+            && known.heading.currency == new.total.currency
+            && stem_key(&known.heading.number) == stem_key(&new.number)
+            && split_revision(&known.heading.number).1 < revision
+    }))
+}
+
+/// The records of a new invoice on a purchase or supplier, with the day and amount of what is paid of it.
+pub fn invoice_changes(
+    workspace: &Workspace,
+    holder: &Subject,
+    input: SupplierInvoiceInput,
+    mut paid: Option<(String, i64)>,
+) -> Result<Vec<Change>> {
+    let invoice = input.checked(holder)?;
+    let number = invoice.number.clone();
+    let currency = invoice.total.currency.clone();
+    let mut changes = Vec::new();
+    let mut entered = Entered {
+        id: new_id()?,
+        version: 0,
+        invoice,
+        is_removed: false,
+    };
+    let mut lines = Vec::new();
+    if let Some(earlier) = earlier_revision(workspace, holder, &entered.invoice)? {
+        changes = revise(workspace, &earlier, Some(&entered.invoice))?;
+        entered.id = earlier.reference().entered.unwrap_or_default();
+        paid = paid.map(|(day, amount)| (day, amount.saturating_sub(earlier.payments().own).max(0)));
+        lines = earlier.lines;
+    } else {
+        changes.push(Fact::Number(number.clone()).store_on(workspace, holder)?);
+        changes.push(Fact::Invoice(entered.clone()).store_under(workspace, holder, &number)?);
+    }
+    if let Some((day, amount)) = paid.filter(|(_, amount)| *amount != 0) {
+        if !(-MAX_BILLED..=MAX_BILLED).contains(&amount) {
+            return Err(ErrorCode::BillingAmount.at("paid"));
+        }
+        let line = SupplierLine {
+            currency,
+            amount,
+            transfer: BankTransfer {
+                day: days::parse_day(&day, "day")?.to_string(),
+                ..BankTransfer::default()
+            },
+            ..SupplierLine::default()
+        };
+        let mut own = new_line(line, &lines)?;
+        own.invoice = InvoiceRef {
+            number: number.clone(),
+            entered: Some(entered.id),
+        };
+        changes.push(Fact::Line(Box::new(own)).store_under(workspace, holder, &number)?);
+    }
+    Ok(changes)
+}
+
+/// Refuses a number that the holder has or, unless that is allowed, another purchase from its supplier.
+fn check_new_number(reader: &mut Reader<'_>, holder: &Subject, number: &str, allow_repeat: bool) -> Result<()> {
+    let refusal =
+        |code: ErrorCode, known: &str, place: &str| code.at("number").with("value", known).with("number", place);
+    for known in reader.connected(holder, number)? {
+        if known.is_on(holder) && is_same(&known.heading.number, number) {
+            if !known.is_cancelled {
+                return Err(refusal(
+                    ErrorCode::SupplierInvoiceTwice,
+                    &known.heading.number,
+                    &names::number_of(holder),
+                ));
+            }
+            if !known.documents.is_empty() {
+                return Err(ErrorCode::SupplierInvoiceWithdrawn.at("number").with("value", number));
+            }
+        }
+    }
+    let others = find(reader.pending.workspace, &names::subject_of(&reader.supplier), number)?;
+    let Some(known) = others.iter().find(|known| !allow_repeat && !known.is_cancelled) else {
+        return Ok(());
+    };
+    Err(match known.shares.first() {
+        Some(share) => refusal(ErrorCode::SupplierInvoiceElsewhere, &known.number, &share.number),
+        None => refusal(ErrorCode::SupplierInvoiceTwice, &known.number, ""),
+    })
+}
+
+fn checked_lines(lines: &[OwnLine]) -> Fact {
+    Fact::Checked(lines.iter().map(|own| own.line.id.clone()).collect())
+}
+
+/// The next version of each entry of an invoice; without `input`, their removal.
+fn revise(workspace: &Workspace, known: &Invoice, input: Option<&SupplierInvoiceInput>) -> Result<Vec<Change>> {
+    let mut changes = Vec::new();
+    for (holder, entered) in &known.entered {
+        let old = &entered.invoice.number;
+        let new = input.unwrap_or(&entered.invoice);
+        let next = Entered {
+            id: entered.id.clone(),
+            version: entered.version.saturating_add(1),
+            invoice: new.clone(),
+            is_removed: input.is_none(),
+        };
+        if *old != new.number {
+            changes.push(Fact::Number(new.number.clone()).store_under(workspace, holder, old)?);
+        }
+        if stem_key(old) != stem_key(&new.number) {
+            changes.push(Fact::Number(old.clone()).store_under(workspace, holder, &new.number)?);
+        }
+        changes.push(Fact::Invoice(next).store_under(workspace, holder, old)?);
+    }
+    Ok(changes)
+}
+
+/// A member issues the invoices of its orders itself.
+fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<bool> {
+    if holder.type_name() != "order" {
+        return Ok(holder.type_name() != "invoice");
+    }
+    Ok(load_order(workspace, holder)?.is_some_and(|view| !view.void && matches!(view.seller, PartyRef::Partner(_))))
+}
+
+pub(super) fn save(
+    workspace: &Workspace,
+    holder: &Subject,
+    input: Option<SupplierInvoiceInput>,
+    replaces: Option<&str>,
+    allow_repeat: bool,
+) -> Result<SignResult> {
+    edit(workspace, holder, |reader| {
+        if input.is_some() && !takes_invoices(workspace, holder)? {
+            return Err(ErrorCode::SupplierInvoiceNoPurchase.at("order").with("value", holder));
+        }
+        let input = input.map(|input| input.checked(holder)).transpose()?;
+        let Some(number) = replaces else {
+            let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
+            check_new_number(reader, holder, &input.number, allow_repeat)?;
+            return invoice_changes(workspace, holder, input, None);
+        };
+        let known = reader
+            .invoice(holder, number)?
+            .filter(|known| known.source == PayableSource::Entered);
+        let known = known.ok_or_else(|| ErrorCode::SupplierInvoiceGone.with("value", number))?;
+        if let Some(input) = input.as_ref().filter(|input| !is_same(&input.number, number)) {
+            // Under its right number it is the invoice that the supplier has stated meanwhile.
+            if reader
+                .invoice(holder, &input.number)?
+                .is_none_or(|other| other.source == PayableSource::Entered)
+            {
+                check_new_number(reader, holder, &input.number, allow_repeat)?;
+            }
+        }
+        let keeps_lines = match &input {
+            Some(input) => input.total.currency == known.heading.currency,
+            None => !known.documents.is_empty(),
+        };
+        if !keeps_lines && !known.lines.is_empty() {
+            return Err(ErrorCode::SupplierInvoiceHasPostings.into());
+        }
+        let mut changes = revise(workspace, &known, input.as_ref())?;
+        if input.is_some_and(|input| input.heading() == known.heading) && known.lines.len() > 1 {
+            changes.push(checked_lines(&known.lines).store_under(workspace, holder, &known.heading.number)?);
+        }
+        Ok(changes)
+    })
+}
+
+pub(super) fn mark(workspace: &Workspace, holder: &Subject, number: &str, is_paid: bool) -> Result<SignResult> {
+    edit(workspace, holder, |reader| {
+        let unknown = || ErrorCode::UnknownSubject.at("number").with("value", number);
+        let invoice = reader.invoice(holder, number)?.ok_or_else(unknown)?;
+        let payable = reader.balance(&invoice)?.payable;
+        let mut mark = Mark {
+            invoice: invoice.reference(),
+            version: invoice
+                .marks
+                .values()
+                .map(|mark| mark.version)
+                .max()
+                .unwrap_or_default()
+                .saturating_add(1),
+            is_paid,
+            day: Some(days::today(workspace).to_string()),
+            amount: payable.open + payable.marked,
+            deposit: payable.deposit,
+            total: Some(payable.total),
+        };
+        // Two computers may each have entered and marked it.
+        if mark.invoice.entered.is_some() && invoice.marks.keys().any(|id| *id != mark.invoice.entered) {
+            mark.invoice.entered = None;
+        }
+        Ok(vec![Fact::Mark(mark).store_under(
+            workspace,
+            &invoice.holder,
+            &payable.number,
+        )?])
+    })
+}
+
+/// Notes that an item is right as it is shown.
+pub(super) fn confirm(workspace: &Workspace, item: &str) -> Result<SignResult> {
+    let Located {
+        mut reader,
+        holder,
+        invoice,
+    } = locate(workspace, item)?;
+    let Some(invoice) = invoice else {
+        let (lines, _) = journal::lines_of(&reader.journal(&holder)?);
+        return sign_changes(workspace, vec![checked_lines(&lines).store_on(workspace, &holder)?]);
+    };
+    let mut changes = vec![checked_lines(&invoice.lines).store_under(workspace, &holder, &invoice.heading.number)?];
+    if let Some((_, shown)) = invoice.entered.first().filter(|_| invoice.has_rival) {
+        changes.extend(revise(workspace, &invoice, Some(&shown.invoice))?);
+    }
+    sign_changes(workspace, changes)
+}

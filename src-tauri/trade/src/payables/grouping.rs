@@ -1,0 +1,245 @@
+//! Decides which facts are about one invoice, and which source gives its heading.
+
+use super::balance::Invoice;
+use super::bookings::BookingKind;
+use super::documents::Document;
+use super::journal::{self, Entered, Fact, InvoiceRef, OwnLine};
+use super::numbers::{is_same, split_revision, stem_key};
+use super::reader::Facts;
+use super::tally::day_number;
+use super::types::{PayableSource, StatedInvoice};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Equal numbers on different purchases that are further apart belong to a series that has begun again.
+const SAME_SERIES_DAYS: i64 = 300;
+
+#[derive(Default)]
+struct Groups {
+    invoices: Vec<Invoice>,
+    /// Positions in `invoices`, by the id of an entered one.
+    entered: BTreeMap<String, usize>,
+}
+
+pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
+    add_reports(&mut facts);
+    let mut groups = Groups::default();
+    groups.add_documents(facts.documents);
+    let mut versions = BTreeMap::<&str, Vec<(&Subject, &Entered)>>::new();
+    let mut holders = BTreeMap::new();
+    for entry in &facts.entries {
+        match &entry.fact {
+            Fact::Invoice(entered) => versions.entry(&entered.id).or_default().push((&entry.holder, entered)),
+            Fact::Line(own) => holders.extend([(own.line.id.clone(), &entry.holder)]),
+            _ => {}
+        }
+    }
+    for versions in versions.values() {
+        groups.add_entered(versions);
+    }
+    let (lines, removed) = journal::lines_of(&facts.entries);
+    for own in lines {
+        if let Some(holder) = holders.get(&own.line.id) {
+            groups.add_line(holder, own);
+        }
+    }
+    for entry in &facts.entries {
+        if let Fact::Mark(mark) = &entry.fact
+            && let Some(position) = groups.position(&entry.holder, &mark.invoice)
+        {
+            let marks = &mut groups.invoices[position].marks;
+            if marks
+                .get(&mark.invoice.entered)
+                .is_none_or(|known| known.version <= mark.version)
+            {
+                marks.insert(mark.invoice.entered.clone(), mark.clone());
+            }
+        }
+    }
+    for invoice in &mut groups.invoices {
+        invoice.removed.clone_from(&removed);
+        invoice.set_lines_apart();
+    }
+    groups.invoices
+}
+
+/// A report is a line of its own, unless it was signed with one.
+fn add_reports(facts: &mut Facts) {
+    let mut reports = std::mem::take(&mut facts.reports);
+    let mut added = Vec::new();
+    for entry in &mut facts.entries {
+        if let Fact::Line(own) = &mut entry.fact
+            && own.is_reported
+            && let Some(position) = reports
+                .iter()
+                .position(|report| report.invoice == entry.holder && report.own.line.payment() == own.line.payment())
+        {
+            let report = reports.remove(position);
+            own.line.report = report.own.line.report;
+            if report.is_void {
+                added.push(Fact::Removed(own.line.id.clone()).of(&entry.holder));
+            }
+        }
+    }
+    reports.retain(|report| !report.is_void);
+    let void = BTreeSet::from_iter(facts.documents.iter().filter(|one| one.is_void).map(|one| &one.holder));
+    let mut standing = Vec::from_iter(reports.iter().filter(|report| !void.contains(&report.invoice)));
+    for report in &reports {
+        // A buyer may report its payment again on the invoice that replaces a void one.
+        if void.contains(&report.invoice)
+            && let Some(again) = standing
+                .iter()
+                .position(|other| other.own.line.gross() == report.own.line.gross())
+        {
+            standing.remove(again);
+            continue;
+        }
+        let mut own = report.own.clone();
+        let others = reports.iter().filter(|other| {
+            (report.is_confirmed && other.is_confirmed) || other.own.line.transfer.day != report.own.line.transfer.day
+        });
+        own.differs_from = others.map(|other| other.own.line.id.clone()).collect();
+        added.push(Fact::Line(Box::new(own)).of(&report.invoice));
+    }
+    facts.entries.extend(added);
+}
+
+fn names(document: &Document, kind: BookingKind, number: &str) -> bool {
+    kind.among(&document.bookings)
+        .any(|booking| is_same(&booking.number, number))
+}
+
+impl Groups {
+    fn push(&mut self, invoice: Invoice) -> usize {
+        self.invoices.push(invoice);
+        self.invoices.len() - 1
+    }
+
+    fn add_documents(&mut self, mut documents: Vec<Document>) {
+        documents.sort_by_key(|document| std::cmp::Reverse((document.source, document.as_of, document.is_void)));
+        let mut by_number = BTreeMap::<&str, Vec<Document>>::new();
+        for document in &documents {
+            by_number
+                .entry(&document.invoice.number)
+                .or_default()
+                .push(document.clone());
+        }
+        for (number, stated) in by_number {
+            let Some(best) = stated.first() else { continue };
+            let mut invoice = Invoice::new(&best.holder, best.source, best.invoice.clone());
+            // The file of another of its purchases may be older than the replacement.
+            let is_replaced = best.source == PayableSource::File
+                && documents
+                    .iter()
+                    .any(|other| other.invoice.number != number && names(other, BookingKind::Replaces, number));
+            invoice.is_cancelled = best.is_void || is_replaced;
+            invoice.documents = stated;
+            self.push(invoice);
+        }
+    }
+
+    fn stated_where(&self, is_cancelled: bool, test: impl Fn(&Document) -> bool) -> Option<usize> {
+        self.invoices
+            .iter()
+            .position(|invoice| invoice.is_cancelled == is_cancelled && invoice.documents.iter().any(&test))
+    }
+
+    /// The supplier's invoice that stands for a number today.
+    fn stated(&self, number: &str) -> Option<usize> {
+        let has_number = |document: &Document| is_same(&document.invoice.number, number);
+        self.stated_where(false, |document| document.invoice.number == number)
+            .or_else(|| self.stated_where(false, has_number))
+            .or_else(|| self.stated_where(false, |document| names(document, BookingKind::Replaces, number)))
+            .or_else(|| self.stated_where(false, |document| stem_key(&document.invoice.number) == stem_key(number)))
+            .or_else(|| self.stated_where(true, has_number))
+    }
+
+    fn unstated(&self, holder: &Subject, number: &str) -> Option<usize> {
+        self.invoices.iter().position(|invoice| {
+            !invoice.is_cancelled
+                && invoice.documents.is_empty()
+                && invoice.holder == *holder
+                && is_same(&invoice.heading.number, number)
+        })
+    }
+
+    fn position(&self, holder: &Subject, invoice: &InvoiceRef) -> Option<usize> {
+        let entered = invoice.entered.as_ref().and_then(|id| self.entered.get(id).copied());
+        entered
+            .or_else(|| self.stated(&invoice.number))
+            .or_else(|| self.unstated(holder, &invoice.number))
+    }
+
+    fn add_entered(&mut self, versions: &[(&Subject, &Entered)]) {
+        let newest = versions.iter().max_by_key(|(_, entered)| entered.version);
+        let Some(&(holder, entered)) = newest.filter(|(_, entered)| !entered.is_removed) else {
+            return;
+        };
+        let heading = entered.invoice.heading();
+        let number = &heading.number;
+        if heading.total < 0
+            && let Some(credited) =
+                self.stated_where(false, |document| names(document, BookingKind::CreditNote, number))
+        {
+            self.entered.insert(entered.id.clone(), credited);
+            return;
+        }
+        let stated = self.stated(number).filter(|position| {
+            let known = &self.invoices[*position];
+            let days_apart = (day_number(&known.heading.day) - day_number(&heading.day)).abs();
+            known.is_on(holder)
+                || known.is_cancelled
+                || known.heading.total == heading.total
+                || days_apart <= SAME_SERIES_DAYS
+        });
+        let known = stated.or_else(|| self.unstated(holder, number));
+        let position =
+            known.unwrap_or_else(|| self.push(Invoice::new(holder, PayableSource::Entered, heading.clone())));
+        self.entered.insert(entered.id.clone(), position);
+        let invoice = &mut self.invoices[position];
+        // A revision may come on paper before its file.
+        if invoice.source == PayableSource::File
+            && split_revision(number).1 > split_revision(&invoice.heading.number).1
+            && stem_key(number) == stem_key(&invoice.heading.number)
+        {
+            invoice.source = PayableSource::Entered;
+            invoice.heading = heading.clone();
+        }
+        if invoice.documents.is_empty() {
+            let mut rivals = versions.iter().filter(|(_, other)| other.version == entered.version);
+            invoice.has_rival |=
+                invoice.heading != heading || rivals.any(|(_, other)| other.invoice != entered.invoice);
+        }
+        invoice.entered.push((holder.clone(), entered.clone()));
+    }
+
+    /// A line whose invoice is gone, or is now in another currency, stays on a cancelled one.
+    fn add_line(&mut self, holder: &Subject, own: OwnLine) {
+        let fits = |invoice: &Invoice| invoice.heading.currency == own.line.currency;
+        let known = self
+            .position(holder, &own.invoice)
+            .filter(|position| fits(&self.invoices[*position]));
+        let known = known.or_else(|| {
+            self.invoices.iter().position(|invoice| {
+                invoice.is_cancelled
+                    && fits(invoice)
+                    && invoice.holder == *holder
+                    && is_same(&invoice.heading.number, &own.invoice.number)
+            })
+        });
+        let position = known.unwrap_or_else(|| {
+            let heading = StatedInvoice {
+                number: own.invoice.number.clone(),
+                day: own.line.transfer.day.clone(),
+                due: own.line.transfer.day.clone(),
+                currency: own.line.currency.clone(),
+                ..StatedInvoice::default()
+            };
+            self.push(Invoice {
+                is_cancelled: true,
+                ..Invoice::new(holder, PayableSource::File, heading)
+            })
+        });
+        self.invoices[position].lines.push(own);
+    }
+}

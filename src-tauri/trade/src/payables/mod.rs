@@ -1,0 +1,42 @@
+//! What we owe suppliers, and on which invoices. A form, a file or a member only supplies facts.
+//!
+//! `reader` collects the facts, `grouping` decides which are about one invoice, `balance` and `deposits` calculate, and
+//! `reconcile` finds the payments that a supplier has booked on another item than we have.
+
+mod balance;
+pub mod bookings;
+pub mod calls;
+mod deposits;
+mod derive;
+mod documents;
+mod entering;
+mod grouping;
+mod journal;
+mod numbers;
+mod paying;
+mod postings;
+mod query;
+mod reader;
+mod reconcile;
+mod released;
+mod statement;
+mod tally;
+pub mod types;
+
+pub use derive::{DEPOSITS_PAID, INCOMPLETE_PURCHASE, PAID_ON_ACCOUNT, PAYABLE, PAYABLE_CREDIT, Payables};
+pub use documents::statement_key;
+pub use entering::{invoice_changes, is_currency};
+pub use journal::{new_id, paid_holder};
+pub use paying::{add_line, remove_line};
+pub use query::{
+    Item, book, book_in, entries, find, item, lines, open_items, owed_on, page, parts_of, purchases_by_invoice,
+};
+pub use reconcile::current;
+
+use workspace::records::details::Declaration;
+
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<journal::JournalEntry>(),
+    Declaration::of::<released::EnteredInvoices>(),
+    Declaration::of::<released::PaidMark>(),
+];

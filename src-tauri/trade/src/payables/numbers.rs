@@ -1,0 +1,22 @@
+//! Compares suppliers' invoice numbers.
+
+use formats::spelling::spelling_key;
+
+/// `INV-7` and 2 of `INV-7-R2`; any other number is its own first revision.
+pub(super) fn split_revision(number: &str) -> (&str, u32) {
+    let revised = number.rsplit_once(['-', ' ', '/']).and_then(|(stem, suffix)| {
+        let counter = suffix.strip_prefix(['R', 'r'])?;
+        let revision = counter.parse::<u32>().ok()?;
+        ((2..100).contains(&revision) && !counter.starts_with('0')).then_some((stem, revision))
+    });
+    revised.unwrap_or((number, 1))
+}
+
+/// What all spellings and revisions of a number share.
+pub(super) fn stem_key(number: &str) -> String {
+    spelling_key(split_revision(number).0)
+}
+
+pub(super) fn is_same(one: &str, other: &str) -> bool {
+    spelling_key(one) == spelling_key(other)
+}

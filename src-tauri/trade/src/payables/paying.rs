@@ -1,0 +1,194 @@
+//! Makes the records that add and remove our lines. The callers check the amounts.
+
+use super::balance::Invoice;
+use super::bookings::{Booking, BookingKind};
+use super::journal::{self, Fact, OwnLine, new_id};
+use super::numbers::is_same;
+use super::query::{Located, locate};
+use super::reader::Reader;
+use super::tally::is_near;
+use super::types::{Payable, PlacedLine, SupplierLine, SupplierLineKind};
+use crate::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
+use crate::billing::types::BankTransfer;
+use base::error::Result;
+use ledger::{Hash, Subject};
+use serde_json::json;
+use systems::marketplace::records::Paid;
+use systems::marketplace::view::InvoiceStatus;
+use systems::{Payload, RuleSet, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::records::details::Change;
+use workspace::signing::correction::Correction;
+
+/// A line with an id that sorts after those of the others.
+pub(super) fn new_line(mut line: SupplierLine, others: &[OwnLine]) -> Result<OwnLine> {
+    let positions = others
+        .iter()
+        .filter_map(|own| own.line.id.split_once('-')?.0.parse::<u32>().ok());
+    line.id = format!(
+        "{:04}-{}",
+        positions.max().map_or(0, |last| last.saturating_add(1)),
+        new_id()?
+    );
+    let similar = others.iter().filter(|own| own.line.resembles(&line));
+    Ok(OwnLine {
+        differs_from: similar.map(|own| own.line.id.clone()).collect(),
+        line,
+        ..OwnLine::default()
+    })
+}
+
+/// The part of the supplier's bookings that a new payment may be.
+fn booked_already(line: &SupplierLine, bookings: &[Booking], open: i64) -> i64 {
+    bookings
+        .iter()
+        .filter(|booking| line.may_be(booking, open))
+        .map(|booking| booking.amount)
+        .sum()
+}
+
+/// A corrected line is on top of what its original was.
+fn inherited(line: &SupplierLine, removed: &[OwnLine]) -> Option<i64> {
+    removed
+        .iter()
+        .find(|own| own.line.payment() == line.payment())
+        .map(|own| own.on_top_of)
+}
+
+/// Whoever sees what the supplier has booked and enters something else, means a further amount.
+pub(super) fn on_top_of(line: &SupplierLine, invoice: &Invoice, payable: &Payable) -> i64 {
+    if line.is_credit() {
+        let credits = invoice.credits();
+        let mut notes = BookingKind::CreditNote.among(invoice.bookings());
+        let is_stated = notes.any(|note| note.amount == line.amount || is_same(&note.number, &line.transfer.reference));
+        return if is_stated || [0, line.amount].contains(&credits.unrecorded(0)) {
+            0
+        } else {
+            credits.stated
+        };
+    }
+    let stated = invoice.payments().stated;
+    let has_only_sums = invoice.document().is_some_and(|document| document.share().is_none());
+    if payable.unrecorded == 0 || line.gross() > payable.open {
+        0
+    } else if has_only_sums && line.gross() != payable.open && is_near(line.gross(), payable.unrecorded) {
+        stated - payable.unrecorded
+    } else {
+        stated - booked_already(line, invoice.bookings(), payable.open)
+    }
+}
+
+/// Tells a member of a payment, without what only our books need.
+fn report(invoice: &Subject, line: &SupplierLine) -> Result<Change> {
+    let paid = Paid {
+        invoice: invoice.clone(),
+        at: days::start_of(days::parse_day(&line.transfer.day, "day")?)?,
+    };
+    let transfer = BankTransfer {
+        day: line.transfer.day.clone(),
+        charges: line.transfer.charges,
+        reference: line.transfer.reference.clone(),
+        receipt: Some(line.payment().to_owned()),
+        ..BankTransfer::default()
+    };
+    let fields = [
+        (
+            AMOUNT_FIELD.to_owned(),
+            json!({ "amount": line.amount, "currency": line.currency }),
+        ),
+        (TRANSFER_FIELD.to_owned(), json!(transfer)),
+    ];
+    Ok((Payload::InvoicePaid(paid), fields.into()))
+}
+
+pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: SupplierLine) -> Result<Vec<Change>> {
+    let workspace = reader.pending.workspace;
+    let number = &invoice.heading.number;
+    let payable = reader.balance(invoice)?.payable;
+    let mut own = new_line(line, &invoice.lines)?;
+    own.invoice = invoice.reference();
+    own.on_top_of = inherited(&own.line, &invoice.removed).unwrap_or_else(|| on_top_of(&own.line, invoice, &payable));
+    let standing = invoice.document().and_then(|document| document.standing);
+    let mut with_line = invoice.clone();
+    with_line.lines.push(own.clone());
+    // The seller would book a second time what it has booked already, or holds as another item's money.
+    let unconfirmed = with_line.payments().unconfirmed(payable.deposit);
+    own.is_reported = standing.is_some_and(|standing| standing != InvoiceStatus::Settled)
+        && own.line.kind == SupplierLineKind::Payment
+        && own.line.transfer.moved.is_none()
+        && own.line.amount > 0
+        && (payable.unrecorded == 0 || unconfirmed >= own.line.gross());
+    let mut changes = Vec::new();
+    if own.is_reported {
+        changes.push(report(&invoice.holder, &own.line)?);
+    }
+    changes.push(Fact::Line(Box::new(own)).store_under(workspace, &invoice.holder, number)?);
+    // The purchase must find the line even if the supplier's document goes away.
+    for purchase in invoice.shares().keys() {
+        let known = reader.journal(purchase)?;
+        if !known
+            .iter()
+            .any(|entry| matches!(&entry.fact, Fact::Number(listed) if listed == number))
+        {
+            changes.push(Fact::Number(number.clone()).store_on(workspace, purchase)?);
+        }
+    }
+    Ok(changes)
+}
+
+/// The records of a new line on an item. A payment of a member's invoice is reported to the member.
+pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result<Vec<Change>> {
+    let Located {
+        mut reader,
+        holder,
+        invoice,
+    } = locate(workspace, item)?;
+    if let Some(invoice) = invoice {
+        return add_to_invoice(&mut reader, &invoice, line);
+    }
+    let (lines, removed) = journal::lines_of(&reader.journal(&holder)?);
+    let mut own = new_line(line, &lines)?;
+    let deposits = reader.deposits(&holder)?;
+    if let Some(deposit) = deposits
+        .iter()
+        .find(|deposit| deposit.advance.unrecorded > 0 && own.line.amount > 0)
+    {
+        let stated = BookingKind::Payment.sum(&deposit.bookings);
+        let other = stated - booked_already(&own.line, &deposit.bookings, deposit.advance.open);
+        own.on_top_of = inherited(&own.line, &removed).unwrap_or(other);
+    }
+    Ok(vec![Fact::Line(Box::new(own)).store_on(workspace, &holder)?])
+}
+
+/// Takes a line out of our books, and voids its report while the rules allow that.
+pub fn remove_line(workspace: &Workspace, correction: &mut Correction, placed: &PlacedLine) -> Result<()> {
+    let Located {
+        reader,
+        holder,
+        invoice,
+    } = locate(workspace, &placed.item)?;
+    let removed = Fact::Removed(placed.line.id.clone());
+    let Some(invoice) = invoice else {
+        return correction
+            .add(workspace, vec![removed.store_on(workspace, &holder)?])
+            .map(drop);
+    };
+    if let Some(report) = placed.line.report.as_ref().and_then(|id| id.parse::<Hash>().ok())
+        && let Some(State::Invoice(state)) = reader.pending.signed_state(&invoice.holder)?.as_deref()
+        && !state.settled
+        && state.paid.contains(&report)
+        && workspace.node.rule_status().current >= RuleSet::Three
+    {
+        correction.take_back(workspace, &report)?;
+    }
+    // Beside the line itself, which may be under an earlier number.
+    let own = invoice.lines.iter().find(|own| own.line.id == placed.line.id);
+    let number = own.map_or(&invoice.heading.number, |own| &own.invoice.number);
+    correction
+        .add(
+            workspace,
+            vec![removed.store_under(workspace, &invoice.holder, number)?],
+        )
+        .map(drop)
+}

@@ -1,0 +1,221 @@
+//! Answers the two questions that span a supplier's purchases: which of them state one invoice, and which of our
+//! payments the supplier has booked on another item.
+//!
+//! A derivation cannot query the read model, and reading the whole account would make each purchase depend on all. So
+//! derivations only report what they cannot match. The answers go into the local store, which derivations do read.
+
+use super::bookings::{Booking, BookingKind};
+use super::journal::OwnLine;
+use super::tally::{day_number, is_near};
+use super::types::SupplierLineKind;
+use crate::billing::roles::MONEY_HOLDERS;
+use base::convert::parse_subject;
+use base::error::{Result, UserError};
+use ledger::Subject;
+use node::model::ReadModel;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{self, Derivation, Role};
+
+/// Local store namespace of the holders of facts about a number, by its stem key.
+const HOLDERS: &str = "payable-holders";
+/// Local store namespace of [`recorded_elsewhere`], by item.
+const ELSEWHERE: &str = "payable-elsewhere";
+/// Under a holder and a stem key, which a line break separates, until [`HOLDERS`] has them.
+const UNLISTED: Role = Role::new("payable-unlisted", MONEY_HOLDERS);
+/// What only the supplier has booked, by supplier and currency, ranked by day. Its data is the [`Unmatched`].
+const SURPLUS: Role = Role::new("payable-surplus", MONEY_HOLDERS);
+/// Likewise what only we have recorded.
+const UNCONFIRMED: Role = Role::new("payable-unconfirmed", MONEY_HOLDERS);
+/// After this many days, a payment of which we have heard nothing is taken to be booked where we meant it.
+const BOOKING_DAYS: i64 = 30;
+/// A holder that is found may lead to further ones.
+const MAX_ROUNDS: usize = 8;
+
+/// Keeps an older answer from overwriting a newer one.
+#[derive(Default)]
+struct Reconciling(Mutex<()>);
+
+/// An amount that only one side has on an item.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Unmatched {
+    pub item: String,
+    /// The number of the item's first purchase.
+    pub purchase: Option<String>,
+    pub amount: i64,
+    /// When it was recorded or stated, in milliseconds.
+    pub time: i64,
+    /// Of ours: the last day of which we know that the supplier had not booked it on this item.
+    pub unbooked_on: i64,
+    /// Of ours: it is on top of what the supplier had booked on the purchase.
+    pub is_on_top: bool,
+    /// Of ours: the supplier does not state the invoice, which may have been entered to hold a deposit.
+    pub is_unstated: bool,
+}
+
+impl Unmatched {
+    pub fn report_surplus(&self, derivation: &Derivation<'_>, account: &str, surplus: &[Booking]) {
+        for booking in surplus.iter().filter(|booking| booking.kind != BookingKind::NoMoney) {
+            let part = Self {
+                amount: booking.amount,
+                ..self.clone()
+            };
+            derivation.add_relation(SURPLUS, account, day_number(&booking.day), json!(part).to_string());
+        }
+    }
+
+    /// Divides the amount among our payments, the latest first.
+    pub fn report_unconfirmed(&self, derivation: &Derivation<'_>, account: &str, lines: &[OwnLine], mut left: i64) {
+        left -= lines.iter().map(|own| own.line.waived()).sum::<i64>();
+        for own in lines.iter().rev() {
+            let transfer = &own.line.transfer;
+            let sent = own.line.gross();
+            let amount = sent.min(left);
+            let is_money = own.line.kind == SupplierLineKind::Payment && transfer.set_off.is_none();
+            // A small rest is what banks have kept.
+            if !is_money || amount <= 0 || is_near(sent, sent - amount) {
+                continue;
+            }
+            left -= amount;
+            let is_moved = transfer.moved.is_some();
+            let part = Self {
+                amount,
+                time: if is_moved { 0 } else { own.signed },
+                unbooked_on: self.unbooked_on.max(day_number(&transfer.day) + BOOKING_DAYS),
+                is_on_top: own.on_top_of > 0,
+                ..self.clone()
+            };
+            derivation.add_relation(
+                UNCONFIRMED,
+                account,
+                day_number(transfer.value_day()),
+                json!(part).to_string(),
+            );
+        }
+    }
+
+    /// Whether our payment of the day `paid` can be what the supplier has booked on the day `booked`.
+    fn explains(&self, paid: i64, surplus: &Self, booked: i64) -> bool {
+        let is_earlier = paid < booked || self.time <= surplus.time || is_near(self.amount, surplus.amount);
+        let is_invoice = surplus.item.contains('\n');
+        let is_apart = self.is_on_top || (self.is_unstated && is_invoice);
+        is_earlier
+            && self.item != surplus.item
+            && !(is_apart && self.purchase.is_some() && self.purchase == surplus.purchase)
+    }
+}
+
+pub(super) fn holders_of(workspace: &Workspace, stem: &str) -> Result<BTreeSet<Subject>> {
+    Ok(workspace.local_store.get_as(HOLDERS, stem)?.unwrap_or_default())
+}
+
+/// What the supplier has booked on an item of the payments that we have recorded on others.
+pub(super) fn recorded_elsewhere(workspace: &Workspace, item: &str) -> Result<i64> {
+    Ok(workspace.local_store.get_as(ELSEWHERE, item)?.unwrap_or_default())
+}
+
+pub(super) fn report_holders(derivation: &Derivation<'_>, holders: &BTreeSet<(String, Subject)>) -> Result<()> {
+    for (stem, holder) in holders {
+        if !holders_of(derivation.workspace, stem)?.contains(holder) {
+            derivation.relate_ranked(UNLISTED, &format!("{holder}\n{stem}"), 0, None);
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether there were any.
+fn list_holders(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
+    let mut by_stem = BTreeMap::<String, BTreeSet<Subject>>::new();
+    for (target, _) in model.targets(UNLISTED.name, "")? {
+        if let Some((holder, stem)) = target.split_once('\n') {
+            let holders = by_stem.entry(stem.to_owned()).or_default();
+            holders.extend(holders_of(workspace, stem)?);
+            holders.insert(parse_subject(holder)?);
+        }
+    }
+    if by_stem.is_empty() {
+        return Ok(false);
+    }
+    let values = by_stem.into_iter().map(|(stem, holders)| (stem, json!(holders)));
+    workspace.local_store.put_all(HOLDERS, values)?;
+    Ok(true)
+}
+
+/// Those from a day on, with their days, in an order that all computers share.
+fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) -> Result<Vec<(i64, Unmatched)>> {
+    let earlier = model.count_below(role.name, account, from)?;
+    let mut found = Vec::<(i64, Unmatched)>::new();
+    for row in model.related(role.name, account, earlier, u32::MAX)?.rows {
+        let unmatched = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        found.push((row.rank, unmatched));
+    }
+    found.sort_by(|one, other| (one.0, &one.1.item).cmp(&(other.0, &other.1.item)));
+    Ok(found)
+}
+
+fn match_account(model: ReadModel<'_>, account: &str, matched: &mut BTreeMap<String, i64>) -> Result<()> {
+    let ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
+    let Some(&(first, _)) = ours.first() else { return Ok(()) };
+    let mut theirs = read_unmatched(model, SURPLUS, account, first)?;
+    for (paid, mut payment) in ours {
+        let start = theirs.partition_point(|(booked, _)| *booked < paid);
+        for (booked, surplus) in theirs.iter_mut().skip(start) {
+            if payment.amount == 0 || *booked > payment.unbooked_on {
+                break;
+            }
+            if surplus.amount > 0 && payment.explains(paid, surplus, *booked) {
+                let amount = payment.amount.min(surplus.amount);
+                payment.amount -= amount;
+                surplus.amount -= amount;
+                *matched.entry(surplus.item.clone()).or_default() += amount;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether anything has changed.
+fn match_payments(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
+    let mut matched = BTreeMap::new();
+    for (account, _) in model.targets(SURPLUS.name, "")? {
+        match_account(model, &account, &mut matched)?;
+    }
+    let store = &workspace.local_store;
+    let mut outdated = Vec::new();
+    for (item, amount) in store.list_with_damaged::<i64>(ELSEWHERE)? {
+        if !matched.contains_key(&item) {
+            outdated.push(item);
+        } else if matched.get(&item) == amount.as_ref() {
+            matched.remove(&item);
+        }
+    }
+    if matched.is_empty() && outdated.is_empty() {
+        return Ok(false);
+    }
+    store.delete_all(ELSEWHERE, outdated.into_iter())?;
+    store.put_all(
+        ELSEWHERE,
+        matched.into_iter().map(|(item, amount)| (item, json!(amount))),
+    )?;
+    Ok(true)
+}
+
+/// The read model, current for all that we owe.
+pub fn current(workspace: &Workspace) -> Result<ReadModel<'_>> {
+    let reconciling = workspace.extension::<Reconciling>();
+    let _alone = reconciling.0.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut model = read_model::current(workspace, MONEY_HOLDERS)?;
+    for _ in 0..MAX_ROUNDS {
+        if !list_holders(workspace, model)? {
+            break;
+        }
+        model = read_model::current(workspace, MONEY_HOLDERS)?;
+    }
+    if match_payments(workspace, model)? {
+        model = read_model::current(workspace, MONEY_HOLDERS)?;
+    }
+    Ok(model)
+}
