@@ -23,6 +23,24 @@ pub fn same<T: PartialEq + Debug>(what: impl Debug, shown: T, modelled: T) -> Ou
     }
 }
 
+/// In any order.
+pub fn same_rows<T: PartialEq + Debug>(
+    what: impl Debug,
+    shown: impl IntoIterator<Item = T>,
+    modelled: impl IntoIterator<Item = T>,
+) -> Outcome {
+    let mut surplus = Vec::from_iter(shown);
+    let mut missing = Vec::new();
+    for row in modelled {
+        if let Some(at) = surplus.iter().position(|other| *other == row) {
+            surplus.remove(at);
+        } else {
+            missing.push(row);
+        }
+    }
+    same(what, surplus, missing)
+}
+
 /// Replies leave out amounts of zero.
 pub fn whole(number: &Value) -> i64 {
     number.as_i64().unwrap_or_default()

@@ -3,7 +3,7 @@
 use crate::books::{Books, CUSTOMERS, Holder, Load, Lot, Order, PRODUCTS};
 use crate::office::{Office, Outcome, items, profile};
 use crate::steps::{Receipt, Step};
-use calamine::{DataType, Reader, Xlsx};
+use calamine::{Data, DataType, Range, Reader, Xlsx};
 use serde_json::{Value, json};
 
 pub struct Clerk {
@@ -263,17 +263,24 @@ fn review(kind: &str, body: &Value) -> Value {
     json!({ "call": "review", "payloads": [{ "kind": format!("{kind}.1"), "body": body }] })
 }
 
-/// The numbers in each row of a workbook, in hundredths.
-pub fn cents_in_workbook(file: &Value) -> Vec<Vec<Option<i64>>> {
+pub fn first_sheet(file: &Value) -> Range<Data> {
     let bytes = base64::Engine::decode(
         &base64::engine::general_purpose::STANDARD,
         file["content"].as_str().unwrap(),
     );
-    let sheet = Xlsx::new(std::io::Cursor::new(bytes.unwrap()))
+    Xlsx::new(std::io::Cursor::new(bytes.unwrap()))
         .unwrap()
         .worksheet_range_at(0)
         .unwrap()
-        .unwrap();
-    let cents = |cell: &calamine::Data| format!("{:.0}", cell.get_float()? * 100.0).parse().ok();
+        .unwrap()
+}
+
+pub fn cents(cell: &Data) -> Option<i64> {
+    format!("{:.0}", cell.get_float()? * 100.0).parse().ok()
+}
+
+/// The numbers in each row of a workbook, in hundredths.
+pub fn cents_in_workbook(file: &Value) -> Vec<Vec<Option<i64>>> {
+    let sheet = first_sheet(file);
     sheet.rows().map(|row| row.iter().map(cents).collect()).collect()
 }

@@ -5,11 +5,15 @@
 mod alliance;
 mod answers;
 mod books;
+mod calendar;
 mod clerk;
+mod crediting;
 mod dice;
 mod goods;
 mod office;
+mod owing;
 mod steps;
+mod story;
 
 use books::Books;
 use clerk::Clerk;
@@ -115,7 +119,7 @@ fn play_firms(firms: u32, default_seed: u32, play: impl Fn(&[Choice], &mut Count
     // Many choices do not apply to the books as they are. A choice shrinks to nothing.
     let choices = prop::collection::vec(
         prop::option::weighted(0.99, any::<Choice>().no_shrink()),
-        10 * STEPS_PER_FIRM,
+        10 * STEPS_PER_FIRM.max(setting("SEALROAD_STEPS", 0) as usize),
     );
     let outcome = runner.run(&choices, |choices| {
         let choices = Vec::from_iter(choices.into_iter().flatten());

@@ -157,8 +157,25 @@ impl Office {
         self.sign(json!({ "call": "review", "payloads": [{ "kind": format!("{kind}.1"), "body": body }] }))
     }
 
+    /// Asks a member to agree to the void of a record, which it does.
+    pub fn get_consent(&self, record: &Value, member: &Self) -> Outcome {
+        self.sign(json!({ "call": "review-void-request", "record": record, "reason": "entered by mistake" }))?;
+        poll(|| {
+            let needed = self.call(json!({ "call": "void-consents", "record": record }))?;
+            member.sign(json!({ "call": "review-void-answer", "request": needed[0]["asked"], "agreed": true }))
+        });
+        Ok(())
+    }
+
     pub fn wait_until_sent(&self) {
         wait_until_sent(self.app.as_ref().unwrap());
+    }
+
+    /// Lets a light desktop ask for these subjects now.
+    pub fn refresh(&self, subjects: &[String]) {
+        let workspace = self.app.as_ref().unwrap().workspace().unwrap();
+        let subjects = subjects.iter().map(|subject| subject.parse().unwrap());
+        workspace.request_subjects(subjects.collect()).unwrap();
     }
 
     /// Closes the folder and returns its path.

@@ -25,12 +25,12 @@ impl Clerk {
         &self.suppliers[&book.purchases[book.deliveries[delivery].purchase].channel]
     }
 
-    fn is_member(channel: Channel, book: &Book) -> bool {
+    pub fn is_member(channel: Channel, book: &Book) -> bool {
         channel == Channel::Member || (channel == Channel::Joining && book.has_supplier_joined)
     }
 
     /// Orders under the importer's article number. Returns the order that the supplier ships.
-    pub fn order(&self, purchase: Purchase, book: &Book) -> Outcome<Value> {
+    pub fn order(&self, purchase: Purchase, currency: &str, book: &Book) -> Outcome<Value> {
         let Purchase {
             channel,
             product,
@@ -46,6 +46,7 @@ impl Clerk {
         let mut input = order_input(&party, &self.office.subject("product", product), PLENTY, cents);
         input["purpose"] = json!("purchase");
         input["number"] = json!(order_number);
+        input["currency"] = json!(currency);
         let mut request = json!({ "call": "order-review", "input": input });
         let Some(supplier) = self.suppliers.get(&channel) else {
             return self.office.sign(request).map(|_| order);
@@ -189,23 +190,13 @@ impl Clerk {
                 let receipt = self
                     .office
                     .call(json!({ "call": "goods-receipt-draft", "order": order, "shipment": shipment }))?;
-                self.get_consent(&receipt["record"], self.supplier_of(delivery, book))?;
+                self.office
+                    .get_consent(&receipt["record"], self.supplier_of(delivery, book))?;
                 poll(|| self.office.sign(request.clone()));
                 Ok(())
             }
             outcome => outcome.map(drop),
         }
-    }
-
-    /// Asks a member to agree to the void of a record, which it does.
-    fn get_consent(&self, record: &Value, member: &Office) -> Outcome {
-        self.office
-            .sign(json!({ "call": "review-void-request", "record": record, "reason": "entered by mistake" }))?;
-        poll(|| {
-            let needed = self.office.call(json!({ "call": "void-consents", "record": record }))?;
-            member.sign(json!({ "call": "review-void-answer", "request": needed[0]["asked"], "agreed": true }))
-        });
-        Ok(())
     }
 
     pub fn send_back(&self, delivery: usize, line: ReceiptLine, book: &Book) -> Outcome {

@@ -82,7 +82,7 @@ impl Clerk {
             Step::Order(purchase) => {
                 // A file holds only confirmed records.
                 self.go_to_main_desk()?;
-                self.suppliers_orders.push(self.order(purchase, book)?);
+                self.suppliers_orders.push(self.order(purchase, "USD", book)?);
                 Ok(())
             }
             Step::Dispatch(ref lots, _) => self.dispatch(lots.len(), book),

@@ -1,12 +1,12 @@
 //! Compares an importer that also resells and runs a shop with a book of goods, after each of many random steps.
 
 mod answers;
-mod book;
+pub mod book;
 mod buying;
 mod cases;
-mod clerk;
+pub mod clerk;
 mod draw;
-mod forms;
+pub mod forms;
 mod late_receipts;
 mod shop;
 mod steps;
