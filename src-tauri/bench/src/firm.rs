@@ -2,6 +2,7 @@
 
 mod fill;
 pub mod moving;
+mod purchases;
 
 use super::BenchArgs;
 use super::app_calls::{PASSPHRASE, call, open, timed};
@@ -18,6 +19,8 @@ use std::time::Instant;
 const RUNS: usize = 5;
 /// The pages are opened this long after the filling, when half of the unpaid invoices are overdue.
 const DAYS_LATER: u16 = 30;
+/// Begins the names of the pages about suppliers.
+const SUPPLIERS: &str = "suppliers.";
 /// The columns that every list can be sorted by.
 const COMMON_SORTS: &str = "at number name status";
 /// Each list that has rows, with its further columns.
@@ -38,14 +41,14 @@ const LISTS: [(&str, &str); 6] = [
 
 /// `bench firm`: fills two solo ledgers, unless the folder of `--keep` has them already, and measures them in turn.
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
-    in_folder(bench, "firm", measure)
+    in_folder(bench, "firm", |folder, orders| measure(folder, orders, bench.purchases))
 }
 
 /// Measures in the folder that is to be kept, or else in a scratch folder.
 fn in_folder(
     bench: &BenchArgs,
     name: &str,
-    measure: fn(&Path, usize) -> Result<Value, UserError>,
+    measure: impl Fn(&Path, usize) -> Result<Value, UserError>,
 ) -> Result<Value, UserError> {
     if let Some(path) = &bench.keep {
         return measure(path, bench.orders);
@@ -62,7 +65,7 @@ fn list(table: &str, sort: &str, descending: bool) -> Value {
 }
 
 /// The calls of each page, by its name.
-fn pages(app: &App) -> Result<Vec<(String, Vec<Value>)>, UserError> {
+fn pages(app: &App, has_purchases: bool) -> Result<Vec<(String, Vec<Value>)>, UserError> {
     let customer = fill::subject(&app.workspace()?.party(), "partner", 0)?;
     let mut pages = Vec::new();
     let mut add = |name: &str, calls: &[Value]| pages.push((name.to_owned(), calls.to_vec()));
@@ -92,15 +95,27 @@ fn pages(app: &App) -> Result<Vec<(String, Vec<Value>)>, UserError> {
             add(&format!("{table}.{sort}.descending"), &[list(table, sort, true)]);
         }
     }
+    if has_purchases {
+        for (name, calls) in purchases::pages(&app.workspace()?.party())? {
+            add(&format!("{SUPPLIERS}{name}"), &calls);
+        }
+    }
     Ok(pages)
 }
 
 /// Opens a ledger of this size with a current read model, and describes it.
-fn prepare(folder: &Path, orders: usize) -> Result<(App, Value), UserError> {
-    let path = folder.join(orders.to_string());
+fn prepare(folder: &Path, orders: usize, purchases: usize) -> Result<(App, Value), UserError> {
+    let path = folder.join(if purchases == 0 {
+        orders.to_string()
+    } else {
+        format!("{orders}-{purchases}")
+    });
     let (start, is_new) = (Instant::now(), !path.join("ledger.db").exists());
     if is_new {
-        fill::fill(&open(&path)?, orders, false)?;
+        let app = open(&path)?;
+        fill::fill(&app, orders, false)?;
+        let workspace = app.workspace()?;
+        purchases::fill(&workspace, purchases)?;
     }
     let fill_s = is_new.then(|| start.elapsed().as_secs());
     let later = NodeOptions {
@@ -112,13 +127,14 @@ fn prepare(folder: &Path, orders: usize) -> Result<(App, Value), UserError> {
     app.workspace()?.node.wait_for_views();
     let (home, catch_up_ms) = timed(&app, json!({ "call": "home" }))?;
     let invoices = call(&app, list("invoices", "at", true))?;
-    if invoices["total"] != orders {
+    if invoices["total"] != orders || call(&app, purchases::list(false, ""))?["total"] != purchases {
         return Err(bench_error("the kept ledger is incomplete"));
     }
     let entries = home["now"].as_array().into_iter().flatten();
     let overdue = entries.filter(|entry| entry["code"] == "invoice-overdue").count();
+    let to_pay = call(&app, purchases::list(true, ""))?;
     let description = json!({ "orders": orders, "unpaid": invoices["chips"]["unpaid"], "overdue_on_home": overdue,
-        "fill_s": fill_s, "catch_up_ms": catch_up_ms });
+        "purchases": purchases, "unpaid_purchases": to_pay["total"], "fill_s": fill_s, "catch_up_ms": catch_up_ms });
     Ok((app, description))
 }
 
@@ -139,11 +155,15 @@ fn compare(sides: [(&App, &[Value]); 2]) -> Result<Value, UserError> {
     Ok(json!({ "ms": ms, "tenth_ms": tenth_ms, "ratio": round_to_thousandths(ms / tenth_ms), "first_ms": first_ms }))
 }
 
-fn measure(folder: &Path, orders: usize) -> Result<Value, UserError> {
+fn measure(folder: &Path, orders: usize, purchases: usize) -> Result<Value, UserError> {
     let orders = orders.max(10);
-    let ((small, tenth), (large, mut report)) = (prepare(folder, orders / 10)?, prepare(folder, orders)?);
+    let (small, tenth) = prepare(folder, orders / 10, purchases.div_ceil(10))?;
+    let (large, mut report) = prepare(folder, orders, purchases)?;
     let mut times = Map::new();
-    for ((name, calls), (_, small_calls)) in pages(&large)?.into_iter().zip(pages(&small)?) {
+    for ((name, calls), (_, small_calls)) in pages(&large, purchases > 0)?
+        .into_iter()
+        .zip(pages(&small, purchases > 0)?)
+    {
         times.insert(name, compare([(&large, &calls), (&small, &small_calls)])?);
     }
     for (name, member) in [
@@ -158,6 +178,11 @@ fn measure(folder: &Path, orders: usize) -> Result<Value, UserError> {
                 .fold(0.0, f64::max)
         );
     }
+    let of_suppliers = times.iter().filter(|(name, _)| name.starts_with(SUPPLIERS));
+    let slowest = of_suppliers
+        .filter_map(|(_, page)| page["ms"].as_f64())
+        .reduce(f64::max);
+    report["slowest_supplier_ms"] = json!(slowest);
     (report["tenth"], report["pages"]) = (tenth, times.into());
     Ok(report)
 }
@@ -169,9 +194,12 @@ mod tests {
     #[test]
     fn a_tenth_of_the_invoices_stay_unpaid_and_the_pages_find_rows() {
         let folder = scratch_path("firm-test").unwrap();
-        let (app, ledger) = prepare(&folder, 20).unwrap();
+        let (app, ledger) = prepare(&folder, 20, 12).unwrap();
         assert_eq!((&ledger["unpaid"], &ledger["overdue_on_home"]), (&json!(2), &json!(1)));
-        for request in pages(&app).unwrap().into_iter().step_by(2).flat_map(|(_, calls)| calls) {
+        assert_eq!(ledger["unpaid_purchases"], 2);
+        let all = pages(&app, true).unwrap().into_iter().enumerate();
+        let tried = all.filter(|(at, (name, _))| at.is_multiple_of(2) || name.starts_with(SUPPLIERS));
+        for request in tried.flat_map(|(_, (_, calls))| calls) {
             assert_ne!(call(&app, request.clone()).unwrap()["total"], 0, "{request}");
         }
         drop(app);

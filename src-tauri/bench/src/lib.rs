@@ -72,6 +72,9 @@ pub struct BenchArgs {
     /// firm, move: how many orders, at least 10.
     #[arg(long, default_value_t = 30_000)]
     pub orders: usize,
+    /// firm: how many purchases, each with its supplier's invoice.
+    #[arg(long, default_value_t = 0)]
+    pub purchases: usize,
     /// parcels: how many on each day.
     #[arg(long, default_value_t = 3_000)]
     pub parcels: usize,

@@ -152,6 +152,10 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/slowest_ms", 100.0),
         at_most("/highest_ratio", 2.0),
     ]),
+    ("suppliers", Fast("firm --orders 100 --purchases 10000"), &[
+        at_least("/unpaid_purchases", 1_000.0),
+        at_most("/slowest_supplier_ms", 100.0),
+    ]),
     ("parcels", Fast("parcels"), &[
         at_least("/days/9/declared", 3000.0),
         at_most("/slowest_seconds", 60.0),

@@ -9,18 +9,19 @@ use ledger::{Party, Subject, Time};
 use node::calendar::day_of;
 use serde_json::{Value, json};
 use workspace::open_ledger::Workspace;
+use workspace::records::details;
 use workspace::records::private::store_openings;
 use workspace::records::submit::{sign_all, signed_from_receipts};
 use workspace::signing::sign::compose_all;
 
 const PRODUCTS: usize = 200;
-const LINES: usize = 5;
+pub const LINES: usize = 5;
 /// Orders that are signed together, and packed from the same lot of each product.
-const BATCH: usize = 1_000;
-const DAY_MILLIS: i64 = 86_400_000;
+pub const BATCH: usize = 1_000;
+pub const DAY_MILLIS: i64 = 86_400_000;
 
 /// A record's kind, body and private fields.
-type Change = (&'static str, Value, Value);
+pub type Change = (&'static str, Value, Value);
 
 fn number(subject_type: &str, index: usize) -> String {
     format!("{}-{index:06}", subject_type[..3].to_uppercase())
@@ -30,23 +31,28 @@ pub fn subject(us: &Party, subject_type: &str, index: usize) -> Result<Subject, 
     Subject::owned(subject_type, us, &number(subject_type, index)).map_err(bench_error)
 }
 
-fn pieces(count: usize) -> Value {
+pub fn pieces(count: usize) -> Value {
     json!({ "value": count, "scale": 0, "unit": "H87" })
 }
 
-fn ports() -> [Value; 2] {
+pub fn ports() -> [Value; 2] {
     [("Ningbo", "CNNBO"), ("Hamburg", "DEHAM")]
         .map(|(name, code)| json!({ "name": name, "country": code[..2], "locode": code }))
 }
 
+pub fn sign(workspace: &Workspace, changes: impl IntoIterator<Item = Change>) -> Result<(), UserError> {
+    let mut typed = Vec::<details::Change>::new();
+    for (kind, body, fields) in changes {
+        let payload = serde_json::from_value(json!({ "kind": kind, "body": body })).map_err(bench_error)?;
+        typed.push((payload, serde_json::from_value(fields).map_err(bench_error)?));
+    }
+    sign_typed(workspace, &typed)
+}
+
 /// Signs without the review, whose previews would take most of the time.
-fn sign(workspace: &Workspace, changes: impl IntoIterator<Item = Change>) -> Result<(), UserError> {
-    for batch in Vec::from_iter(changes).chunks(BATCH) {
-        let (mut payloads, mut private) = (Vec::new(), Vec::new());
-        for (kind, body, fields) in batch {
-            payloads.push(serde_json::from_value(json!({ "kind": kind, "body": body })).map_err(bench_error)?);
-            private.push(serde_json::from_value(fields.clone()).map_err(bench_error)?);
-        }
+pub fn sign_typed(workspace: &Workspace, changes: &[details::Change]) -> Result<(), UserError> {
+    for batch in changes.chunks(BATCH) {
+        let (payloads, private): (Vec<_>, Vec<_>) = batch.iter().cloned().unzip();
         let identity = workspace.identity();
         let (drafts, salted) = compose_all(workspace, &identity, &payloads, &private)?;
         let records = sign_all(workspace, &identity, &drafts)?;
@@ -57,7 +63,7 @@ fn sign(workspace: &Workspace, changes: impl IntoIterator<Item = Change>) -> Res
 }
 
 /// The product and pieces of an order's line.
-const fn ordered(order: usize, line: usize) -> (usize, usize) {
+pub const fn ordered(order: usize, line: usize) -> (usize, usize) {
     ((order * 7 + line) % PRODUCTS, 1 + (order + line) % 37)
 }
 
