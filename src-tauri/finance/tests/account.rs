@@ -9,6 +9,7 @@ use base::convert::decode_base64;
 use finance::account::statement;
 use serde_json::{Value, json};
 use trade::billing::opening::OpeningInvoice;
+use trade::billing::types::AccountSide;
 use workspace::query::days;
 use workspace::signing::review::sign_changes;
 
@@ -144,6 +145,7 @@ impl Seller {
     fn stated(&self, kind: &str) -> i64 {
         let statement = statement::read(
             &self.firm.app().workspace().unwrap(),
+            AccountSide::Customer,
             &self.rhine,
             Some("2000-01-01"),
             None,
@@ -152,7 +154,7 @@ impl Seller {
         let entries = statement.currencies.iter().flat_map(|account| &account.entries);
         entries
             .filter(|entry| entry.kind == kind && entry.currency == "USD")
-            .filter_map(|entry| entry.amount)
+            .map(|entry| entry.amount)
             .sum()
     }
 
@@ -410,13 +412,13 @@ fn statement_and_sales_cover_opening_invoices_and_merged_partners() {
     assert!(String::from_utf8(csv).unwrap().contains(r#""Rhine","EUR""#));
 
     let from = ago(10).to_string();
-    let dollars = statement::read(&workspace, rhine, Some(&from), None)
+    let dollars = statement::read(&workspace, AccountSide::Customer, rhine, Some(&from), None)
         .unwrap()
         .currencies
         .remove(1);
     assert_eq!((dollars.opening, dollars.closing), (40_000, 142_300));
     assert_eq!(dollars.ageing(), [103_000, 0, 0, 40_000, 0, -700]);
-    let earlier = statement::read(&workspace, rhine, None, Some(&from)).unwrap();
+    let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&from)).unwrap();
     assert_eq!(earlier.currencies[0].ageing(), [0, 0, 40_000, 0, 0, 0]);
     assert_statement_files(&seller, &from);
     assert_equals_rebuilt(seller.firm.app());

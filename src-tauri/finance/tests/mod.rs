@@ -7,4 +7,5 @@ mod crowded;
 mod guarantees;
 mod lending;
 mod light_lender;
+mod supplier_account;
 mod vouching;

@@ -1,10 +1,12 @@
 //! The calls of `lists`.
 
-use super::edit;
 use super::types::{RowChange, RowEdits};
+use super::{edit, payables};
+use base::convert::{parse_language, parse_subject};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use systems::marketplace::view::OfferFilter;
+use trade::payables::types::PayableFilter;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::{ListFormat, ListPeriod, ListQuery, Rows, Table};
@@ -93,5 +95,30 @@ calls!(
         language: String,
     ) -> Result<GeneratedFile> {
         super::export(workspace, &query, format, &language)
+    }
+
+    /// Suppliers' invoices from all sources as a file, with a total for each currency.
+    fn payables_export(
+        workspace: &Workspace,
+        /// The party or partner of one supplier; by default all.
+        #[ts(optional)]
+        supplier: Option<String>,
+        /// Only those that are not settled, the earliest due first.
+        unpaid: bool,
+        /// Part of a number or of the supplier's name; empty for all.
+        text: String,
+        /// The type of file.
+        format: ListFormat,
+        /// The language of its headers: `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        let supplier = supplier.as_deref().map(parse_subject).transpose()?;
+        let filter = PayableFilter {
+            supplier: supplier.as_ref(),
+            unpaid,
+            text: &text,
+            ..PayableFilter::default()
+        };
+        payables::export(workspace, filter, format, parse_language(&language)?)
     }
 );

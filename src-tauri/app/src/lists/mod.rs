@@ -7,6 +7,7 @@ mod columns;
 mod consumer_orders;
 mod edit;
 mod facts;
+mod payables;
 mod shipment_lines;
 #[cfg(test)]
 mod tests;

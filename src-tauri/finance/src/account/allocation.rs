@@ -132,7 +132,7 @@ impl CashReceiptDraft {
             ..BankTransfer::default()
         };
         Ok(Part {
-            subject: parse_subject(subject)?,
+            subject: subject.to_owned(),
             customer: firm_of(&parse_subject(&self.customer)?)?,
             currency: self.currency.clone(),
             line: PaymentLine {

@@ -1,10 +1,11 @@
 //! The calls of `account`.
 
-use super::types::{CashReceiptDraft, CashReceiptInput, SalesQuery, SalesReport};
-use super::{receipt, render, sales, statement};
+use super::types::{AccountBalances, CashReceiptDraft, CashReceiptInput, SalesQuery, SalesReport};
+use super::{balances, receipt, render, sales, statement};
 use base::convert::{check_limit, parse_language};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use trade::billing::types::AccountSide;
 use trade::papers::types::PaperFormat;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -12,35 +13,38 @@ use workspace::query::list_types::ListFormat;
 use workspace::signing::types::{Correcting, Review};
 
 calls!(
-    /// Allocate money from a customer, proposing what the input leaves out.
+    /// Allocate money from a customer or to a supplier, proposing what the input leaves out.
     fn receipt_draft(
         workspace: &Workspace,
         /// What was entered.
         input: Box<CashReceiptInput>,
-        /// Any part of the receipt that this replaces.
+        /// Any part of the receipt that this replaces; of a supplier, the id of the payment.
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<CashReceiptDraft> {
         receipt::draft(workspace, *input, corrects.as_ref())
     }
 
-    /// Prepare money from a customer for signing.
+    /// Prepare money from a customer or to a supplier for signing.
     fn receipt_review(
         workspace: &Workspace,
         /// What was entered.
         input: Box<CashReceiptInput>,
-        /// Any part of the receipt that this replaces.
+        /// Any part of the receipt that this replaces; of a supplier, the id of the payment.
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
         receipt::review(workspace, *input, corrects.as_ref())
     }
 
-    /// A customer's statement of account as a file.
+    /// A customer's or supplier's statement of account as a file.
     fn statement_export(
         workspace: &Workspace,
         /// Its party or partner.
         customer: String,
+        /// By default `customer`.
+        #[ts(optional)]
+        side: Option<AccountSide>,
         /// The first day; by default the start of the last day's year.
         #[ts(optional)]
         from: Option<String>,
@@ -52,8 +56,43 @@ calls!(
         /// Its language.
         language: String,
     ) -> Result<GeneratedFile> {
-        let statement = statement::read(workspace, &customer, from.as_deref(), to.as_deref())?;
+        let statement = statement::read(
+            workspace,
+            side.unwrap_or_default(),
+            &customer,
+            from.as_deref(),
+            to.as_deref(),
+        )?;
         render::statement_file(workspace, &statement, format, parse_language(&language)?)
+    }
+
+    /// What each customer owes us, or what we owe each supplier, by age.
+    fn account_balances(
+        workspace: &Workspace,
+        /// Whose accounts.
+        side: AccountSide,
+        /// First row, from 0.
+        #[ts(optional)]
+        offset: Option<u32>,
+        /// Rows, 1–500; by default 50.
+        #[ts(optional)]
+        limit: Option<u32>,
+    ) -> Result<AccountBalances> {
+        let limit = check_limit(limit.unwrap_or(50), 500)?;
+        balances::list(workspace, side, offset.unwrap_or_default(), limit)
+    }
+
+    /// All rows of `account-balances` with their totals, as a file.
+    fn account_balances_export(
+        workspace: &Workspace,
+        /// Whose accounts.
+        side: AccountSide,
+        /// The type of the file.
+        format: ListFormat,
+        /// The language of its headers.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        balances::export(workspace, side, format, parse_language(&language)?)
     }
 
     /// Net sales by month, and by customer or product.

@@ -3,6 +3,7 @@
 
 use super::money;
 use super::parts::{Part, holder_of, read_complete, receipt_of, record_of};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
@@ -176,7 +177,7 @@ fn replacement(workspace: &Workspace, correction: &Correction, part: &Part, void
 
 /// Adds the payments that were set aside, the oldest first.
 pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-    let (mut parts, mut net) = (Vec::new(), BTreeMap::<Subject, i64>::new());
+    let (mut parts, mut net) = (Vec::new(), BTreeMap::<String, i64>::new());
     for record in std::mem::take(&mut correction.displaced_payments).iter().rev() {
         let mut part = Correction::before(|| Part::read(workspace, &Step::read(workspace, record)?))?;
         // If it is split, its halves stay one receipt.
@@ -186,11 +187,13 @@ pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) ->
     }
     for mut part in parts {
         let mut refunded = None;
-        if let Some(voided) = voided_creation(correction, &part.subject) {
+        if let Some(voided) = voided_creation(correction, &parse_subject(&part.subject)?) {
             match replacement(workspace, correction, &part, voided)?.filter(|_| part.line.gross() >= 0) {
                 Some(invoice) => {
                     // Refunds go on account, and so does the money that they paid back.
-                    let left = net.entry(std::mem::replace(&mut part.subject, invoice)).or_default();
+                    let left = net
+                        .entry(std::mem::replace(&mut part.subject, invoice.to_string()))
+                        .or_default();
                     refunded = part.split_off(*left);
                     *left -= part.line.gross();
                 }

@@ -1,6 +1,7 @@
-//! Customers' accounts: receipts and their allocation, statements of account, and net sales.
+//! The accounts of customers and suppliers: payments and their allocation, balances, statements, and net sales.
 
 mod allocation;
+mod balances;
 pub mod calls;
 mod corrections;
 mod parts;
@@ -9,6 +10,7 @@ mod receipt;
 mod render;
 mod sales;
 pub mod statement;
+mod supplier;
 mod types;
 
 pub use corrections::Accounts;

@@ -1,6 +1,7 @@
 //! The records of a receipt. Each part is an ordinary payment, deposit or entry on account that names the receipt, so
 //! balances and earlier programs need not know of receipts. A payment that names none is a receipt by itself.
 
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde_json::json;
@@ -19,10 +20,11 @@ use workspace::query::{days, names};
 use workspace::records::details::{self, Change};
 use workspace::signing::correction::Step;
 
-/// Money on one invoice, order or customer.
+/// Money on one invoice, order, customer or supplier.
 #[derive(Clone, Debug)]
 pub(super) struct Part {
-    pub(super) subject: Subject,
+    /// A subject, or the id of a supplier's invoice.
+    pub(super) subject: String,
     pub(super) customer: PartyRef,
     pub(super) currency: String,
     /// Its `record` is empty until it is signed.
@@ -87,7 +89,7 @@ impl Part {
         let (currency, line) = found.or(without_money).ok_or(ErrorCode::AccountNoReceipt)?;
         let waived = balance.filter(|balance| balance.waived_by.as_ref() == Some(&record));
         Ok(Self {
-            subject: subject.clone(),
+            subject: subject.to_string(),
             customer: holder.customer.clone(),
             currency,
             line,
@@ -97,12 +99,12 @@ impl Part {
     }
 
     pub(super) fn is_on_account(&self) -> bool {
-        !matches!(self.subject.type_name(), "invoice" | "order")
+        self.subject == names::subject_of(&self.customer).as_str()
     }
 
     pub(super) fn on_account(self) -> Self {
         Self {
-            subject: names::subject_of(&self.customer),
+            subject: names::subject_of(&self.customer).to_string(),
             waives: 0,
             confirms: None,
             ..self
@@ -142,12 +144,13 @@ impl Part {
 
     /// Its records on the present state. What an invoice does not take goes on account.
     pub(super) fn into_changes(mut self, pending: &PendingView<'_>) -> Result<Vec<Change>> {
-        if self.subject.type_name() != "invoice" || self.line.gross() < 0 {
-            let annotation = details::annotation(pending.workspace, &self.subject, true)?;
+        let subject = parse_subject(&self.subject)?;
+        if subject.type_name() != "invoice" || self.line.gross() < 0 {
+            let annotation = details::annotation(pending.workspace, &subject, true)?;
             let change = self.with_fields(Payload::MarketplaceAnnotated(annotation));
             return Ok(Vec::from_iter((self.line.gross() != 0).then_some(change)));
         }
-        let item = MoneyHolder::read(pending, &self.subject)?.item;
+        let MoneyHolder { item, lines, .. } = MoneyHolder::read(pending, &subject)?;
         let (open, reports) = item.map(|item| (item.open, item.reports)).unwrap_or_default();
         let rest = self.split_off(open);
         let whole = open - self.line.gross() <= self.waives;
@@ -156,14 +159,21 @@ impl Part {
             self.line.transfer.receipt = None;
         }
         if open > 0 && (whole || self.line.gross() > 0) {
+            // Older money does not settle an invoice before its other payments had come.
+            let is_backdated = whole && self.line.transfer.received.is_some();
+            let others = lines
+                .iter()
+                .filter(|_| is_backdated)
+                .map(|(_, line)| line.transfer.value_day());
+            let day = others.fold(self.line.transfer.value_day(), Ord::max);
             changes.push(
                 self.with_fields(Payload::PaymentConfirmed(PaymentConfirmed {
-                    invoice: self.subject.clone(),
+                    invoice: subject,
                     payment: self
                         .confirms
                         .filter(|id| reports.iter().any(|report| report.record == id.to_string())),
                     whole,
-                    at: days::start_of(days::parse_day(self.line.transfer.value_day(), "day")?)?,
+                    at: days::start_of(days::parse_day(day, "day")?)?,
                 })),
             );
         }

@@ -1,15 +1,17 @@
 //! Proposes what a receipt pays, and recognises one that was entered before.
 
+use super::supplier;
 use super::types::CashReceiptDraft;
 use base::error::{Result, UserError};
-use chrono::{Datelike as _, NaiveDate};
+use chrono::{Datelike as _, NaiveDate, TimeDelta};
 use ledger::Subject;
 use node::model::Related;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trade::billing::roles::{PAYABLE_BY, RECEIPT_FROM};
-use trade::billing::types::{PayableItem, PaymentLine};
+use trade::billing::types::{AccountSide, PayableItem, PaymentLine};
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::read_model;
 
 /// The oldest items, of which every combination is tried.
@@ -96,19 +98,12 @@ pub(super) fn complete(
     }
 }
 
-/// The day of another receipt of this customer that the draft may repeat.
-pub(super) fn repeated(
-    workspace: &Workspace,
-    aliases: &[Subject],
-    draft: &CashReceiptDraft,
-    day: NaiveDate,
-    replaced: Option<&str>,
-) -> Result<Option<String>> {
-    let (model, role) = (read_model::current(workspace, RECEIPT_FROM.types)?, RECEIPT_FROM.name);
-    let (day, mut sums) = (
-        i64::from(day.num_days_from_ce()),
-        BTreeMap::<(String, String), i64>::new(),
-    );
+/// The money that has come from a customer around a day, with its currencies.
+fn received_around(workspace: &Workspace, aliases: &[Subject], day: NaiveDate) -> Result<Vec<(String, PaymentLine)>> {
+    let model = read_model::current(workspace, RECEIPT_FROM.types)?;
+    let role = RECEIPT_FROM.name;
+    let day = i64::from(day.num_days_from_ce());
+    let mut lines = Vec::new();
     for alias in aliases {
         let first = model.count_below(role, alias.as_str(), day - REFERENCE_DAYS)?;
         let end = model.count_below(role, alias.as_str(), day + REFERENCE_DAYS + 1)?;
@@ -116,17 +111,41 @@ pub(super) fn repeated(
             .related(role, alias.as_str(), first, end.saturating_sub(first))?
             .rows
         {
-            let (currency, line): (String, PaymentLine) = data_of(&related)?;
-            let (arrived, reference) = (line.arrived(&currency), &line.transfer.reference);
-            let is_alike = match reference.is_empty() || draft.reference.is_empty() {
-                true => (related.rank - day).abs() <= NEAR_DAYS,
-                false => related.rank == day || reference.eq_ignore_ascii_case(&draft.reference),
-            };
-            if is_alike && arrived.currency == draft.currency && Some(line.receipt()) != replaced {
-                *sums
-                    .entry((line.transfer.day.clone(), line.receipt().to_owned()))
-                    .or_default() += arrived.amount;
-            }
+            lines.push(data_of(&related)?);
+        }
+    }
+    Ok(lines)
+}
+
+/// The day of another payment on this account that the draft may repeat.
+pub(super) fn repeated(
+    workspace: &Workspace,
+    aliases: &[Subject],
+    draft: &CashReceiptDraft,
+    day: NaiveDate,
+    replaced: Option<&str>,
+) -> Result<Option<String>> {
+    let lines = match draft.side.unwrap_or_default() {
+        AccountSide::Customer => received_around(workspace, aliases, day)?,
+        AccountSide::Supplier => {
+            let first = day.checked_sub_signed(TimeDelta::days(REFERENCE_DAYS));
+            supplier::paid_since(workspace, &aliases[0], first.unwrap_or(day))?
+        }
+    };
+    let mut sums = BTreeMap::<(String, String), i64>::new();
+    for (currency, line) in lines {
+        let arrived = line.arrived(&currency);
+        let reference = &line.transfer.reference;
+        let days_apart = (days::parse_day(&line.transfer.day, "day")? - day).num_days().abs();
+        let is_alike = if reference.is_empty() || draft.reference.is_empty() {
+            days_apart <= NEAR_DAYS
+        } else {
+            days_apart == 0 || (days_apart <= REFERENCE_DAYS && reference.eq_ignore_ascii_case(&draft.reference))
+        };
+        if is_alike && arrived.currency == draft.currency && Some(line.receipt()) != replaced {
+            *sums
+                .entry((line.transfer.day.clone(), line.receipt().to_owned()))
+                .or_default() += arrived.amount;
         }
     }
     Ok(sums

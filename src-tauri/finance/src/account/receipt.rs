@@ -1,16 +1,18 @@
-//! Drafts and reviews a receipt: new money from a customer, or money that is moved within the accounts.
+//! Drafts and reviews money from a customer or to a supplier, and money that is moved within the accounts.
 
 use super::parts::{Part, receipt_of};
 use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInput};
-use super::{corrections, money, proposal};
+use super::{corrections, money, proposal, supplier};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::pro_rata;
-use trade::billing::types::PayableItem;
+use trade::billing::supplier_payment::{self, PaymentPlan};
+use trade::billing::types::{AccountSide, PayableItem};
 use trade::billing::{check_amount, check_text, money_text};
+use trade::payables;
 use trade::sales::query::is_currency;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -24,11 +26,21 @@ const MAX_ALLOCATIONS: usize = 400;
 /// Further open items in a draft; the others are found by their number.
 const MAX_LISTED: usize = 50;
 
+fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> Result<MoneyHolder> {
+    match side {
+        AccountSide::Customer => MoneyHolder::read(pending, &parse_subject(subject)?),
+        AccountSide::Supplier => supplier_payment::read_holder(pending.workspace, subject),
+    }
+}
+
 /// The parts of the receipt that is corrected, the chosen one first.
-fn replaced_parts(workspace: &Workspace, corrects: Option<&Correcting>) -> Result<Vec<Part>> {
+fn replaced_parts(workspace: &Workspace, side: AccountSide, corrects: Option<&Correcting>) -> Result<Vec<Part>> {
     let Some(Correcting { record, .. }) = corrects else {
         return Ok(Vec::new());
     };
+    if side == AccountSide::Supplier {
+        return supplier::parts_of(workspace, record);
+    }
     let id = record
         .trim()
         .parse()
@@ -47,7 +59,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
     let customer = names::subject_of(&first.customer).to_string();
     input.about = withdrawn
         .first()
-        .map_or_else(|| customer.clone(), |part| part.subject.to_string());
+        .map_or_else(|| customer.clone(), |part| part.subject.clone());
     input.moves = Some(!withdrawn.is_empty());
     let keeps_money = input.amount.is_none()
         && input.charges.is_none()
@@ -58,7 +70,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         let mut allocations = Vec::<AllocationInput>::new();
         for part in paid.iter().filter(|part| !part.is_on_account()) {
             allocations.push(AllocationInput {
-                subject: part.subject.to_string(),
+                subject: part.subject.clone(),
                 amount: keeps_money.then_some(part.line.gross()),
                 write_off: (part.waives > 0).then_some(true),
                 confirms: Some(part.confirms.map(|report| report.to_string()).unwrap_or_default()),
@@ -86,6 +98,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
     input
         .charges
         .get_or_insert(paid.iter().map(|part| part.arrived().charges).sum());
+    input.fee = input.fee.or(paid.iter().find_map(|part| part.line.transfer.fee));
     input.currency.get_or_insert(first.arrived().currency);
     input.day.get_or_insert(first.line.transfer.day.clone());
     input.reference.get_or_insert(first.line.transfer.reference.clone());
@@ -95,6 +108,7 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
 /// What a draft is calculated from.
 struct Basis<'a> {
     pending: PendingView<'a>,
+    side: AccountSide,
     input: CashReceiptInput,
     about: MoneyHolder,
     /// The subjects of the customer, the one for new records first.
@@ -113,8 +127,9 @@ impl Basis<'_> {
 
     /// An invoice or order as it is without the replaced receipt; `None` if it is not one of the customer's.
     fn item(&self, subject: &str) -> Result<Option<PayableItem>> {
-        let holder = MoneyHolder::read(&self.pending, &parse_subject(subject)?)?;
-        let parts = self.replaced.iter().filter(|part| part.subject.as_str() == subject);
+        let holder = read_holder(&self.pending, self.side, subject)?;
+        let subject = holder.item.as_ref().map_or(subject, |item| item.subject.as_str());
+        let parts = self.replaced.iter().filter(|part| part.subject == subject);
         let freed: i64 = parts.map(|part| part.line.gross().max(0) + part.waives).sum();
         let item = holder.item.clone().filter(|_| self.is_customers(&holder));
         Ok(item.map(|item| PayableItem {
@@ -125,9 +140,12 @@ impl Basis<'_> {
     }
 
     fn open_items(&self) -> Result<Vec<PayableItem>> {
-        let mut items = proposal::open_items(self.pending.workspace, &self.aliases)?;
+        let mut items = match self.side {
+            AccountSide::Customer => proposal::open_items(self.pending.workspace, &self.aliases)?,
+            AccountSide::Supplier => payables::open_items(self.pending.workspace, &self.aliases[0])?,
+        };
         for part in self.replaced.iter().filter(|part| !part.is_on_account()) {
-            items.retain(|item| item.subject != part.subject.as_str());
+            items.retain(|item| item.subject != part.subject);
             items.splice(0..0, self.item(part.subject.as_str())?);
         }
         items.retain(|item| !self.moves() || item.subject != self.input.about);
@@ -192,10 +210,15 @@ impl Basis<'_> {
         for (at, input) in entered.iter().enumerate() {
             let field = format!("allocations.{at}");
             check_amount(input.amount, &field)?;
-            let is_new = allocations.iter().all(|known| known.item.subject != input.subject)
-                && !(self.moves() && input.subject == self.input.about);
-            let Some(item) = self.item(&input.subject)?.filter(|_| is_new) else {
-                let number = names::number_of(&parse_subject(&input.subject)?);
+            let is_new = |item: &PayableItem| {
+                allocations.iter().all(|known| known.item.subject != item.subject)
+                    && !(self.moves() && item.subject == self.input.about)
+            };
+            let Some(item) = self.item(&input.subject)?.filter(is_new) else {
+                let number = match read_holder(&self.pending, self.side, &input.subject)?.item {
+                    Some(item) => item.number,
+                    None => names::number_of(&parse_subject(&input.subject)?),
+                };
                 return Err(ErrorCode::AccountItem.at(&field).with("value", number));
             };
             let earlier = self.replaced.iter().filter_map(|part| Some(part.confirms?.to_string()));
@@ -216,7 +239,21 @@ impl Basis<'_> {
         Ok(allocations)
     }
 
-    fn proposed(&self, items: &[PayableItem], draft: &CashReceiptDraft, gross: i64) -> Vec<Allocation> {
+    /// The invoices of the order that the money is about.
+    fn invoices_of_order(&self) -> Result<Vec<String>> {
+        if self.side == AccountSide::Customer {
+            return Ok(self.about.invoices.iter().map(|sheet| sheet.subject.clone()).collect());
+        }
+        let book = payables::book(self.pending.workspace, &parse_subject(&self.input.about)?)?;
+        Ok(book
+            .unwrap_or_default()
+            .invoices
+            .into_iter()
+            .map(|invoice| invoice.id)
+            .collect())
+    }
+
+    fn proposed(&self, items: &[PayableItem], draft: &CashReceiptDraft, gross: i64) -> Result<Vec<Allocation>> {
         let mut chosen = Vec::new();
         if let Some(about) = self
             .about
@@ -227,9 +264,8 @@ impl Basis<'_> {
             chosen.push(about.clone());
             // A deposit that comes after the invoice pays that.
             if about.due.is_none() && gross > about.most {
-                let is_its_invoice =
-                    |item: &&PayableItem| self.about.invoices.iter().any(|sheet| sheet.subject == item.subject);
-                chosen.extend(items.iter().filter(is_its_invoice).cloned());
+                let invoices = self.invoices_of_order()?;
+                chosen.extend(items.iter().filter(|item| invoices.contains(&item.subject)).cloned());
                 chosen.retain(|item| item.most > 0);
             }
         }
@@ -246,7 +282,7 @@ impl Basis<'_> {
             amount: 0,
             confirms: None,
         });
-        allocations.collect()
+        Ok(allocations.collect())
     }
 
     /// The value at the rate of the replaced receipt, if that was between the same currencies.
@@ -270,12 +306,19 @@ impl Basis<'_> {
     }
 
     fn add_money(&self, draft: &mut CashReceiptDraft, items: &[PayableItem]) -> Result<()> {
+        let is_sent = self.side == AccountSide::Supplier;
+        if is_sent && draft.charges > 0 {
+            return Err(ErrorCode::AccountCharges.at("charges"));
+        }
+        if draft.fee.is_some() && (!is_sent || self.moves()) {
+            return Err(ErrorCode::AccountCharges.at("fee"));
+        }
         let (input, available) = (&self.input, self.available(&draft.currency));
         let amount = check_amount(input.amount, "amount")?.or(self.moves().then_some(available));
         let gross = amount.map_or(self.about.awaited, |amount| amount + draft.charges);
         draft.allocations = match &input.allocations {
             Some(entered) => self.entered(entered)?,
-            None => self.proposed(items, draft, gross),
+            None => self.proposed(items, draft, gross)?,
         };
         let expected = match input.allocations.is_none() && self.about.item.is_some() {
             _ if draft.allocated_currency() != draft.currency => 0,
@@ -318,7 +361,9 @@ impl Basis<'_> {
             .map(|report| &report.transfer.reference);
         let reference = input.reference.iter().chain(reported).next();
         let mut draft = CashReceiptDraft {
+            side: input.side,
             customer: self.aliases[0].to_string(),
+            fee: check_amount(input.fee, "fee")?.filter(|fee| *fee > 0),
             currency: self.currency(&items)?,
             charges: check_amount(input.charges, "charges")?.unwrap_or_default(),
             exchange_difference: input.exchange_difference == Some(true),
@@ -335,6 +380,9 @@ impl Basis<'_> {
                 .push(ErrorCode::BillingFutureDay.at("day").with("value", day));
         }
         self.add_money(&mut draft, &items)?;
+        if self.side == AccountSide::Supplier {
+            draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
+        }
         if !self.moves() && draft.amount > 0 {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
             draft.repeats = proposal::repeated(workspace, &self.aliases, &draft, day, replaced)?;
@@ -365,18 +413,24 @@ pub(super) fn draft(
             .with("expected", MAX_ALLOCATIONS)
             .with("value", count));
     }
-    let (pending, replaced) = (PendingView::new(workspace), replaced_parts(workspace, corrects)?);
+    let side = input.side.unwrap_or_default();
+    let pending = PendingView::new(workspace);
+    let replaced = replaced_parts(workspace, side, corrects)?;
     if corrects.is_some() {
         inherit(&mut input, &replaced)?;
     }
-    let about = MoneyHolder::read(&pending, &parse_subject(&input.about)?)?;
+    let about = read_holder(&pending, side, &input.about)?;
+    if let Some(item) = &about.item {
+        input.about.clone_from(&item.subject);
+    }
     let customer = match &input.customer {
-        Some(customer) => MoneyHolder::read(&pending, &parse_subject(customer)?)?.customer,
+        Some(customer) => read_holder(&pending, side, customer)?.customer,
         None => about.customer.clone(),
     };
     let aliases = subjects_of_firm(workspace, &customer)?;
     Basis {
         pending,
+        side,
         input,
         about,
         aliases,
@@ -386,24 +440,37 @@ pub(super) fn draft(
 }
 
 fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
+    let (repeated, transferred, loss) = match draft.side.unwrap_or_default() {
+        AccountSide::Customer => (
+            "consequence.receipt-repeated",
+            "consequence.receipt-arrived",
+            draft.difference,
+        ),
+        AccountSide::Supplier => (
+            "consequence.supplier-repeated",
+            "consequence.supplier-paid",
+            -draft.difference,
+        ),
+    };
     if let Some(day) = &draft.repeats {
-        correction.explain(effect_message("consequence.receipt-repeated", []).with_value("day", day));
+        correction.explain(effect_message(repeated, []).with_value("day", day));
     }
     let (currency, allocated) = (draft.currency.as_str(), draft.allocated_currency());
     let sums = [
         (
-            "consequence.receipt-arrived",
+            transferred,
             if draft.source.is_none() { draft.amount } else { 0 },
             currency,
         ),
         ("consequence.receipt-charges", draft.charges, currency),
+        ("consequence.supplier-fee", draft.fee.unwrap_or_default(), currency),
         (
             "consequence.receipt-worth",
             draft.worth.as_ref().map_or(0, |worth| worth.amount),
             allocated,
         ),
-        ("consequence.exchange-loss", draft.difference, allocated),
-        ("consequence.exchange-gain", -draft.difference, allocated),
+        ("consequence.exchange-loss", loss, allocated),
+        ("consequence.exchange-gain", -loss, allocated),
     ];
     for (code, amount, currency) in sums.into_iter().filter(|(_, amount, _)| *amount > 0) {
         correction.explain(effect_message(code, [("amount", money(amount, currency))]));
@@ -415,6 +482,12 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
     let draft = draft(workspace, input, corrects)?;
     if let Some(problem) = draft.problems.first() {
         return Err(problem.clone());
+    }
+    if draft.side == Some(AccountSide::Supplier) {
+        let mut plan = PaymentPlan::begin(workspace, corrects)?;
+        explain(&mut plan.correction, &draft);
+        supplier::add_parts(&mut plan, &draft)?;
+        return plan.review();
     }
     let mut correction = match corrects {
         Some(corrects) => Correction::of(workspace, corrects, true)?,

@@ -1,14 +1,12 @@
 //! Lays out a statement of account once, and writes it as PDF or workbook.
 
-use super::statement::{CurrencyAccount, OpenItem, Statement};
+use super::statement::{CurrencyAccount, OpenItem, Statement, StatementEntry};
 use base::convert::{encode_base64, saturating_u32};
 use base::error::Result;
 use base::i18n::Language;
 use base::platform::file_name;
 use base::replies::GeneratedFile;
 use chrono::NaiveDate;
-use ledger::Subject;
-use node::model::PostedEntry;
 use print::format::LocaleFormat;
 use print::page::{Cell, Column, Paper, Section, Sheet, Style, left_column, right_column};
 use systems::Payload;
@@ -16,7 +14,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::minor_digits;
 use trade::billing::entries::EntryKind;
 use trade::billing::query::invoice::TRANSFER_FIELD;
-use trade::billing::types::BankTransfer;
+use trade::billing::types::{AccountSide, BankTransfer};
 use trade::papers::letterhead::stationery;
 use trade::papers::report_data::letterhead;
 use trade::papers::types::PaperFormat;
@@ -39,22 +37,34 @@ fn text(text: impl Into<String>) -> Cell {
     Cell::new(Style::Compact, text)
 }
 
-fn document(subject: &Subject) -> Cell {
-    match subject.type_name() {
-        "invoice" | "order" => text(names::number_of(subject)),
-        _ => Cell::default(),
+/// The labels that read differently on a supplier's statement.
+const SUPPLIER_LABELS: [&str; 6] = [
+    "closing",
+    "closing-credit",
+    "customer",
+    "in-favour",
+    "on-account",
+    "waiver",
+];
+
+fn label_key(side: AccountSide, code: &str) -> String {
+    if side == AccountSide::Supplier && SUPPLIER_LABELS.contains(&code) {
+        format!("account.supplier.{code}")
+    } else {
+        format!("account.{code}")
     }
 }
 
 struct Tables<'a> {
     workspace: &'a Workspace,
     f: LocaleFormat,
+    side: AccountSide,
     account: &'a CurrencyAccount,
 }
 
 impl Tables<'_> {
     fn translate(&self, code: &str) -> String {
-        self.f.message(&format!("account.{code}"))
+        self.f.message(&label_key(self.side, code))
     }
 
     fn label(&self, code: &str) -> Cell {
@@ -78,15 +88,15 @@ impl Tables<'_> {
     }
 
     /// What has happened, with the number of a credit note or the particulars of a transfer.
-    fn description(&self, entry: &PostedEntry) -> Result<Cell> {
+    fn description(&self, entry: &StatementEntry) -> Result<Cell> {
         let is_any = |kinds: &[EntryKind]| kinds.iter().any(|kind| kind.name() == entry.kind);
-        let is_opening_credit = is_any(&[EntryKind::Invoice]) && entry.amount.is_some_and(i64::is_negative);
+        let is_opening_credit = is_any(&[EntryKind::Invoice]) && entry.amount < 0;
         let kind = if is_opening_credit {
             EntryKind::CreditNote.name()
         } else {
             entry.kind.as_str()
         };
-        let mut words = vec![self.translate(kind)];
+        let mut words = vec![self.translate(kind), entry.reference.clone()];
         if let Some(id) = entry.record.filter(|_| is_any(&[EntryKind::CreditNote]))
             && let Some(Payload::Credited(note)) = find_record(self.workspace, &id)?.as_ref().and_then(parse_payload)
         {
@@ -121,17 +131,24 @@ impl Tables<'_> {
             self.amount(Style::CompactStrong, balance),
         ]];
         for entry in &self.account.entries {
-            let amount = entry.amount.unwrap_or_default();
-            balance += amount;
-            let side = |amount: i64| {
+            balance += entry.amount;
+            let debit = match self.side {
+                AccountSide::Customer => entry.amount,
+                AccountSide::Supplier => -entry.amount,
+            };
+            let column = |amount: i64| {
                 if amount > 0 {
                     self.amount(Style::Compact, amount)
                 } else {
                     Cell::default()
                 }
             };
-            let mut row = vec![self.day(entry.day), document(&entry.subject), self.description(entry)?];
-            row.extend([side(amount), side(-amount), self.amount(Style::Compact, balance)]);
+            let mut row = vec![
+                self.day(entry.day),
+                text(&entry.document.number),
+                self.description(entry)?,
+            ];
+            row.extend([column(debit), column(-debit), self.amount(Style::Compact, balance)]);
             rows.push(row);
         }
         let mut table = self.table(["date", "document", "description", "debit", "credit", "balance"], rows);
@@ -149,12 +166,6 @@ impl Tables<'_> {
 
     fn open_items(&self) -> Section {
         let row = |item: &OpenItem| {
-            let kind = match item.subject.type_name() {
-                "invoice" if item.is_opening_credit => EntryKind::CreditNote,
-                "invoice" => EntryKind::Invoice,
-                "order" => EntryKind::Deposit,
-                _ => EntryKind::OnAccount,
-            };
             let (day, due) = item
                 .dates
                 .map(|(day, due)| (self.day(day), self.day(due)))
@@ -165,8 +176,8 @@ impl Tables<'_> {
             };
             vec![
                 day,
-                document(&item.subject),
-                text(self.translate(kind.name())),
+                text(&item.document.number),
+                text(self.translate(item.document.kind.name())),
                 due,
                 late,
                 self.amount(Style::Compact, item.amount),
@@ -199,19 +210,22 @@ fn build_sheet(workspace: &Workspace, statement: &Statement, f: LocaleFormat) ->
     let period = [statement.from, statement.to]
         .map(|day| f.long_date(&day.to_string()))
         .join(" – ");
-    let customer = letterhead(workspace, &statement.customer)?.to_cell(&f);
+    let customer = letterhead(workspace, &statement.firm)?.to_cell(&f);
     sheet.add_boxes(
         &[4.6, 3.6],
         vec![
-            f.labelled_cell("account.customer", customer),
+            f.labelled_cell(&label_key(statement.side, "customer"), customer),
             f.labelled_cell("account.period", period),
         ],
     );
     for account in &statement.currencies {
-        let (tables, currency) = (
-            Tables { workspace, f, account },
-            [("currency", account.currency.as_str())],
-        );
+        let tables = Tables {
+            workspace,
+            f,
+            side: statement.side,
+            account,
+        };
+        let currency = [("currency", account.currency.as_str())];
         sheet.add_heading(f.translate("account.entries", &currency));
         sheet.add_table(tables.entries()?);
         if !account.open_items.is_empty() {
@@ -242,7 +256,7 @@ pub(super) fn statement_file(
         ),
         PaperFormat::Xlsx => (print::xlsx::write(&[sheet], language)?, "xlsx"),
     };
-    let customer = names::display_name(workspace, &statement.customer)?;
+    let customer = names::display_name(workspace, &statement.firm)?;
     Ok(GeneratedFile {
         name: file_name(
             "statement",

@@ -1,79 +1,104 @@
-//! Calculates a customer's statement of account from the money entries of the read model.
+//! Calculates a statement of account from the entries of one side.
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
-use ledger::Subject;
-use node::model::PostedEntry;
+use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
-use trade::billing::entries::{DEPOSITS, EntryKind, ON_ACCOUNT, RECEIVABLE};
+use trade::billing::entries::EntryKind;
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
-use trade::billing::roles::{INCOMPLETE_SALE, MONEY_HOLDERS};
+use trade::billing::types::AccountSide;
+use trade::payables;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
-use workspace::read_model;
+
+/// The invoice, the order or the account on which an entry is made.
+#[derive(Clone)]
+pub struct Document {
+    id: String,
+    /// Empty for money on account.
+    pub number: String,
+    /// What its rest is: an invoice, a credit note, a deposit or money on account.
+    pub kind: EntryKind,
+}
+
+impl Document {
+    const ACCOUNT: Self = Self {
+        id: String::new(),
+        number: String::new(),
+        kind: EntryKind::OnAccount,
+    };
+}
+
+pub struct StatementEntry {
+    pub document: Document,
+    /// The name of an [`EntryKind`].
+    pub kind: String,
+    pub day: NaiveDate,
+    pub due: NaiveDate,
+    pub currency: String,
+    pub amount: i64,
+    /// Of a customer: the record that has its particulars.
+    pub record: Option<Hash>,
+    /// Of a supplier: the bank's reference, or the number of a credit note.
+    pub reference: String,
+}
 
 /// What is left at the end of the period of an invoice, a deposit or the money on account.
 pub struct OpenItem {
-    pub subject: Subject,
+    pub document: Document,
     /// Of an invoice: its date and its due date.
     pub dates: Option<(NaiveDate, NaiveDate)>,
     pub days_late: i64,
-    /// A credit note that was imported as a negative invoice.
-    pub is_opening_credit: bool,
     pub amount: i64,
 }
 
-/// The account in one currency. What the customer owes is positive.
+/// The account in one currency. What the buyer owes is positive.
 #[derive(Default)]
 pub struct CurrencyAccount {
     pub currency: String,
     pub opening: i64,
     /// The entries of the period, oldest first.
-    pub entries: Vec<PostedEntry>,
+    pub entries: Vec<StatementEntry>,
     pub closing: i64,
     /// They add up to `closing`.
     pub open_items: Vec<OpenItem>,
 }
 
 pub struct Statement {
-    pub customer: PartyRef,
+    pub side: AccountSide,
+    pub firm: PartyRef,
     pub from: NaiveDate,
     pub to: NaiveDate,
     pub currencies: Vec<CurrencyAccount>,
 }
 
 impl CurrencyAccount {
-    fn build(
-        currency: String,
-        entries: Vec<PostedEntry>,
-        customer: &Subject,
-        (from, to): (NaiveDate, NaiveDate),
-    ) -> Self {
+    fn build(currency: String, entries: Vec<StatementEntry>, (from, to): (NaiveDate, NaiveDate)) -> Self {
         let mut account = Self {
             currency,
             ..Self::default()
         };
-        let mut items = BTreeMap::<Subject, OpenItem>::new();
+        let mut items = BTreeMap::<String, OpenItem>::new();
         for entry in entries {
-            let amount = entry.amount.unwrap_or_default();
-            let is_document = matches!(entry.subject.type_name(), "invoice" | "order");
-            let subject = if is_document { &entry.subject } else { customer };
-            let item = items.entry(subject.clone());
+            let amount = entry.amount;
+            let item = items.entry(entry.document.id.clone());
             let item = item.or_insert_with(|| OpenItem {
-                subject: subject.clone(),
+                document: entry.document.clone(),
                 dates: None,
                 days_late: 0,
-                is_opening_credit: false,
                 amount: 0,
             });
             item.amount += amount;
             if entry.kind == EntryKind::Invoice.name() {
                 item.dates = Some((entry.day, entry.due));
-                item.is_opening_credit = amount < 0;
+                // A credit note that was imported as a negative invoice.
+                if amount < 0 {
+                    item.document.kind = EntryKind::CreditNote;
+                }
             }
             account.closing += amount;
             if entry.day < from {
@@ -94,7 +119,7 @@ impl CurrencyAccount {
         account
     }
 
-    /// The open items that are not due, 1–30, 31–60, 61–90 and more days late, and those in the customer's favour.
+    /// The open items that are not due, 1–30, 31–60, 61–90 and more days late, and those in the buyer's favour.
     pub fn ageing(&self) -> [i64; 6] {
         let mut sums = [0; 6];
         for item in &self.open_items {
@@ -105,36 +130,103 @@ impl CurrencyAccount {
     }
 }
 
-/// The statement for a period. It goes to the customer, so it is refused while an amount is missing.
-pub fn read(workspace: &Workspace, customer: &str, from: Option<&str>, to: Option<&str>) -> Result<Statement> {
+fn customer_entries(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<StatementEntry>> {
+    let side = AccountSide::Customer;
+    let mut entries = Vec::new();
+    for entry in side.read_model(workspace)?.entries_of_firm(aliases, side.accounts())? {
+        let Some(amount) = entry.amount else {
+            return Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, &entry.subject)?.number));
+        };
+        let document = |kind: EntryKind| Document {
+            id: entry.subject.to_string(),
+            number: names::number_of(&entry.subject),
+            kind,
+        };
+        entries.push(StatementEntry {
+            document: match entry.subject.type_name() {
+                "invoice" => document(EntryKind::Invoice),
+                "order" => document(EntryKind::Deposit),
+                _ => Document::ACCOUNT,
+            },
+            kind: entry.kind,
+            day: entry.day,
+            due: entry.due,
+            currency: entry.currency,
+            amount,
+            record: entry.record,
+            reference: String::new(),
+        });
+    }
+    Ok(entries)
+}
+
+fn supplier_entries(workspace: &Workspace, supplier: &Subject) -> Result<Vec<StatementEntry>> {
+    let mut entries = Vec::new();
+    for entry in payables::entries(workspace, supplier)? {
+        let due = entry.due.map(|due| days::parse_day(&due, "due")).transpose()?;
+        let document = if entry.number.is_empty() {
+            Document::ACCOUNT
+        } else {
+            Document {
+                id: entry.item,
+                number: entry.number,
+                kind: due.map_or(EntryKind::Deposit, |_| EntryKind::Invoice),
+            }
+        };
+        entries.push(StatementEntry {
+            document,
+            kind: entry.kind,
+            day: days::parse_day(&entry.day, "day")?,
+            due: due.unwrap_or(NaiveDate::MAX),
+            currency: entry.currency,
+            amount: entry.amount,
+            record: None,
+            reference: entry.reference,
+        });
+    }
+    Ok(entries)
+}
+
+/// The statement for a period. It goes to the other firm, so it is refused while an amount is missing.
+pub fn read(
+    workspace: &Workspace,
+    side: AccountSide,
+    firm: &str,
+    from: Option<&str>,
+    to: Option<&str>,
+) -> Result<Statement> {
     let to = to.map_or(Ok(days::today(workspace)), |day| days::parse_day(day, "to"))?;
     let from = from.map_or(Ok(to.with_ordinal(1).unwrap_or(to)), |day| days::parse_day(day, "from"))?;
     if to < from {
         return Err(ErrorCode::BillingEarlyDay.at("to").with("expected", from));
     }
-    let customer = MoneyHolder::read(&PendingView::new(workspace), &parse_subject(customer)?)?.customer;
-    let aliases = subjects_of_firm(workspace, &customer)?;
-    let model = read_model::current(workspace, MONEY_HOLDERS)?;
+    let firm = MoneyHolder::read(&PendingView::new(workspace), &parse_subject(firm)?)?.customer;
+    let aliases = subjects_of_firm(workspace, &firm)?;
+    let model = side.read_model(workspace)?;
     for alias in &aliases {
-        if let Some(sale) = model.related(INCOMPLETE_SALE.name, alias.as_str(), 0, 1)?.rows.first() {
-            return Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, &sale.subject)?.number));
+        if let Some(unread) = model
+            .related(side.incomplete_role().name, alias.as_str(), 0, 1)?
+            .rows
+            .first()
+        {
+            return Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, &unread.subject)?.number));
         }
     }
-    let mut by_currency = BTreeMap::<String, Vec<PostedEntry>>::new();
-    for entry in model.entries_of_firm(&aliases, &[RECEIVABLE, DEPOSITS, ON_ACCOUNT])? {
-        if entry.amount.is_none() {
-            return Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, &entry.subject)?.number));
-        }
-        if entry.day <= to {
-            by_currency.entry(entry.currency.clone()).or_default().push(entry);
-        }
+    let entries = match side {
+        AccountSide::Customer => customer_entries(workspace, &aliases)?,
+        AccountSide::Supplier => supplier_entries(workspace, &aliases[0])?,
+    };
+    let mut by_currency = BTreeMap::<String, Vec<StatementEntry>>::new();
+    for entry in entries.into_iter().filter(|entry| entry.day <= to) {
+        by_currency.entry(entry.currency.clone()).or_default().push(entry);
     }
     let accounts = by_currency.into_iter().map(|(currency, mut entries)| {
         entries.sort_by_key(|entry| (entry.day, entry.kind != EntryKind::Invoice.name()));
-        CurrencyAccount::build(currency, entries, &aliases[0], (from, to))
+        CurrencyAccount::build(currency, entries, (from, to))
     });
     Ok(Statement {
-        customer: names::survivor(workspace, &customer)?,
+        side,
+        firm: names::survivor(workspace, &firm)?,
         from,
         to,
         currencies: accounts

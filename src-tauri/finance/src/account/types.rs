@@ -4,7 +4,7 @@ use base::error::UserError;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
 use systems::shared::money::Money;
-use trade::billing::types::PayableItem;
+use trade::billing::types::{AccountSide, CustomerBalance, PayableItem};
 use ts_rs::TS;
 
 /// What a receipt pays of an invoice, or as the deposit of an order.
@@ -12,12 +12,12 @@ use ts_rs::TS;
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct AllocationInput {
-    /// The invoice or order.
+    /// The invoice or order; of a supplier's invoice, its id.
     pub subject: String,
     /// In its currency, bank charges included; none for as much as fits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<i64>,
-    /// Waives the rest of the invoice.
+    /// Waives the rest of the invoice; towards a supplier, deducts it as a cash discount.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub write_off: Option<bool>,
     /// RecordId of the buyer's report that this confirms; empty for none. By default the one that fits best.
@@ -25,11 +25,13 @@ pub struct AllocationInput {
     pub confirms: Option<String>,
 }
 
-/// Money from a customer. What is left out is proposed or, in a correction, stays as it was.
+/// Money from a customer or to a supplier. What is left out is proposed or, in a correction, stays as it was.
 #[derive(Clone, Debug, Default, Deserialize, TS)]
 #[serde(deny_unknown_fields, default)]
 #[ts(optional_fields)]
 pub struct CashReceiptInput {
+    /// With `supplier` it is money that we have sent, and the customer below is that supplier.
+    pub side: Option<AccountSide>,
     /// The customer's party or partner, or the invoice or order that is paid first. A correction ignores it.
     pub about: String,
     /// The subject of the customer, if that is another one.
@@ -40,8 +42,10 @@ pub struct CashReceiptInput {
     pub amount: Option<i64>,
     /// ISO 4217 code of `amount` and `charges`.
     pub currency: Option<String>,
-    /// What banks kept. It counts as paid.
+    /// From a customer: what banks kept. It counts as paid.
     pub charges: Option<i64>,
+    /// To a supplier: what our bank took on top. It pays nothing.
+    pub fee: Option<i64>,
     /// The value of amount and charges in the currency of the allocations; required if that is another.
     pub worth: Option<i64>,
     /// Books the gap between the money and its allocations as an exchange difference.
@@ -72,6 +76,10 @@ pub struct Allocation {
 /// A receipt as it would be signed, with all that its form shows.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct CashReceiptDraft {
+    /// As in the input.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub side: Option<AccountSide>,
     /// The subject of the customer.
     pub customer: String,
     /// The customer, order or invoice from which the money is moved.
@@ -82,11 +90,15 @@ pub struct CashReceiptDraft {
     pub currency: String,
     /// What banks kept.
     pub charges: i64,
+    /// What our bank took on top, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub fee: Option<i64>,
     /// The value of both in the currency of the allocations, if that is another.
     pub worth: Option<Money>,
     /// Whether the gap is booked as an exchange difference.
     pub exchange_difference: bool,
-    /// That difference, in the currency of the allocations; positive for a loss.
+    /// That difference, in the currency of the allocations; positive if the money is less than they are.
     pub difference: i64,
     /// Its day.
     pub day: String,
@@ -94,6 +106,10 @@ pub struct CashReceiptDraft {
     pub reference: String,
     /// What it pays.
     pub allocations: Vec<Allocation>,
+    /// Towards a supplier: the subjects of the purchases and members' invoices behind the allocations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub documents: Option<Vec<String>>,
     /// What stays on account, in `currency`.
     pub rest: i64,
     /// The first 50 of the customer's other open items.
@@ -108,6 +124,32 @@ pub struct CashReceiptDraft {
     #[serde(skip)]
     #[ts(skip)]
     pub(super) funds: Vec<(String, i64)>,
+}
+
+/// One side of a firm's account in one currency.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AccountBalanceRow {
+    /// Its party or partner.
+    pub subject: String,
+    /// Its name.
+    pub name: LocalText,
+    /// The earliest due date of its open invoices.
+    pub next_due: Option<String>,
+    /// Without what is not invoiced.
+    pub balance: CustomerBalance,
+}
+
+/// What all customers owe us, or what we owe all suppliers.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AccountBalances {
+    /// A page of the accounts that are not settled, the earliest due first.
+    pub rows: Vec<AccountBalanceRow>,
+    /// The sums of all rows, by currency.
+    pub totals: Vec<CustomerBalance>,
+    /// The number of all rows.
+    pub row_count: u32,
+    /// Whether this device lacks an amount.
+    pub is_incomplete: bool,
 }
 
 /// What the rows of a sales report are.

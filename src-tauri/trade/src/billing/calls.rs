@@ -1,12 +1,14 @@
 //! The calls of `billing`.
 
 use super::query;
-use super::query::customer::{AccountPages, customer_account};
+use super::query::customer::{AccountPages, customer_account, supplier_account};
 use super::query::order::billing_page;
 use super::set_off::{self, types::SetOff};
+use super::supplier_payment::{self, PaymentPlan};
 use super::types::{
-    BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
+    AccountSide, BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
 };
+use crate::payables::types::PlacedLine;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -52,13 +54,38 @@ calls!(
         workspace: &Workspace,
         /// What was entered.
         input: PaymentInput,
-        /// The record that this replaces.
+        /// The record that this replaces; of a supplier, the id of the refund.
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
+        if input.side == Some(AccountSide::Supplier) {
+            return supplier_payment::review_refund(workspace, &input, corrects.as_ref());
+        }
         replacing(workspace, corrects.as_ref(), || {
             super::review_payment(workspace, &input)
         })
+    }
+
+    /// The parts of a payment to a supplier, of its refund or of a reallocation.
+    fn supplier_payment(
+        workspace: &Workspace,
+        /// Its id.
+        payment: String,
+    ) -> Result<Vec<PlacedLine>> {
+        supplier_payment::parts(workspace, &payment)
+    }
+
+    /// Prepare taking back all parts of a payment to a supplier, of its refund or of a reallocation.
+    fn supplier_payment_void(
+        workspace: &Workspace,
+        /// Its id.
+        payment: String,
+    ) -> Result<Review> {
+        let corrects = Correcting {
+            record: payment,
+            reason: None,
+        };
+        PaymentPlan::begin(workspace, Some(&corrects))?.review()
     }
 
     /// The penalties and awards that the seller owes under a contract, and what is set off of them.
@@ -91,6 +118,9 @@ calls!(
         workspace: &Workspace,
         /// Its party or partner.
         subject: String,
+        /// With `supplier`: only what we owe it and have paid it. The `record` of a payment is then its id.
+        #[ts(optional)]
+        side: Option<AccountSide>,
         /// Rows of each list, 1–500; all without it.
         #[ts(optional)]
         limit: Option<u32>,
@@ -110,7 +140,10 @@ calls!(
             invoices_offset: invoices_offset.unwrap_or_default(),
             payments_offset: payments_offset.unwrap_or_default(),
         };
-        customer_account(workspace, &subject, pages)
+        match side.unwrap_or_default() {
+            AccountSide::Customer => customer_account(workspace, &subject, pages),
+            AccountSide::Supplier => supplier_account(workspace, &subject, pages),
+        }
     }
 
     /// Our bank accounts.

@@ -22,6 +22,7 @@ mod repeated;
 mod replaced;
 pub mod roles;
 pub mod set_off;
+pub mod supplier_payment;
 pub mod types;
 pub mod vat;
 

@@ -23,7 +23,7 @@ use workspace::records::details;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
-fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
+pub(super) fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
     match amount <= most {
         true => Ok(()),
         false => Err(code.at("amount").with("expected", money_text(most, currency))),
@@ -145,12 +145,9 @@ fn refund_from_account(
     Ok((vec![(annotation(pending.workspace, customer)?, gross)], currency))
 }
 
-/// Reviews a deposit on an order, or a payment or refund of an invoice.
-pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Review> {
-    let (about, day) = (
-        parse_subject(&input.about)?,
-        day_or_today(workspace, input.day.as_deref())?,
-    );
+/// Checks the amount, and returns the particulars.
+pub(super) fn checked_transfer(workspace: &Workspace, input: &PaymentInput) -> Result<BankTransfer> {
+    let day = day_or_today(workspace, input.day.as_deref())?;
     if day > days::today(workspace) {
         return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
     }
@@ -158,13 +155,20 @@ pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Rev
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
     let charges = check_amount(input.charges, "charges")?.unwrap_or_default();
-    let transfer = BankTransfer {
+    Ok(BankTransfer {
         day: day.to_string(),
         // Taking a payment back takes its charges back too.
         charges: if input.amount < 0 { -charges } else { charges },
         reference: check_text(input.reference.as_deref().unwrap_or_default(), 0, 140, "reference")?,
         ..BankTransfer::default()
-    };
+    })
+}
+
+/// Reviews a deposit on an order, or a payment or refund of an invoice.
+pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Review> {
+    let about = parse_subject(&input.about)?;
+    let transfer = checked_transfer(workspace, input)?;
+    let day = days::parse_day(&transfer.day, "day")?;
     let (pending, gross) = (PendingView::new(workspace), input.amount + transfer.charges);
     let received = (gross, days::start_of(day)?);
     let (parts, currency) = if type_of(&about) == "order" {

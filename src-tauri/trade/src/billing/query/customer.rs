@@ -1,4 +1,4 @@
-//! A customer's account. Its sums come from the read model; only the rows of a page are read from their records.
+//! Both sides of a firm's account. Its sums come from the read model; only the rows of a page are read from their records.
 
 use super::book::OrderBook;
 use super::invoice::account_payments;
@@ -6,21 +6,24 @@ use super::order::{order_balance, without_lines};
 use super::{read_invoice, rejected};
 use crate::billing::entries::{DEPOSITS, ON_ACCOUNT, RECEIVABLE, UNINVOICED};
 use crate::billing::roles::{IN_CREDIT, INCOMPLETE_SALE, INVOICED_TO, MONEY_HOLDERS, PAID_BY, RECEIVED_FROM, SOLD_IN};
+use crate::billing::supplier_payment::payment_line;
 use crate::billing::types::{
-    CustomerAccount, CustomerBalance, CustomerOrder, CustomerPayment, CustomerTotals, OrderBalance, PaymentHabit,
-    PaymentLine,
+    AccountSide, CustomerAccount, CustomerBalance, CustomerOrder, CustomerPayment, CustomerTotals, OrderBalance,
+    PaymentHabit, PaymentLine,
 };
+use crate::payables::types::SupplierLineKind;
+use crate::payables::{self, DEPOSITS_PAID, INCOMPLETE_PURCHASE, PAID_ON_ACCOUNT, PAYABLE, PAYABLE_CREDIT};
 use base::convert::{check_limit, parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::Subject;
-use node::model::{ReadModel, Related, RelatedPage};
+use node::model::{MoneyBalance, ReadModel, Related, RelatedPage};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, parties};
-use workspace::read_model::roles::SOLD_TO;
+use workspace::read_model::roles::{BOUGHT_FROM, SOLD_TO};
 use workspace::read_model::{self, Role};
 use workspace::reads::{if_here, is_unreadable, or_mark_row};
 
@@ -47,12 +50,62 @@ pub fn firm_of(subject: &Subject) -> Result<PartyRef> {
     }
 }
 
-struct Customer<'a> {
+impl AccountSide {
+    /// The accounts whose entries add up to its balance.
+    pub const fn accounts(self) -> &'static [&'static str] {
+        match self {
+            Self::Customer => &[RECEIVABLE, DEPOSITS, ON_ACCOUNT],
+            Self::Supplier => &[PAYABLE, PAYABLE_CREDIT, DEPOSITS_PAID, PAID_ON_ACCOUNT],
+        }
+    }
+
+    /// The read model, with these accounts up to date.
+    pub fn read_model(self, workspace: &Workspace) -> Result<ReadModel<'_>> {
+        match self {
+            Self::Customer => read_model::current(workspace, MONEY_HOLDERS),
+            Self::Supplier => payables::current(workspace),
+        }
+    }
+
+    /// Lists by firm the documents of which this device lacks an amount.
+    pub const fn incomplete_role(self) -> Role {
+        match self {
+            Self::Customer => INCOMPLETE_SALE,
+            Self::Supplier => INCOMPLETE_PURCHASE,
+        }
+    }
+}
+
+impl CustomerBalance {
+    /// Adds a sum of its side and currency.
+    pub fn include(&mut self, sum: &MoneyBalance) {
+        self.currency.clone_from(&sum.currency);
+        match sum.account.as_str() {
+            RECEIVABLE | PAYABLE | PAYABLE_CREDIT => {
+                self.ageing[sum.periods_late as usize] += sum.amount;
+                self.open += sum.amount;
+            }
+            DEPOSITS | DEPOSITS_PAID => self.deposits -= sum.amount,
+            ON_ACCOUNT | PAID_ON_ACCOUNT => *self.on_account.get_or_insert(0) -= sum.amount,
+            UNINVOICED => self.uninvoiced += sum.amount,
+            _ => {}
+        }
+    }
+}
+
+impl AccountPages {
+    fn checked_limit(self) -> Result<u32> {
+        self.limit
+            .map_or(Ok(u32::MAX), |limit| check_limit(limit, MAX_PAGE_ROWS))
+    }
+}
+
+struct Firm<'a> {
     model: ReadModel<'a>,
     subjects: Vec<Subject>,
 }
 
-impl Customer<'_> {
+impl Firm<'_> {
     fn page(&self, role: Role, offset: u32, limit: u32) -> Result<RelatedPage> {
         if let [only] = &self.subjects[..] {
             return Ok(self.model.related(role.name, only.as_str(), offset, limit)?);
@@ -79,26 +132,14 @@ impl Customer<'_> {
                 balances.entry(target[prefix.len()..].to_owned()).or_default();
             }
         }
-        for sum in self
-            .model
-            .balances(&self.subjects, today)?
-            .into_iter()
-            .filter(|sum| sum.amount != 0)
-        {
-            let balance = balances.entry(sum.currency);
-            match sum.account.as_str() {
-                RECEIVABLE => balance.or_default().ageing[sum.periods_late as usize] += sum.amount,
-                DEPOSITS => balance.or_default().deposits -= sum.amount,
-                ON_ACCOUNT => balance.or_default().on_account = Some(-sum.amount),
-                UNINVOICED => balance.or_default().uninvoiced += sum.amount,
-                _ => {}
+        for sum in self.model.balances(&self.subjects, today)? {
+            if sum.amount != 0 && !AccountSide::Supplier.accounts().contains(&sum.account.as_str()) {
+                balances.entry(sum.currency.clone()).or_default().include(&sum);
             }
         }
-        let balances = balances.into_iter().map(|(currency, sums)| CustomerBalance {
-            currency,
-            open: sums.ageing.iter().sum(),
-            ..sums
-        });
+        let balances = balances
+            .into_iter()
+            .map(|(currency, sums)| CustomerBalance { currency, ..sums });
         Ok(balances.collect())
     }
 
@@ -186,10 +227,8 @@ fn read_each<T>(
 /// What we have sold to a party or partner, what it owes and how it has paid.
 pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPages) -> Result<CustomerAccount> {
     let buyer = firm_of(&parse_subject(customer)?)?;
-    let limit = pages
-        .limit
-        .map_or(Ok(u32::MAX), |limit| check_limit(limit, MAX_PAGE_ROWS))?;
-    let customer = Customer {
+    let limit = pages.checked_limit()?;
+    let customer = Firm {
         subjects: subjects_of_firm(workspace, &buyer)?,
         model: read_model::current(workspace, MONEY_HOLDERS)?,
     };
@@ -224,5 +263,46 @@ pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPag
         },
         incomplete: (incomplete > 0).then_some(incomplete),
         rejected: rejected::count(workspace, [].into(), Some(&customer.subjects))?,
+    })
+}
+
+/// What we owe a party or partner, and what we have paid it.
+pub fn supplier_account(workspace: &Workspace, supplier: &str, pages: AccountPages) -> Result<CustomerAccount> {
+    let side = AccountSide::Supplier;
+    let supplier = Firm {
+        subjects: subjects_of_firm(workspace, &firm_of(&parse_subject(supplier)?)?)?,
+        model: side.read_model(workspace)?,
+    };
+    let mut balances = BTreeMap::<String, CustomerBalance>::new();
+    let mut credits = BTreeMap::<String, i64>::new();
+    for sum in supplier.model.balances(&supplier.subjects, days::today(workspace))? {
+        if sum.amount != 0 && side.accounts().contains(&sum.account.as_str()) {
+            balances.entry(sum.currency.clone()).or_default().include(&sum);
+            if sum.account == PAYABLE_CREDIT {
+                *credits.entry(sum.currency).or_default() -= sum.amount;
+            }
+        }
+    }
+    let limit = pages.checked_limit()?;
+    let (mut lines, line_count) = payables::lines(workspace, supplier.subjects.first(), pages.payments_offset, limit)?;
+    lines.retain(|placed| placed.line.kind != SupplierLineKind::CreditNote);
+    let payments = lines.into_iter().map(|placed| CustomerPayment {
+        line: payment_line(&placed.line),
+        subject: placed.item,
+        number: placed.number,
+        currency: placed.line.currency,
+    });
+    let incomplete = supplier.page(side.incomplete_role(), 0, 0)?.total;
+    Ok(CustomerAccount {
+        balances: balances.into_values().collect(),
+        credits: (!credits.is_empty()).then_some(credits),
+        payments: Some(payments.collect()),
+        totals: CustomerTotals {
+            orders: supplier.page(BOUGHT_FROM, 0, 0)?.total,
+            invoices: 0,
+            payments: line_count,
+        },
+        incomplete: (incomplete > 0).then_some(incomplete),
+        ..CustomerAccount::default()
     })
 }

@@ -1,0 +1,207 @@
+//! Reviews changes to the money on a supplier's account. A payment is corrected by its id and not by a void, because
+//! the supplier may have confirmed its record.
+
+use super::query::customer::firm_of;
+use super::query::payable::MoneyHolder;
+use super::types::{BankTransfer, PaymentInput, PaymentLine};
+use super::{earlier_years, money_text, payment};
+use crate::payables;
+use crate::payables::types::{PlacedLine, SupplierLine, SupplierLineKind};
+use base::error::{ErrorCode, Result};
+use print::values;
+use std::collections::BTreeSet;
+use systems::shared::money::Money;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::signing::correction::Correction;
+use workspace::signing::types::{Correcting, Review, SigningEffect};
+
+/// A line in the shape of a customer's, with the id of its payment as the record. A waiver is a discount without money.
+pub fn payment_line(line: &SupplierLine) -> PaymentLine {
+    let mut payment = PaymentLine {
+        record: line.payment().to_owned(),
+        amount: line.amount,
+        transfer: line.transfer.clone(),
+        confirmed: true,
+    };
+    if line.kind == SupplierLineKind::Waiver {
+        payment.transfer.discount = Some(line.amount);
+        payment.amount = 0;
+    }
+    payment
+}
+
+/// A supplier, a purchase or a supplier's invoice, with the money that we have paid on it.
+pub fn read_holder(workspace: &Workspace, id: &str) -> Result<MoneyHolder> {
+    let found = payables::item(workspace, id)?;
+    let item = found.payable_item();
+    let mut holder = MoneyHolder {
+        customer: firm_of(&found.supplier)?,
+        awaited: item.as_ref().map_or(0, |item| item.open),
+        item,
+        free: [].into(),
+        lines: Vec::new(),
+        invoices: Vec::new(),
+        is_incomplete: found.invoice.as_ref().is_some_and(|invoice| invoice.is_incomplete),
+    };
+    let invoice = found.invoice.iter().map(|invoice| (&invoice.currency, &invoice.lines));
+    let advances = found.advances.iter().map(|advance| (&advance.currency, &advance.lines));
+    for (currency, lines) in invoice.chain(advances) {
+        holder.free.insert(currency.clone(), found.free_in(currency));
+        for line in lines.iter().filter(|line| line.kind == SupplierLineKind::Payment) {
+            holder.lines.push((line.currency.clone(), payment_line(line)));
+        }
+    }
+    Ok(holder)
+}
+
+/// The lines of a payment, refund or reallocation; at least one.
+pub fn parts(workspace: &Workspace, payment: &str) -> Result<Vec<PlacedLine>> {
+    let mut parts = payables::parts_of(workspace, payment.trim())?;
+    parts.retain(|part| part.line.kind != SupplierLineKind::CreditNote);
+    if parts.is_empty() {
+        return Err(ErrorCode::AccountNoPayment.into());
+    }
+    Ok(parts)
+}
+
+/// The steps that record one payment, replace it or take it back.
+pub struct PaymentPlan<'a> {
+    workspace: &'a Workspace,
+    pub correction: Correction,
+    /// A replacement keeps it.
+    pub id: String,
+    is_correction: bool,
+    /// The items whose money changes, each with the currency.
+    changed: BTreeSet<(String, String)>,
+}
+
+impl<'a> PaymentPlan<'a> {
+    /// Begins by taking back the payment that is corrected.
+    pub fn begin(workspace: &'a Workspace, corrects: Option<&Correcting>) -> Result<Self> {
+        let replaced = corrects
+            .map(|corrects| parts(workspace, &corrects.record))
+            .transpose()?;
+        let mut plan = Self {
+            workspace,
+            correction: Correction::begin(corrects.and_then(|corrects| corrects.reason.as_deref()))?,
+            id: payables::new_id()?,
+            is_correction: corrects.is_some(),
+            changed: BTreeSet::new(),
+        };
+        for part in replaced.unwrap_or_default() {
+            payables::remove_line(workspace, &mut plan.correction, &part)?;
+            part.line.payment().clone_into(&mut plan.id);
+            plan.changed.insert((part.item, part.line.currency));
+        }
+        Ok(plan)
+    }
+
+    /// Adds a part of the payment; nothing if it has neither money nor a discount.
+    pub fn add(&mut self, item: &str, currency: &str, amount: i64, transfer: BankTransfer) -> Result<()> {
+        let mut line = SupplierLine {
+            currency: currency.to_owned(),
+            amount,
+            transfer,
+            ..SupplierLine::default()
+        };
+        line.transfer.receipt = Some(self.id.clone());
+        if line.gross() == 0 {
+            let Some(discount) = line.transfer.discount.take() else {
+                return Ok(());
+            };
+            line.kind = SupplierLineKind::Waiver;
+            line.amount = discount;
+        }
+        self.correction
+            .add(self.workspace, payables::add_line(self.workspace, item, line)?)?;
+        self.changed.insert((item.to_owned(), currency.to_owned()));
+        Ok(())
+    }
+
+    pub fn review(mut self) -> Result<Review> {
+        let workspace = self.workspace;
+        if self.correction.added.is_empty() {
+            return Err(ErrorCode::BillingAmount.at("amount"));
+        }
+        for (item, currency) in &self.changed {
+            if self.is_correction {
+                require_covered(workspace, item, currency)?;
+            }
+            self.correction.explain(outcome(workspace, item, currency)?);
+        }
+        // With a void among the steps, the review says this by itself.
+        if self.is_correction && self.correction.voided.is_empty() {
+            for effect in earlier_years::effects(workspace, &self.correction)? {
+                self.correction.explain(effect);
+            }
+        }
+        self.correction.review(workspace)
+    }
+}
+
+/// What an item has got and not passed on.
+fn cover(workspace: &Workspace, item: &str, currency: &str) -> Result<i64> {
+    let found = payables::item(workspace, item)?;
+    Ok(match &found.invoice {
+        Some(invoice) => invoice.paid + invoice.deposit - invoice.total.min(0),
+        None => {
+            let advances = found.advances.iter().filter(|advance| advance.currency == currency);
+            advances.map(|advance| advance.paid).sum()
+        }
+    })
+}
+
+/// Refuses to take away money that has been refunded or moved since.
+fn require_covered(workspace: &Workspace, item: &str, currency: &str) -> Result<()> {
+    let left = cover(workspace, item, currency)?;
+    if left < 0 && left < Correction::before(|| cover(workspace, item, currency))? {
+        return Err(ErrorCode::AccountSpent.with("value", money_text(-left, currency)));
+    }
+    Ok(())
+}
+
+/// Says what is left of an item after the planned steps.
+fn outcome(workspace: &Workspace, item: &str, currency: &str) -> Result<SigningEffect> {
+    let found = payables::item(workspace, item)?;
+    let number = found.payable_item().map(|item| item.number);
+    let (code, amount) = match found.invoice.as_ref().map(|invoice| invoice.open) {
+        Some(0) => ("consequence.account-settled", 0),
+        Some(open @ 1..) => ("consequence.supplier-open", open),
+        Some(open) => ("consequence.supplier-overpaid", -open),
+        None if number.is_some() => ("consequence.account-deposit", found.free_in(currency)),
+        None => ("consequence.supplier-held", found.free_in(currency)),
+    };
+    let amount = values::money(&Money {
+        amount,
+        currency: currency.to_owned(),
+    });
+    let party = names::display_name(workspace, &firm_of(&found.supplier)?)?;
+    let effect = effect_message(code, [("amount", amount), ("party", party)]);
+    Ok(effect.with_value("number", number.unwrap_or_default()))
+}
+
+/// Reviews money that a supplier has paid back: from its account, of a deposit, or of an invoice.
+pub(super) fn review_refund(
+    workspace: &Workspace,
+    input: &PaymentInput,
+    corrects: Option<&Correcting>,
+) -> Result<Review> {
+    let transfer = payment::checked_transfer(workspace, input)?;
+    if input.amount >= 0 {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    let mut plan = PaymentPlan::begin(workspace, corrects)?;
+    let found = payables::item(workspace, &input.about)?;
+    let usual = found.payable_item().map(|item| item.currency);
+    let no_currency = || ErrorCode::SalesCurrency.at("currency").with("value", "");
+    let currency = input.currency.clone().or(usual).ok_or_else(no_currency)?;
+    // A refund may come before its credit note.
+    let invoice = found.invoice.as_ref().filter(|invoice| invoice.currency == currency);
+    let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency));
+    let gross = -input.amount - transfer.charges;
+    payment::require_at_most(gross, most, ErrorCode::BillingRefundTooMuch, &currency)?;
+    plan.add(&input.about, &currency, input.amount, transfer)?;
+    plan.review()
+}
