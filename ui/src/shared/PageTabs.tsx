@@ -51,6 +51,7 @@ const ORDER_TABS = [
   "disputes",
   "invoices",
   "supplier-invoices",
+  "balances",
   "sales",
   "price-lists",
 ] as const;

@@ -50,7 +50,7 @@ const SCREENS: Record<string, Screens> = {
   },
   sales: { routes: ["orders"], subjects: ["order"], forms: ["marketplace.", "sales."] },
   invoices: {
-    routes: ["orders/invoices", "orders/sales"],
+    routes: ["orders/invoices", "orders/balances", "orders/sales"],
     subjects: ["invoice"],
     forms: ["billing.", "marketplace.invoice", "marketplace.paid", "marketplace.payment", "marketplace.credited"],
   },

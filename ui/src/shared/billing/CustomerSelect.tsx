@@ -1,11 +1,13 @@
-// Selects a customer by the subject of its party or partner.
+// Selects a customer or supplier by the subject of its party or partner.
 
 import { useTranslation } from "react-i18next";
+import type { AccountSide } from "../../api/generated";
 import { usePartySearch } from "../partySearch";
 import { SearchSelect } from "../SearchSelect";
 
 /** With a `placeholder`, which says what no choice means, it can be cleared. */
 export function CustomerSelect(props: {
+  side?: AccountSide;
   value: string | undefined;
   placeholder?: string;
   onChange(subject?: string): void;
@@ -16,7 +18,7 @@ export function CustomerSelect(props: {
     <SearchSelect
       {...select}
       {...(props.placeholder && { placeholder: props.placeholder, clearable: true })}
-      label={t("account.sales.customer")}
+      label={t(props.side === "supplier" ? "account.supplier.name" : "account.sales.customer")}
       onChange={(id) => props.onChange(id?.replace(/^(did:key:.*)$/, "party:$1:self"))}
       data-testid="field-customer"
     />

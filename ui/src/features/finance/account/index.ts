@@ -1,25 +1,45 @@
-// Declares the feature for the sales report and for correcting payments.
+// Declares the feature for balances, the sales report and for correcting payments.
 
 import { createElement } from "react";
-import type { BankTransfer, Money, TimelineEntry } from "../../../api/generated";
+import type { BankTransfer, Money, SupplierLine, TimelineEntry } from "../../../api/generated";
 import { type Feature, lazyComponent } from "../../../shared/feature";
 import { kindOf } from "../../../shared/payload";
-import { routeUrl } from "../../../shared/route";
+import { type RouteTarget, routeUrl } from "../../../shared/route";
 
+const BalancesPage = lazyComponent(async () => (await import("./Balances")).BalancesPage);
 const SalesPage = lazyComponent(async () => (await import("./Sales")).SalesPage);
 
-function correction(entry: TimelineEntry) {
+/** The private field of a record on a supplier's account. */
+interface PayableEntry {
+  holder: string;
+  fact: { line?: { line: SupplierLine } };
+}
+
+const supplierPayment = (about: string, payment: string): RouteTarget => ({
+  parts: ["form", "billing.supplier-payment"],
+  query: { about, payment, corrects: "" },
+});
+
+function correction(entry: TimelineEntry, about: string) {
+  const payable = entry.private?.payable_entry as PayableEntry | undefined;
+  const line = payable?.fact.line?.line;
+  if (payable && line && line.kind !== "credit-note")
+    return supplierPayment(payable.holder, line.transfer.receipt ?? line.id);
   const kind = kindOf(entry.payload);
   const { amount, transfer } = (entry.private ?? {}) as { amount?: Money; transfer?: BankTransfer };
   // The forms would turn a set-off into money, so it is only voided.
   if (transfer?.set_off) return null;
+  if (kind === "marketplace.paid" && transfer?.receipt) return supplierPayment(about, transfer.receipt);
   if (kind === "marketplace.paid" || kind === "marketplace.payment-confirmed") return { parts: ["form", kind] };
   if (kind !== "marketplace.annotated" || !amount || !transfer) return undefined;
   return { parts: ["form", amount.amount < 0 && !transfer.moved ? "billing.refund" : "billing.receipt"] };
 }
 
 export const account = {
-  pages: { "orders/sales": () => createElement(SalesPage) },
+  pages: { "orders/balances": () => createElement(BalancesPage), "orders/sales": () => createElement(SalesPage) },
   correction,
-  tabs: [{ key: "sales", labelKey: "tables.sales", href: routeUrl(["orders", "sales"]) }],
+  tabs: [
+    { key: "balances", labelKey: "tables.balances", href: routeUrl(["orders", "balances"]) },
+    { key: "sales", labelKey: "tables.sales", href: routeUrl(["orders", "sales"]) },
+  ],
 } satisfies Feature;

@@ -1,4 +1,4 @@
-// A customer's account: what it owes by currency and age, how it has paid, and its invoices and orders.
+// Both sides of a firm's account: what is owed by currency and age, the payments, invoices and orders.
 
 import { useState } from "react";
 import type {
@@ -10,7 +10,7 @@ import type {
 } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, Link, Section, Subline, TableHead, Warning } from "../../../components/Blocks";
-import { MoneyButton, PaymentNotes } from "../../../shared/billing/Money";
+import { ageLabels, CorrectPaymentButton, MoneyButton, netBalance, PaymentNotes } from "../../../shared/billing/Money";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { amountText, BillTable, InvoiceTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
@@ -22,13 +22,14 @@ import { StatementButton } from "./Statement";
 
 const PAGE_SIZE = 25;
 const LISTS = ["payments", "invoices", "orders"] as const;
-/** The days late that each age after the first covers. */
-const AGES = ["1–30", "31–60", "61–90", "> 90"];
 
-function Balances({ balances, credits }: Pick<CustomerAccount, "balances" | "credits">) {
+function Balances({
+  balances,
+  credits,
+  isSupplier,
+}: Pick<CustomerAccount, "balances" | "credits"> & { isSupplier?: boolean }) {
   const { t, f } = useLocale();
   const credit = ({ currency }: CustomerBalance) => credits?.[currency] ?? 0;
-  const ages = [t("billing.not-due"), ...AGES.map((days) => t("billing.age", { days }))];
   const row = (label: string, amountOf: (balance: CustomerBalance) => number, className?: string) =>
     balances.some(amountOf) && (
       <tr key={label}>
@@ -43,7 +44,10 @@ function Balances({ balances, credits }: Pick<CustomerAccount, "balances" | "cre
       </tr>
     );
   return (
-    <BillTable label={t("billing.balance")} id="customer-balance">
+    <BillTable
+      label={t(isSupplier ? "account.balances.supplier" : "billing.balance")}
+      id={isSupplier ? "supplier-balance" : "customer-balance"}
+    >
       <tbody>
         <tr>
           <th scope="row">
@@ -55,7 +59,7 @@ function Balances({ balances, credits }: Pick<CustomerAccount, "balances" | "cre
             </td>
           ))}
         </tr>
-        {ages.map((label, n) =>
+        {ageLabels(t).map((label, n) =>
           row(
             label,
             (balance) => (balance.ageing[n] ?? 0) + (n ? 0 : credit(balance)),
@@ -64,11 +68,22 @@ function Balances({ balances, credits }: Pick<CustomerAccount, "balances" | "cre
         )}
         {row(t("states.invoice.in-credit"), (balance) => 0 - credit(balance))}
         {row(t("billing.deposits-held"), (balance) => balance.deposits)}
-        {row(t("account.on-account"), (balance) => balance.on_account ?? 0)}
+        {row(
+          t(isSupplier ? "account.supplier.on-account" : "account.on-account"),
+          (balance) => balance.on_account ?? 0,
+        )}
+        {balances.some((balance) => netBalance(balance) !== balance.open) && row(t("account.balance"), netBalance)}
         {row(t("billing.uninvoiced"), (balance) => balance.uninvoiced)}
       </tbody>
     </BillTable>
   );
+}
+
+function PaidItem({ payment: { subject, number }, isSupplier }: { payment: CustomerPayment; isSupplier: boolean }) {
+  const { t } = useLocale();
+  if (isSupplier) return number || t("account.supplier.on-account");
+  if (/^part(y|ner):/.test(subject)) return t("account.on-account");
+  return <Link href={subjectUrl(subject)}>{number}</Link>;
 }
 
 function Habit({ habit }: { habit: PaymentHabit }) {
@@ -86,34 +101,34 @@ function Habit({ habit }: { habit: PaymentHabit }) {
   );
 }
 
-function PaymentTable({ payments }: { payments: CustomerPayment[] }) {
+/** With `supplier`, its subject, they are ours to that firm. */
+function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; supplier?: string }) {
   const { t, f } = useLocale();
+  const title = t(supplier ? "account.supplier.payments" : "orders.payments");
+  const amounts = supplier ? [t("fields.amount")] : [t("billing.charges"), t("billing.received")];
+  const row = (payment: CustomerPayment, n: number) => {
+    const { subject, currency, line } = payment;
+    const { record, transfer, amount } = line;
+    return (
+      <tr key={`${record} ${n}`}>
+        <th scope="row">
+          <PaidItem payment={payment} isSupplier={!!supplier} />{" "}
+          {joinParts(/^order:[^\n]*$/.test(subject) && t("kinds.billing.deposit"), transfer.reference)}
+          <PaymentNotes line={line} currency={currency} />
+        </th>
+        <td>{f.date(transfer.day)}</td>
+        {!supplier && <td>{transfer.charges !== 0 && amountText(f, transfer.charges, currency)}</td>}
+        <td>{f.money({ amount, currency })}</td>
+        <td>
+          {supplier ? <CorrectPaymentButton payment={record} supplier={supplier} /> : <CorrectButton record={record} />}
+        </td>
+      </tr>
+    );
+  };
   return (
-    <BillTable label={t("orders.payments")} id="customer-payments">
-      <TableHead
-        columns={[t("orders.payments"), t("billing.day"), t("billing.charges"), t("billing.received"), null]}
-      />
-      <tbody>
-        {payments.map(({ subject, number, currency, line, line: { record, transfer, amount } }) => (
-          <tr key={record}>
-            <th scope="row">
-              {/^part(y|ner):/.test(subject) ? (
-                t("account.on-account")
-              ) : (
-                <Link href={subjectUrl(subject)}>{number}</Link>
-              )}{" "}
-              {joinParts(subject.startsWith("order:") && t("kinds.billing.deposit"), transfer.reference)}
-              <PaymentNotes line={line} currency={currency} />
-            </th>
-            <td>{f.date(transfer.day)}</td>
-            <td>{transfer.charges !== 0 && amountText(f, transfer.charges, currency)}</td>
-            <td>{f.money({ amount, currency })}</td>
-            <td>
-              <CorrectButton record={record} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
+    <BillTable label={title} id={supplier ? "supplier-payments" : "customer-payments"}>
+      <TableHead columns={[title, t("billing.day"), ...amounts, null]} />
+      <tbody>{payments.map(row)}</tbody>
     </BillTable>
   );
 }
@@ -185,6 +200,36 @@ export function CustomerAccountSection({ subject }: { subject: string }) {
         {pager("invoices")}
         {orders.length > 0 && <OrderTable orders={orders} />}
         {pager("orders")}
+      </div>
+    </Section>
+  );
+}
+
+/** Shown for a party or partner from which we have bought, or that we owe or have paid. */
+export function SupplierAccountSection({ subject }: { subject: string }) {
+  const { t } = useLocale();
+  const [offset, setOffset] = useState(0);
+  const side = "supplier";
+  const request = { call: "customer-account", subject, side, limit: PAGE_SIZE, payments_offset: offset } as const;
+  const account = useCall(request, { keepPrevious: true }).data;
+  if (!account || (!account.balances.length && LISTS.every((list) => !account.totals[list]))) return null;
+  const { balances, payments = [], totals } = account;
+  const holdsMoney = balances.some((balance) => (balance.on_account ?? 0) > 0);
+  if (offset > 0 && offset >= totals.payments) setOffset(0);
+  return (
+    <Section title={t("account.supplier.title")} id="supplier-account">
+      <div className="sr-bill-stack">
+        <ButtonRow>
+          <MoneyButton side={side} form="receipt" about={subject} />
+          {holdsMoney && <MoneyButton side={side} form="move" about={subject} />}
+          {holdsMoney && <MoneyButton side={side} form="refund" about={subject} />}
+          <StatementButton side={side} customer={subject} />
+        </ButtonRow>
+        {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
+        {balances.length > 0 && <Balances balances={balances} credits={account.credits} isSupplier />}
+        {balances.length === 0 && !account.incomplete && <Hint>{t("account.nothing-open")}</Hint>}
+        {payments.length > 0 && <PaymentTable payments={payments} supplier={subject} />}
+        <Pager offset={offset} size={PAGE_SIZE} total={totals.payments} onTurn={setOffset} />
       </div>
     </Section>
   );

@@ -27,7 +27,7 @@ import { useSession } from "../../../shared/session";
 import { TimelineSection } from "../../../shared/Timeline";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { Persons } from "../sealed/Persons";
-import { CustomerAccountSection } from "./CustomerAccount";
+import { CustomerAccountSection, SupplierAccountSection } from "./CustomerAccount";
 import { Duplicates } from "./Duplicates";
 import { CreditHeadline, PartyActivity } from "./PartyActivity";
 
@@ -105,6 +105,7 @@ export function PartyDetail({ detail }: DetailProps) {
       <SanctionsHits subject={detail.row.subject} />
       {view.party && <CreditHeadline party={view.party} />}
       <CustomerAccountSection key={`account ${detail.row.subject}`} subject={detail.row.subject} />
+      <SupplierAccountSection key={`supplier ${detail.row.subject}`} subject={detail.row.subject} />
       <CustomerTermsSection
         customer={view.party ? { party: view.party } : { partner: view.subject }}
         subject={view.subject}

@@ -1,8 +1,8 @@
-// The button and dialog that save a customer's statement of account.
+// The button and dialog that save a statement of account.
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { PaperFormat } from "../../../api/generated";
+import type { AccountSide, PaperFormat } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, SecondaryButton } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
@@ -19,7 +19,7 @@ import { saveFile } from "../../../shared/saving";
 /** What is no date goes to the core as it is, whose error names it. */
 const dayOf = (text: string) => parseDate(text)?.day ?? text;
 
-function StatementDialog({ customer, onClose }: { customer: string; onClose(): void }) {
+function StatementDialog({ customer, side, onClose }: { customer: string; side?: AccountSide; onClose(): void }) {
   const { t } = useLocale();
   const today = dayOf(dateInputInDays(0).text);
   const [from, setFrom] = useState(localiseDateInput(`${today.slice(0, 4)}-01-01`));
@@ -34,7 +34,7 @@ function StatementDialog({ customer, onClose }: { customer: string; onClose(): v
       variant={format === "pdf" ? "filled" : "default"}
       loading={save.isPending && save.variables.format === format}
       onClick={() =>
-        save.mutate({ call: "statement-export", customer, from: dayOf(from), to: dayOf(to), format, language })
+        save.mutate({ call: "statement-export", customer, side, from: dayOf(from), to: dayOf(to), format, language })
       }
       data-testid={`statement-${format}`}
     >
@@ -65,15 +65,18 @@ function StatementDialog({ customer, onClose }: { customer: string; onClose(): v
   );
 }
 
-export function StatementButton({ customer }: { customer: string }) {
+export function StatementButton({ customer, side }: { customer: string; side?: AccountSide }) {
   const { t } = useLocale();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <SecondaryButton onClick={() => setOpen(true)} data-testid="statement">
+      <SecondaryButton
+        onClick={() => setOpen(true)}
+        data-testid={side === "supplier" ? "supplier-statement" : "statement"}
+      >
         {t("account.statement")}
       </SecondaryButton>
-      {isOpen && <StatementDialog customer={customer} onClose={() => setOpen(false)} />}
+      {isOpen && <StatementDialog customer={customer} side={side} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// The open invoices and orders of a receipt's customer, what each gets, and what becomes of the difference.
+// The open invoices and orders of a customer or supplier, what each gets, and what becomes of the difference.
 
 import { Checkbox, TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
@@ -19,9 +19,12 @@ export interface ReceiptProps {
 
 const NO_REPORT = "none";
 
+export const isSent = (draft: CashReceiptDraft): boolean => draft.side === "supplier";
+
 function AllocationOptions(props: {
   allocation: Allocation;
   waives: boolean;
+  isSent: boolean;
   edit(change: Partial<TypedAllocation>): void;
 }) {
   const { t, f } = useLocale();
@@ -40,7 +43,9 @@ function AllocationOptions(props: {
           size="xs"
           mt={8}
           ml={32}
-          label={t("billing.write-off", { amount: money(item.open - amount) })}
+          label={t(props.isSent ? "account.supplier.discount" : "billing.write-off", {
+            amount: money(item.open - amount),
+          })}
           checked={props.waives}
           onChange={(event) => props.edit({ write_off: event.currentTarget.checked })}
           data-testid={`waive-${item.number}`}
@@ -85,7 +90,9 @@ function ItemRow({
           onChange={toggle}
           data-testid={`pay-${item.number}`}
         />
-        {own && allocation && <AllocationOptions allocation={allocation} waives={!!own.write_off} edit={edit} />}
+        {own && allocation && (
+          <AllocationOptions allocation={allocation} waives={!!own.write_off} isSent={isSent(draft)} edit={edit} />
+        )}
       </th>
       <td>{item.due && f.date(item.due)}</td>
       <td>{f.money({ amount: item.open, currency: item.currency })}</td>
@@ -145,12 +152,15 @@ export function Difference({ draft, typed, set }: ReceiptProps) {
       charges: moneyText(draft.charges + gap, currency),
       allocations: tickedItems(typed, draft),
     });
+  const isWaived = draft.allocations.every(({ input, item, amount: paid }) => input.write_off || paid >= item.open);
   // A larger gap is a part payment.
   const isSmall = Math.abs(gap) * 10 <= wanted;
   return (
     <>
-      {gap > 0 && !isDifference && <Hint data-testid="payment-left">{t("orders.left-to-pay", { amount })}</Hint>}
-      {gap > 0 && isSmall && !draft.worth && !draft.source && !isDifference && (
+      {gap > 0 && !isDifference && !isWaived && (
+        <Hint data-testid="payment-left">{t("orders.left-to-pay", { amount })}</Hint>
+      )}
+      {gap > 0 && isSmall && !draft.worth && !draft.source && !isSent(draft) && !isDifference && (
         <SecondaryButton onClick={asCharges} data-testid="as-charges">
           {t("account.as-charges", { amount })}
         </SecondaryButton>
@@ -165,7 +175,9 @@ export function Difference({ draft, typed, set }: ReceiptProps) {
       )}
       {draft.rest > 0 && (
         <strong role="status" data-testid="receipt-rest">
-          {t("account.rest", { amount: f.money({ amount: draft.rest, currency: draft.currency }) })}
+          {t(isSent(draft) ? "account.supplier.rest" : "account.rest", {
+            amount: f.money({ amount: draft.rest, currency: draft.currency }),
+          })}
         </strong>
       )}
     </>

@@ -1,4 +1,4 @@
-// The form of a refund, of a buyer's payment, and of one that a lender receives.
+// The form of a refund, of a payment that a lender receives, and of the correction of a buyer's report.
 // For a customer without a key it is signed in one step.
 
 import { Checkbox } from "@mantine/core";
@@ -11,6 +11,7 @@ import type {
   PaymentInput,
   PaymentLine,
   Review,
+  SupplierLine,
   UserError,
 } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
@@ -32,7 +33,7 @@ import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing";
-import { dayText, moneyText, Parser, subjectOf, TextField, useTyped } from "./inputs";
+import { dayText, moneyText, Parser, type SupplierTarget, subjectOf, TextField, useCorrects, useTyped } from "./inputs";
 import { DEPOSIT_KIND, REFUND_KIND } from "./kinds";
 import { ReceiptForm } from "./ReceiptForm";
 
@@ -51,7 +52,7 @@ const NO_REPORT = "none";
 const FIELDS = ["amount", "charges", "day", "reference"];
 
 /** What is to be paid, and by whom. */
-interface Claim {
+export interface Claim {
   currency: string;
   /** The amount to propose. */
   open: number;
@@ -174,32 +175,39 @@ interface PaymentFormProps extends FormPageProps {
   claim: Claim;
   /** Of money on account: that in each currency. */
   choices?: Claim[];
+  /** Set if a supplier pays money back. */
+  supplier?: SupplierTarget;
+  /** Its refund that is corrected. */
+  earlier?: SupplierLine;
 }
 
 /** The values and the claim, on top of the record that is corrected. */
 function usePayment(props: PaymentFormProps) {
   const replaced = useReplaced();
   const form = useTyped<PaymentValues>(props, props.about);
-  const { amount, transfer } = (replaced?.entry.private ?? {}) as { amount?: Money; transfer?: BankTransfer };
+  const corrects = useCorrects(props.supplier);
+  const line = props.earlier && { amount: props.earlier, transfer: props.earlier.transfer };
+  const { amount, transfer } = (line ?? replaced?.entry.private ?? {}) as { amount?: Money; transfer?: BankTransfer };
   const text = (sum = 0) => amount && moneyText(Math.abs(sum), amount.currency);
   const earlier = { currency: amount?.currency, amount: text(amount?.amount), charges: text(transfer?.charges) };
   const typed = { ...earlier, day: transfer && dayText(transfer.day), reference: transfer?.reference, ...form.typed };
   const claim = props.choices?.find(({ currency }) => currency === typed.currency) ?? props.claim;
   const open = claim.open + Math.abs((amount?.amount ?? 0) + (transfer?.charges ?? 0));
-  return { ...form, typed, claim: { ...claim, open }, corrects: replaced?.corrects };
+  return { ...form, typed, claim: { ...claim, open }, corrects };
 }
 
-function PaymentForm(props: PaymentFormProps) {
+export function PaymentForm(props: PaymentFormProps) {
   const { t, f } = useLocale();
   const { about, detail, page, choices } = props;
-  const { kind } = props.form;
+  const kind = props.supplier ? REFUND_KIND : props.form.kind;
   const { typed, set, footer, draft, claim, corrects, ...form } = usePayment(props);
   const [review, setReview] = useState<Review | null>(null);
   const signing = useSigning();
   const formRef = useStepFocus(review ? null : kind);
-  const assembled = assemble(about, kind, claim, typed);
+  const assembled = assemble(props.supplier?.item ?? about, kind, claim, typed);
+  if (props.supplier) assembled.input.side = "supplier";
   const { view } = detail;
-  const buyer = view.type === "order" || view.type === "invoice" ? view.buyer : null;
+  const buyer = !props.supplier && (view.type === "order" || view.type === "invoice") ? view.buyer : null;
   const isRoutine = !corrects && buyer !== null && "partner" in buyer;
   const send = async (atOnce: boolean): Promise<UserError[]> => {
     const prepared = await call({ call: "payment-review", input: assembled.input, corrects });
@@ -271,6 +279,7 @@ export function PaymentPage(props: FormPageProps) {
   const about = subjectOf(props);
   const { party } = useSession();
   const detail = useSubject(about);
+  const isCorrection = !!useReplaced();
   const isCustomer = /^part(y|ner):/.test(about ?? "");
   const page = useCall({ call: "billing", subject: about ?? "" }, { enabled: about !== null && !isCustomer });
   if (!about) return <DeclaredFormPage {...props} />;
@@ -282,6 +291,10 @@ export function PaymentPage(props: FormPageProps) {
   const confirms = props.form.kind === "marketplace.payment-confirmed" && invoice?.seller === party;
   if (claim && (confirms || props.form.kind === DEPOSIT_KIND))
     return <ReceiptForm {...props} about={about} currency={claim.currency} rejected={page.data.rejected} />;
+  if (claim && props.form.kind === "marketplace.paid" && !isCorrection)
+    return (
+      <ReceiptForm {...props} about={about} currency={claim.currency} rejected={page.data.rejected} supplier={{}} />
+    );
   if (claim) return <PaymentForm {...props} {...{ about, claim }} detail={detail.data} page={page.data} />;
   if (props.form.fields.length > 0) return <DeclaredFormPage {...props} />;
   return <ErrorBanner error={{ code: "billing.no-prices", values: { value: detail.data.row.number } }} />;

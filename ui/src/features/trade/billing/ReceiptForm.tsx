@@ -1,4 +1,4 @@
-// The form that records money from a customer, moves money that came earlier, or corrects either.
+// The form that records money from a customer or to a supplier, moves earlier money, or corrects any of these.
 
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
@@ -11,7 +11,6 @@ import { useShortcuts } from "../../../components/shortcuts";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
-import { useReplaced } from "../../../shared/correction/context";
 import { FormFooter } from "../../../shared/form/Footer";
 import { decimalToInput } from "../../../shared/form/numbers";
 import type { FormPageProps } from "../../../shared/form/spec";
@@ -21,13 +20,14 @@ import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute } from "../../../shared/route";
 import { SearchSelect } from "../../../shared/SearchSelect";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing";
-import { Difference, ItemTable, type ReceiptProps } from "./Allocations";
-import { dayText, moneyText, subjectOf, TextField, useTyped } from "./inputs";
-import { MOVE_KIND, RECEIPT_KIND } from "./kinds";
+import { Difference, ItemTable, isSent, type ReceiptProps } from "./Allocations";
+import { dayText, moneyText, type SupplierTarget, subjectOf, TextField, useCorrects, useTyped } from "./inputs";
+import { MOVE_KIND, PAYMENT_KIND, RECEIPT_KIND, SUPPLIER_MOVE_KIND } from "./kinds";
+import { Payees } from "./Payees";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
 
-const FIELD = /^(amount|charges|day|reference|worth|rate|inverse|allocations\.\d+)$/;
-const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-repeated"];
+const FIELD = /^(amount|charges|fee|day|reference|worth|rate|inverse|allocations\.\d+)$/;
+const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-repeated", "supplier-repeated"];
 const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing"];
 const RATE_DIGITS = 4;
 
@@ -41,6 +41,7 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
   return (
     <>
       <CustomerSelect
+        side={draft.side}
         value={typed.customer ?? draft.customer}
         onChange={(customer) => customer && set({ customer, allocations: undefined, conversion: undefined })}
       />
@@ -48,7 +49,7 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
         <TextField
           {...money}
           name="amount"
-          label={t(draft.source ? "fields.amount" : "billing.received")}
+          label={t(draft.source || isSent(draft) ? "fields.amount" : "billing.received")}
           value={amount}
         />
         <SearchSelect
@@ -58,7 +59,17 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
           onChange={(next) => next && set({ currency: next, conversion: undefined })}
           data-testid="field-currency"
         />
-        {!draft.source && <TextField {...money} name="charges" label={t("billing.charges")} value={charges} />}
+        {!draft.source && isSent(draft) && (
+          <TextField
+            {...money}
+            name="fee"
+            label={t("account.supplier.fee")}
+            value={typed.fee ?? (draft.fee ? moneyText(draft.fee, currency) : "")}
+          />
+        )}
+        {!draft.source && !isSent(draft) && (
+          <TextField {...money} name="charges" label={t("billing.charges")} value={charges} />
+        )}
       </div>
       <div className="sr-bill-fields">
         <TextField {...{ problems, set }} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.day)} />
@@ -118,10 +129,12 @@ function Conversion({ draft, typed, problems, set }: ReceiptProps) {
   );
 }
 
-function ReceiptFields(props: ReceiptProps & { about: string; search: string; onSearch(text: string): void }) {
+function ReceiptFields(
+  props: ReceiptProps & { about: string; isCorrection: boolean; search: string; onSearch(text: string): void },
+) {
   const { t, f } = useLocale();
   const { draft, typed, search } = props;
-  const isFixed = !!useReplaced() || (!draft.worth && !!(draft.source ?? typed.amount));
+  const isFixed = props.isCorrection || (!draft.worth && !!(draft.source ?? typed.amount));
   const items = draft.allocations.map(({ item }) => item);
   const main = items.length === 1 ? items[0] : items.find(({ subject }) => subject === props.about);
   return (
@@ -138,11 +151,14 @@ function ReceiptFields(props: ReceiptProps & { about: string; search: string; on
       <ItemTable {...props} movesFrom={isFixed && draft.rest === 0 ? main : undefined} />
       <Conversion {...props} />
       <Difference {...props} />
+      <Payees draft={draft} />
       {draft.repeats && (
         <Banner
           tone="late"
           id="receipt-repeated"
-          title={t("consequences.receipt-repeated", { day: f.date(draft.repeats) })}
+          title={t(isSent(draft) ? "consequences.supplier-repeated" : "consequences.receipt-repeated", {
+            day: f.date(draft.repeats),
+          })}
         />
       )}
     </div>
@@ -155,26 +171,53 @@ function warningsOf(review: Review): string[] {
 }
 
 /** The sentences above stand for the records, so their warnings are repeated here. */
-function RecordWarnings({ review }: { review: Review }) {
+function RecordWarnings({ review, draft }: { review: Review; draft?: CashReceiptDraft }) {
   const { t } = useLocale();
   const warnings = warningsOf({ ...review, correction: [] });
-  return warnings.map((warning) => <Banner key={warning} tone="late" title={t(`consequences.${warning}`)} />);
+  return (
+    <>
+      {warnings.map((warning) => (
+        <Banner key={warning} tone="late" title={t(`consequences.${warning}`)} />
+      ))}
+      {draft && <Payees draft={draft} />}
+    </>
+  );
 }
 
-export function ReceiptForm(props: FormPageProps & { about: string; currency?: string; rejected?: number }) {
+interface ReceiptFormProps extends FormPageProps {
+  about: string;
+  currency?: string;
+  rejected?: number;
+  /** Set on the supplier's side. */
+  supplier?: SupplierTarget;
+}
+
+function assembleInput({ about, supplier, form, currency = "USD" }: ReceiptFormProps, typed: ReceiptValues) {
+  const moves = form.kind === MOVE_KIND || form.kind === SUPPLIER_MOVE_KIND;
+  const assembled = assembleReceipt(supplier?.item ?? about, moves, typed, typed.currency ?? currency);
+  if (supplier) assembled.input.side = "supplier";
+  return assembled;
+}
+
+function kindOfDraft(draft: CashReceiptDraft | undefined): string {
+  if (draft && isSent(draft)) return draft.source ? SUPPLIER_MOVE_KIND : PAYMENT_KIND;
+  return draft?.source ? MOVE_KIND : RECEIPT_KIND;
+}
+
+export function ReceiptForm(props: ReceiptFormProps) {
   const { t } = useLocale();
-  const [{ about }, corrects, signing] = [props, useReplaced()?.corrects, useSigning()];
-  const { typed, set, footer, exit, ...form } = useTyped<ReceiptValues>(props, about);
+  const corrects = useCorrects(props.supplier);
+  const signing = useSigning();
+  const { typed, set, footer, exit, ...form } = useTyped<ReceiptValues>(props, props.about);
   const [search, onSearch] = useState("");
   const [review, setReview] = useState<Review | null>(null);
-  const currency = typed.currency ?? props.currency ?? "USD";
-  const { input, problems: malformed } = assembleReceipt(about, props.form.kind === MOVE_KIND, typed, currency);
+  const { input, problems: malformed } = assembleInput(props, typed);
   const request = { call: "receipt-draft", input: { ...input, search }, corrects } as const;
   const asked = useCall(request, { keepPrevious: true, fresh: true, enabled: !review });
   // The form stays when an input is refused, so that it can be changed.
   const [draft, setDraft] = useState<CashReceiptDraft>();
   if (useHasLoaded(asked) && asked.data && asked.data !== draft) setDraft(asked.data);
-  const kind = draft?.source ? MOVE_KIND : RECEIPT_KIND;
+  const kind = kindOfDraft(draft);
   const formRef = useStepFocus(review || !draft ? null : kind);
   const isRoutine = !corrects && !!draft?.customer.startsWith("partner:");
   const send = async (atOnce: boolean): Promise<UserError[]> => {
@@ -193,7 +236,13 @@ export function ReceiptForm(props: FormPageProps & { about: string; currency?: s
   useShortcuts({ "ctrl+enter": () => submit(false), ...(isRoutine && { "ctrl+s": () => submit(true) }) }, !review);
   if (review) {
     const shown = { review, kind, names: {}, draft: form.draft.id.current, after: exit.parts, query: exit.query };
-    return <ReviewScreen {...shown} summary={<RecordWarnings review={review} />} onBack={() => setReview(null)} />;
+    return (
+      <ReviewScreen
+        {...shown}
+        summary={<RecordWarnings review={review} draft={draft} />}
+        onBack={() => setReview(null)}
+      />
+    );
   }
   if (!draft) return asked.isError ? <QueryError query={asked} /> : <LoadingSkeleton />;
   // What is merely missing counts once the form is submitted.
@@ -203,7 +252,11 @@ export function ReceiptForm(props: FormPageProps & { about: string; currency?: s
     <div className="sr-form" ref={formRef} data-testid={`form-${props.form.kind}`}>
       <PageHead title={t(`actions.${kind}`)} />
       <RejectedNotice count={props.rejected} />
-      <ReceiptFields {...{ about, draft, typed, problems, set, search, onSearch }} />
+      <ReceiptFields
+        {...{ draft, typed, problems, set, search, onSearch }}
+        about={input.about}
+        isCorrection={!!corrects}
+      />
       <ErrorBanner error={problems.find(({ field }) => !FIELD.test(field ?? "")) ?? form.draft.failed} />
       <FormFooter
         {...footer}
@@ -215,8 +268,8 @@ export function ReceiptForm(props: FormPageProps & { about: string; currency?: s
   );
 }
 
-/** Opened from a list, it first asks for the customer. */
-export function ReceiptPage(props: FormPageProps) {
+/** Opened from a list, it first asks for the customer or supplier. */
+export function ReceiptPage(props: FormPageProps & { supplier?: SupplierTarget }) {
   const { t } = useLocale();
   const [chosen, choose] = useState<string>();
   const about = subjectOf(props) ?? chosen;
@@ -224,7 +277,7 @@ export function ReceiptPage(props: FormPageProps) {
   return (
     <div className="sr-form" data-testid={`form-${props.form.kind}`}>
       <PageHead title={t(`actions.${props.form.kind}`)} />
-      <CustomerSelect value={undefined} onChange={choose} />
+      <CustomerSelect side={props.supplier && "supplier"} value={undefined} onChange={choose} />
     </div>
   );
 }

@@ -235,6 +235,46 @@ function receiptDraft({ input: { charges = 0 } }: { input: CashReceiptInput }): 
   };
 }
 
+describe("payment to a supplier", () => {
+  const url = formUrl("billing.supplier-payment", `partner:${ME}:K1`);
+  const line = { kind: "payment", currency: "EUR", transfer: { day: "2026-11-03", charges: 0, reference: "TT 7" } };
+  const replies = (amount: number) => ({
+    open: () => M.orderDetail(),
+    "payable-book": () => null,
+    "supplier-payment": () => [{ item: "I1", line: { ...line, amount } }],
+    "receipt-draft": (request: { input: CashReceiptInput }) => ({ ...receiptDraft(request), side: "supplier" }),
+    "receipt-review": () => review({}),
+    "payment-review": () => review({}),
+  });
+
+  it("is saved in one step, with our bank's fee on top", async () => {
+    const transport = renderApp(READY_SESSION, `${url}&item=I1`, replies(0));
+    await userEvent.type(await screen.findByTestId("field-fee"), "25");
+    await userEvent.click(screen.getByTestId("save"));
+    await waitFor(() => expect(requestsOf(transport, "receipt-review")).toHaveLength(1));
+    expect(requestsOf(transport, "receipt-review")[0]?.input).toMatchObject({
+      side: "supplier",
+      about: "I1",
+      fee: 2_500,
+    });
+  });
+
+  it.each([
+    [500, "receipt-review", {}],
+    [-500, "payment-review", { about: "I1", amount: -500 }],
+  ] as const)("of %i is corrected by its id, which the draft keeps", async (amount, name, input) => {
+    const transport = renderApp(READY_SESSION, `${url}&payment=p1`, replies(amount));
+    await userEvent.type(await screen.findByTestId("field-reference"), "a");
+    await userEvent.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(requestsOf(transport, name)[0]).toMatchObject({
+      input: { side: "supplier", ...input },
+      corrects: { record: "p1" },
+    });
+    expect(requestsOf(transport, "save-draft").at(-1)).toMatchObject({ form: { values: { payment: "p1" } } });
+  });
+});
+
 describe("payment form", () => {
   it("is the next step of an order that is invoiced in full", async () => {
     const sides = { seller: { party: ME }, buyer: { partner: `partner:${ME}:K1` } };
@@ -378,11 +418,16 @@ describe("payment form", () => {
     renderApp(READY_SESSION, formUrl("marketplace.paid", M.INVOICE), {
       open: () => M.invoiceDetail(),
       billing: invoicePage({}, bank),
-      "payment-review": () => review({}),
+      "receipt-draft": (request: { input: CashReceiptInput }) => ({
+        ...receiptDraft(request),
+        side: "supplier",
+        documents: [M.INVOICE],
+      }),
+      "receipt-review": () => review({}),
     });
     await user.click(await screen.findByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(screen.getByTestId("bank-unsigned")).toHaveTextContent("6222 0000 1111 2222");
+    expect(await screen.findByTestId("bank-unsigned")).toHaveTextContent("6222 0000 1111 2222");
     expect(screen.getByTestId("bank-changed")).toHaveTextContent("DE89 3704 0044 0532 0130 00");
   });
 });

@@ -3,7 +3,8 @@
 import { TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
-import type { UserError } from "../../../api/generated";
+import type { Correcting, UserError } from "../../../api/generated";
+import { useReplaced } from "../../../shared/correction/context";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
@@ -21,10 +22,29 @@ export function subjectOf(props: FormPageProps): string | null {
   return props.prefill ? null : props.about;
 }
 
+/** What a form on a supplier's account is about, beside the subject of its page. Its draft keeps both. */
+export interface SupplierTarget {
+  /** The id of an invoice. */
+  item?: string;
+  /** The id of the payment that is corrected. */
+  payment?: string;
+}
+
+/** The record, or the payment to a supplier, that the form replaces. */
+export function useCorrects(supplier?: SupplierTarget): Correcting | undefined {
+  const replaced = useReplaced();
+  return supplier?.payment ? { record: supplier.payment } : replaced?.corrects;
+}
+
 /** What the user has typed, saved as a draft. A field that is absent shows the core's proposal. */
-export function useTyped<T extends object>(props: FormPageProps, about: string) {
+export function useTyped<T extends object>(props: FormPageProps & { supplier?: SupplierTarget }, about: string) {
   const saved = (props.savedDraft as StoredDraft | null)?.values;
-  const form = useCallForm<FormValues>(props.form.kind, { about }, props.draft, saved ?? { [MARK]: true });
+  const form = useCallForm<FormValues>(
+    props.form.kind,
+    { about },
+    props.draft,
+    saved ?? { [MARK]: true, ...props.supplier },
+  );
   const set = (change: Partial<T>) => form.change((before) => ({ ...before, ...change }));
   const mayDiscard = form.draft.saved !== null || props.draft !== null;
   const exit = props.back ? routeTarget(props.back) : { parts: ["subject", about] };

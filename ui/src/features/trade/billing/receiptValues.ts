@@ -14,6 +14,7 @@ export interface ReceiptValues {
   currency?: string;
   amount?: string;
   charges?: string;
+  fee?: string;
   day?: string;
   reference?: string;
   /** The last edited of the three fields that say what the money is worth in `currency`. */
@@ -42,6 +43,7 @@ export function assembleReceipt(about: string, moves: boolean, typed: ReceiptVal
   const charges = parser.money("charges", typed.charges, currency);
   const input: CashReceiptInput = {
     ...{ about, moves, amount, charges, customer: typed.customer, currency: typed.currency },
+    fee: parser.money("fee", typed.fee, currency),
     worth: parseWorth(parser, typed, (amount ?? 0) + (charges ?? 0), currency),
     exchange_difference: typed.isDifference,
     day: parser.day("day", typed.day),

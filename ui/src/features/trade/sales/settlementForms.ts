@@ -19,7 +19,15 @@ import { customField } from "../../../shared/form/spec";
 import { applyBasisPoints, toMoneyInput } from "../../../shared/money";
 import type { Body } from "../../../shared/payload";
 import { viewOf } from "../../../shared/payload";
-import { DEPOSIT_KIND, MOVE_KIND, RECEIPT_KIND, REFUND_KIND } from "../billing/kinds";
+import {
+  DEPOSIT_KIND,
+  MOVE_KIND,
+  PAYMENT_KIND,
+  RECEIPT_KIND,
+  REFUND_KIND,
+  SUPPLIER_MOVE_KIND,
+  SUPPLIER_REFUND_KIND,
+} from "../billing/kinds";
 import { amountText, type LineQuantities, returnField } from "./LineQuantities";
 import { fieldCommitment, invoiceOf, orderOf, partyKeyOf, pricesOf, proRataPrice, quantityToNumber } from "./prefill";
 import { InvoiceFormLayout, ReturnFormLayout } from "./Terms";
@@ -35,6 +43,7 @@ const formatLocalDay = (iso: string) => formatTimeInput(iso, nowInput().zone).sl
 
 const BillingPage = lazyComponent(async () => (await import("../billing/BillingForm")).BillingPage);
 const ReceiptPage = lazyComponent(async () => (await import("../billing/ReceiptForm")).ReceiptPage);
+const SupplierMoneyPage = lazyComponent(async () => (await import("../billing/SupplierMoney")).SupplierMoneyPage);
 const PaymentPage = lazyComponent(async () => (await import("../billing/PaymentForm")).PaymentPage);
 
 // The declared fields serve prefilled records, orders without prices, and lenders.
@@ -223,6 +232,13 @@ const answerRefundForm: Form = {
   Layout: ReturnFormLayout,
 };
 
+const supplierMoneyForm = (kind: string): Form => ({
+  kind,
+  Page: SupplierMoneyPage,
+  home: ["orders", "supplier-invoices"],
+  fields: [],
+});
+
 export const settlementForms: Form[] = [
   invoiceForm,
   answerInvoiceForm,
@@ -231,6 +247,8 @@ export const settlementForms: Form[] = [
   { kind: "marketplace.credited", Page: BillingPage, home: INVOICES_PATH, fields: [NUMBER] },
   ...[RECEIPT_KIND, MOVE_KIND].map((kind) => ({ kind, Page: ReceiptPage, home: INVOICES_PATH, fields: [] })),
   ...[DEPOSIT_KIND, REFUND_KIND].map((kind) => ({ kind, Page: PaymentPage, home: ORDERS_PATH, fields: [] })),
+  { ...supplierMoneyForm(PAYMENT_KIND), standalone: "everyone" },
+  ...[SUPPLIER_MOVE_KIND, SUPPLIER_REFUND_KIND].map(supplierMoneyForm),
   requestReturnForm,
   answerReturnForm,
   closeReturnForm,
