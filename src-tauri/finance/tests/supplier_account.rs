@@ -186,7 +186,10 @@ fn a_deposit_and_one_transfer_pay_two_invoices() {
         "{text}"
     );
 
-    account.sign(void(&id));
+    assert_eq!(
+        account.sign(void(&id)),
+        ["supplier-open", "supplier-open", "earlier-balance-rise"]
+    );
     assert_eq!(account.open(), [30_000, 40_000]);
     assert_eq!(call_error_code(app, void(&id)), "account.no-payment");
     assert_equals_rebuilt(app);
@@ -232,6 +235,18 @@ fn euros_on_account_are_allocated_or_refunded_once() {
     account.sign(refund(10_000));
     account.sign(correcting(&account.id("back"), refund(4_000)));
     account.sign(void(&account.id("moved")));
+    assert_eq!(account.open(), [0, 100_000]);
+    assert_eq!(account.side("supplier")["balances"][0]["on_account"], 26_000);
+
+    // The void of one half of a reallocation takes the other along.
+    let moved =
+        payment(json!({ "about": supplier, "moves": true, "worth": 28_600, "allocations": [{ "subject": second }] }));
+    let signed = call_ok(
+        app,
+        json!({ "call": "sign", "review": call_ok(app, moved)["review"], "draft": null }),
+    );
+    assert_eq!(account.open(), [0, 71_400]);
+    account.sign(json!({ "call": "review-void", "record": signed["records"][0][0] }));
     assert_eq!(account.open(), [0, 100_000]);
     assert_eq!(account.side("supplier")["balances"][0]["on_account"], 26_000);
 }

@@ -22,7 +22,7 @@ use systems::view::Row;
 use trade::billing::query::invoice::read_invoice;
 use trade::sales::types::{CustomerTerms, OrderSheetLine};
 use trade::sales::types::{PriceLists, UnitPrice};
-use trade::{consumers, packing, sales};
+use trade::{consumers, packing, payables, sales};
 use workspace::query::list_types::{Table, TradeFacts};
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
@@ -493,13 +493,15 @@ impl Reader<'_> {
             let amount = if sheet.cancelled { 0 } else { balance.total };
             entries.extend([("currency", text(&balance.currency)), ("amount", money(amount))]);
             if sheet.is_incomplete.is_none() {
+                // Our payment to a member counts before it is confirmed.
+                let open = payables::owed_on(self.pending, subject)?.unwrap_or(balance.open);
                 entries.extend([
                     ("net", money(net)),
                     ("cancelled", money(balance.total).filter(|_| sheet.cancelled)),
                     ("deposit", money(net - (balance.amount - balance.credited))),
                     ("credited", money(amount - net + balance.written_off)),
-                    ("paid", money(balance.paid)),
-                    ("balance", money(balance.open)),
+                    ("paid", money(balance.paid + balance.open - open)),
+                    ("balance", money(open)),
                     ("paid_on", balance.paid_on.clone().map(ImportValue::Day)),
                 ]);
             }

@@ -14,7 +14,7 @@ use trade::billing::query::customer::firm_of;
 use trade::billing::query::invoice::{TRANSFER_FIELD, account_payments};
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::read_invoice;
-use trade::billing::{money_text, settlement};
+use trade::billing::{money_text, settlement, supplier_payment};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
@@ -36,7 +36,7 @@ impl BusinessSystem for Accounts {
             Payload::PaymentConfirmed(payment) if !payment.whole && holder_of(original).is_some() => {
                 reopen(workspace, correction, &payment.invoice)
             }
-            _ => Ok(()),
+            _ => supplier_payment::take_along(workspace, correction, original),
         }
     }
 

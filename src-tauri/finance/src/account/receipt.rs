@@ -239,21 +239,7 @@ impl Basis<'_> {
         Ok(allocations)
     }
 
-    /// The invoices of the order that the money is about.
-    fn invoices_of_order(&self) -> Result<Vec<String>> {
-        if self.side == AccountSide::Customer {
-            return Ok(self.about.invoices.iter().map(|sheet| sheet.subject.clone()).collect());
-        }
-        let book = payables::book(self.pending.workspace, &parse_subject(&self.input.about)?)?;
-        Ok(book
-            .unwrap_or_default()
-            .invoices
-            .into_iter()
-            .map(|invoice| invoice.id)
-            .collect())
-    }
-
-    fn proposed(&self, items: &[PayableItem], draft: &CashReceiptDraft, gross: i64) -> Result<Vec<Allocation>> {
+    fn proposed(&self, items: &[PayableItem], draft: &CashReceiptDraft, gross: i64) -> Vec<Allocation> {
         let mut chosen = Vec::new();
         if let Some(about) = self
             .about
@@ -264,8 +250,9 @@ impl Basis<'_> {
             chosen.push(about.clone());
             // A deposit that comes after the invoice pays that.
             if about.due.is_none() && gross > about.most {
-                let invoices = self.invoices_of_order()?;
-                chosen.extend(items.iter().filter(|item| invoices.contains(&item.subject)).cloned());
+                let is_its_invoice =
+                    |item: &&PayableItem| self.about.invoices.iter().any(|sheet| sheet.subject == item.subject);
+                chosen.extend(items.iter().filter(is_its_invoice).cloned());
                 chosen.retain(|item| item.most > 0);
             }
         }
@@ -282,7 +269,7 @@ impl Basis<'_> {
             amount: 0,
             confirms: None,
         });
-        Ok(allocations.collect())
+        allocations.collect()
     }
 
     /// The value at the rate of the replaced receipt, if that was between the same currencies.
@@ -318,7 +305,7 @@ impl Basis<'_> {
         let gross = amount.map_or(self.about.awaited, |amount| amount + draft.charges);
         draft.allocations = match &input.allocations {
             Some(entered) => self.entered(entered)?,
-            None => self.proposed(items, draft, gross)?,
+            None => self.proposed(items, draft, gross),
         };
         let expected = match input.allocations.is_none() && self.about.item.is_some() {
             _ if draft.allocated_currency() != draft.currency => 0,

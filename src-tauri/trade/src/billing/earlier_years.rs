@@ -57,6 +57,7 @@ fn money_holders(workspace: &Workspace, correction: &Correction) -> Result<BTree
     for step in correction.voided.iter().chain(&correction.added) {
         subjects.extend(step.record.subjects().iter().cloned());
         subjects.extend(step.payload.annotation().map(|note| note.about.clone()));
+        subjects.extend(crate::payables::holder_in(&step.private));
     }
     // An invoice's use of a deposit has its other half on the order.
     let mut orders = Vec::new();

@@ -2,6 +2,7 @@
 //! the supplier may have confirmed its record.
 
 use super::query::customer::firm_of;
+use super::query::invoice::TRANSFER_FIELD;
 use super::query::payable::MoneyHolder;
 use super::types::{BankTransfer, PaymentInput, PaymentLine};
 use super::{earlier_years, money_text, payment};
@@ -10,11 +11,12 @@ use crate::payables::types::{PlacedLine, SupplierLine, SupplierLineKind};
 use base::error::{ErrorCode, Result};
 use print::values;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::signing::correction::Correction;
+use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::{Correcting, Review, SigningEffect};
 
 /// A line in the shape of a customer's, with the id of its payment as the record. A waiver is a discount without money.
@@ -129,7 +131,9 @@ impl<'a> PaymentPlan<'a> {
             if self.is_correction {
                 require_covered(workspace, item, currency)?;
             }
-            self.correction.explain(outcome(workspace, item, currency)?);
+            if let Some(found) = find_item(workspace, item)? {
+                self.correction.explain(outcome(workspace, &found, currency)?);
+            }
         }
         // With a void among the steps, the review says this by itself.
         if self.is_correction && self.correction.voided.is_empty() {
@@ -141,9 +145,40 @@ impl<'a> PaymentPlan<'a> {
     }
 }
 
+/// A payment is one movement at the bank, so the void of one of its records takes all its parts along.
+pub fn take_along(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    if correction.target != Some(original.record.id()) || correction.is_replaced {
+        return Ok(());
+    }
+    let payment = if matches!(original.payload, Payload::InvoicePaid(_)) {
+        let transfer = original.private.get(TRANSFER_FIELD);
+        transfer
+            .and_then(|transfer| transfer["receipt"].as_str())
+            .map(str::to_owned)
+    } else {
+        payables::payment_in(&original.private)
+    };
+    let Some(payment) = payment else { return Ok(()) };
+    for part in payables::parts_of(workspace, &payment)? {
+        payables::remove_line(workspace, correction, &part)?;
+        require_covered(workspace, &part.item, &part.line.currency)?;
+    }
+    Ok(())
+}
+
+/// `None` of an invoice that is gone: a cancelled one lasts only as long as its payments.
+fn find_item(workspace: &Workspace, item: &str) -> Result<Option<payables::Item>> {
+    match payables::item(workspace, item) {
+        Err(error) if error.code == ErrorCode::SupplierInvoiceGone => Ok(None),
+        found => found.map(Some),
+    }
+}
+
 /// What an item has got and not passed on.
 fn cover(workspace: &Workspace, item: &str, currency: &str) -> Result<i64> {
-    let found = payables::item(workspace, item)?;
+    let Some(found) = find_item(workspace, item)? else {
+        return Ok(0);
+    };
     Ok(match &found.invoice {
         Some(invoice) => invoice.paid + invoice.deposit - invoice.total.min(0),
         None => {
@@ -163,8 +198,7 @@ fn require_covered(workspace: &Workspace, item: &str, currency: &str) -> Result<
 }
 
 /// Says what is left of an item after the planned steps.
-fn outcome(workspace: &Workspace, item: &str, currency: &str) -> Result<SigningEffect> {
-    let found = payables::item(workspace, item)?;
+fn outcome(workspace: &Workspace, found: &payables::Item, currency: &str) -> Result<SigningEffect> {
     let number = found.payable_item().map(|item| item.number);
     let (code, amount) = match found.invoice.as_ref().map(|invoice| invoice.open) {
         Some(0) => ("consequence.account-settled", 0),

@@ -117,10 +117,26 @@ pub fn new_id() -> Result<String> {
     Ok(format!("{:016x}", u64::from_be_bytes(node::random()?)))
 }
 
-/// The purchase, invoice or supplier on which these private fields record a line.
+fn entry_in(private: &PrivateValues) -> Option<JournalEntry> {
+    serde_json::from_value(private.get(JournalEntry::NAME)?.clone()).ok()
+}
+
+/// The purchase, invoice or supplier about which these private fields record anything.
+pub fn holder_in(private: &PrivateValues) -> Option<Subject> {
+    entry_in(private).map(|entry| entry.holder)
+}
+
+/// The same if they record a line.
 pub fn paid_holder(private: &PrivateValues) -> Option<Subject> {
-    let entry: JournalEntry = serde_json::from_value(private.get(JournalEntry::NAME)?.clone()).ok()?;
-    matches!(entry.fact, Fact::Line(_)).then_some(entry.holder)
+    payment_in(private).and_then(|_| holder_in(private))
+}
+
+/// The id of that line's payment.
+pub fn payment_in(private: &PrivateValues) -> Option<String> {
+    match entry_in(private)?.fact {
+        Fact::Line(own) => Some(own.line.payment().to_owned()),
+        _ => None,
+    }
 }
 
 /// The subject of the facts about all suppliers' invoices with this number.

@@ -26,7 +26,7 @@ pub mod types;
 pub use derive::{DEPOSITS_PAID, INCOMPLETE_PURCHASE, PAID_ON_ACCOUNT, PAYABLE, PAYABLE_CREDIT, Payables};
 pub use documents::statement_key;
 pub use entering::{invoice_changes, is_currency};
-pub use journal::{new_id, paid_holder};
+pub use journal::{holder_in, new_id, paid_holder, payment_in};
 pub use paying::{add_line, remove_line};
 pub use query::{
     Item, book, book_in, entries, find, item, lines, open_items, owed_on, page, parts_of, purchases_by_invoice,
