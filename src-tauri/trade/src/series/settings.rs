@@ -9,8 +9,10 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
+use systems::Payload;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
+use workspace::records::subjects::{creating_record, parse_payload};
 
 /// The shared namespace of the settings, by kind.
 pub(super) const NAMESPACE: &str = "number-series";
@@ -89,6 +91,16 @@ fn day_or_today(workspace: &Workspace, day: Option<&str>) -> Result<NaiveDate> {
     day.map_or_else(|| Ok(days::today(workspace)), |day| days::parse_day(day, "day"))
 }
 
+fn is_imported(used: &UsedNumbers<'_>, number: &str) -> Result<bool> {
+    let Some(invoice) = used.holders(SeriesKind::Invoice, number)?.pop() else {
+        return Ok(false);
+    };
+    let payload = creating_record(used.workspace, &invoice)?
+        .as_ref()
+        .and_then(parse_payload);
+    Ok(matches!(payload, Some(Payload::Invoiced(body)) if body.opening == Some(true)))
+}
+
 pub(super) fn describe(
     workspace: &Workspace,
     kind: SeriesKind,
@@ -106,6 +118,7 @@ pub(super) fn describe(
         pattern: series.pattern.to_string(),
         restart: series.restart,
         is_set: series.is_set,
+        is_imported: is_imported(&used, series.learnt_from.as_deref().unwrap_or_default())?.then_some(true),
         learnt_from: series.learnt_from,
         next,
         counter,

@@ -58,6 +58,10 @@ pub struct NumberSeries {
     pub is_set: bool,
     /// The number from which it was learnt.
     pub learnt_from: Option<String>,
+    /// Set if that is an imported invoice, so that an earlier program may have given later numbers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_imported: Option<bool>,
     /// This computer's next number. An ellipsis stands for the number of a credited invoice.
     pub next: String,
     /// The counter in that number.
