@@ -54,6 +54,8 @@ const LEDGER_CALLS = [
   "import-history",
   "import-answers",
   "order-products",
+  "order-draft",
+  "number-series",
   "stock-on-hand",
   "stock-movements",
   "stock-list",

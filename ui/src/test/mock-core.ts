@@ -332,6 +332,8 @@ function cannedKeysReply(request: Call): unknown {
       return null;
     case "sanctions-screen":
       return { lists: [], screened: 0, hits: [] };
+    case "number-series":
+      return { pattern: "SH-{#}", restart: "period", is_set: false, learnt_from: null, next: "SH-1", counter: 1 };
     case "sign-again":
       return { records: [] };
     case "party-choices":

@@ -18,6 +18,7 @@ import {
   UnfoldButton,
 } from "../../../components/Blocks";
 import { BankAccountsSection } from "../../../shared/billing/BankAccounts";
+import { NumberSeriesSection } from "../../../shared/billing/NumberSeries";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { currentTime } from "../../../shared/clock";
 import { ExportResult } from "../../../shared/ExportDialog";
@@ -283,6 +284,7 @@ export function SettingsPage(props: SettingsProps) {
       <AppearanceSection {...props} />
       {!sample && <ProtectionSection />}
       <BankAccountsSection />
+      <NumberSeriesSection />
       <LetterheadSection />
       <Section title={t("sscc.title")} id="sscc">
         <SsccForm />

@@ -4,12 +4,13 @@ import { Checkbox, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { BillingDraft, Review, Row } from "../../../api/generated";
-import { useCall, useLastError } from "../../../api/hooks";
+import { useCall, useHasLoaded, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { Banner, ButtonRow, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
+import { Banner, ButtonRow, Hint, PageHead, QuietButton, SecondaryButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { BankAccountSelect } from "../../../shared/billing/BankAccounts";
+import { ImportedSeriesHint, SeriesButton } from "../../../shared/billing/NumberSeries";
 import { BilledSums, BillTable } from "../../../shared/billing/Tables";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useReplaced } from "../../../shared/correction/context";
@@ -36,7 +37,16 @@ function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
   const field = { problems, set };
   return (
     <div className="sr-bill-fields">
-      <TextField {...field} name="number" label={t("fields.number")} value={typed.number ?? draft.number} />
+      <div>
+        <TextField {...field} name="number" label={t("fields.number")} value={typed.number ?? draft.number} />
+        {typed.number === undefined ? (
+          <SeriesButton series={credits ? "credit-note" : "invoice"} day={draft.billed.day} />
+        ) : (
+          <QuietButton size="compact-xs" onClick={() => set({ number: undefined })} data-testid="number-propose">
+            {t("number-series.propose")}
+          </QuietButton>
+        )}
+      </div>
       <TextField {...field} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.billed.day)} />
       {!credits && <TextField {...field} name="due" label={t("billing.due")} value={typed.due ?? dayText(draft.due)} />}
     </div>
@@ -130,6 +140,7 @@ function BillingFields(part: FieldsProps) {
   return (
     <div className="sr-bill-stack">
       <HeadFields {...part} />
+      {!credits && !replaces && <ImportedSeriesHint />}
       {!credits && <BillingScope {...part} />}
       <TermsNotes {...part} />
       {draft.earlier.length > 0 && (
@@ -170,6 +181,19 @@ function productNames(draft: BillingDraft): Record<string, Row> {
   return Object.fromEntries(draft.lines.map(row));
 }
 
+/** The record's own form. That of an invoice starts with the next number. */
+function PlainForm(props: FormPageProps) {
+  const enabled = props.form.kind === "marketplace.invoiced";
+  const series = useCall({ call: "number-series", series: "invoice" }, { enabled, fresh: true });
+  const hasLoaded = useHasLoaded(series);
+  if (!enabled) return <DeclaredFormPage {...props} />;
+  if (!hasLoaded) return <QueryStatus query={series} />;
+  const number = series.data?.next;
+  return (
+    <DeclaredFormPage {...props} form={{ ...props.form, start: (from) => ({ ...props.form.start?.(from), number }) }} />
+  );
+}
+
 function BillingForm(props: FormPageProps & { about: string }) {
   const { t, f } = useLocale();
   const { about } = props;
@@ -190,7 +214,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
   useShortcuts({ "ctrl+enter": submit }, !review);
   const error = useLastError(query);
   // Without the order's prices an invoice can only name an amount.
-  if (!draft && error?.code === "billing.no-prices" && !credits && !replaces) return <DeclaredFormPage {...props} />;
+  if (!draft && error?.code === "billing.no-prices" && !credits && !replaces) return <PlainForm {...props} />;
   if (!draft) return <QueryStatus query={query} />;
   if (review) {
     const issuing = review.records.find(({ payload }) => payload.kind === `${kind}.1`);
@@ -236,5 +260,5 @@ export function BillingPage(props: FormPageProps) {
       </div>
     );
   }
-  return about ? <BillingForm {...props} about={about} /> : <DeclaredFormPage {...props} />;
+  return about ? <BillingForm {...props} about={about} /> : <PlainForm {...props} />;
 }

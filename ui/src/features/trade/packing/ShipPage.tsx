@@ -27,6 +27,7 @@ import { HelpTopic } from "../../../shared/help";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute, routeUrl } from "../../../shared/route";
 import { CartonGrid, OrderBalance } from "./CartonGrid";
+import { useProposedNumber } from "./number";
 import { useChosenOrders } from "./orders";
 import { NetWeightWarning, PackingTotals, RangeTable } from "./PackingTable";
 import { Shortfall } from "./Shortfall";
@@ -53,6 +54,7 @@ function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormPr
   // What is proposed for a new shipment is nobody's work.
   const conflicts = useConcurrentEdits(isNew ? (values.opened ?? stored) : stored, { ...state, busy: isSigning }, ROWS);
   const chosen = useChosenOrders(proposal, values, state.setValues);
+  useProposedNumber(isNew, values, state.setValues);
   const find = useMemo(() => V.productFinder(chosen.goods), [chosen.goods]);
   const assembled = useMemo(() => V.assemble(subject, values, find), [subject, values, find]);
   const [settled] = useDebouncedValue(assembled, 250);

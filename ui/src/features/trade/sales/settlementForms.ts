@@ -4,13 +4,7 @@ import type { Detail, Money, OrderView, ReturnView } from "../../../api/generate
 import { awaitsSupplierAnswer } from "../../../shared/actionLabel";
 import { currentTime } from "../../../shared/clock";
 import { lazyComponent } from "../../../shared/feature";
-import {
-  assembleBody,
-  dateInputInDays,
-  formatTimeInput,
-  generateNumber,
-  nowInput,
-} from "../../../shared/form/assemble";
+import { assembleBody, dateInputInDays, formatTimeInput, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER } from "../../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
 import { subtractQuantity } from "../../../shared/form/numbers";
@@ -56,7 +50,6 @@ const invoiceForm: Form = {
   start(from) {
     const view = orderOf(from);
     return {
-      number: generateNumber("INV", from.letter),
       due: dateInputInDays(view?.periods?.payment ?? 0),
     };
   },

@@ -90,7 +90,6 @@ describe("a new order", () => {
     expect(await axeViolations()).toEqual([]);
     expect(await reviewedInput(transport)).toMatchObject({
       purpose: "sale",
-      number: "SO-2026-0007",
       party: { partner: CUSTOMER },
       currency: "EUR",
       lines: [{ product: { known: LAMP.subject }, quantity: M.pieces(1200), price: 36_000 }],
@@ -299,7 +298,8 @@ describe("commercial lines", () => {
       .poll(() => requestsOf(transport, "order-draft").at(-1)?.party, { timeout: 10_000 })
       .toEqual({ partner: CUSTOMER });
     const input = await reviewedInput(transport);
-    expect(input).toMatchObject({ ...repeated, purpose: "sale", number: "SO-2026-0007", party: { partner: CUSTOMER } });
+    expect(input).toMatchObject({ ...repeated, purpose: "sale", party: { partner: CUSTOMER } });
+    expect(input?.number).toBeUndefined();
     expect([input?.order, input?.freight, input?.terms?.letter_of_credit]).toEqual([undefined, undefined, undefined]);
   });
 

@@ -136,6 +136,15 @@ function useListed(form: ReturnType<typeof useOrderValues>, me: string, usual?: 
   return { listed: useListedPrices(me, currency, usual !== undefined), listedCurrency };
 }
 
+/** Until a number is typed the form shows the next one, also in a resumed draft. Returns whether one is typed. */
+function useNextNumber({ values, setValues }: ReturnType<typeof useOrderValues>, next: string | undefined) {
+  const isTyped = values.given.includes("number");
+  useEffect(() => {
+    if (!isTyped && next && next !== values.number) setValues((now) => ({ ...now, number: next }));
+  });
+  return isTyped;
+}
+
 export function useOrderForm(props: OrderFormProps) {
   const me = useSession().party ?? "";
   const { kind } = props.form;
@@ -151,6 +160,7 @@ export function useOrderForm(props: OrderFormProps) {
   const usual = useUsualTerms(props, purpose, party, (terms) =>
     form.setValues((now) => ({ ...now, ...terms, ...Object.fromEntries(now.given.map((key) => [key, now[key]])) })),
   );
+  const isNumberTyped = useNextNumber(form, order ? undefined : usual?.number);
   const survivor = !order && usual?.survivor && idOf(usual.survivor);
   useEffect(() => {
     if (survivor && survivor !== party) form.setValues((now) => ({ ...now, [side]: survivor }));
@@ -189,7 +199,7 @@ export function useOrderForm(props: OrderFormProps) {
     }));
     return form.submit(async () => {
       if (assembled.problems.length > 0) return [];
-      const input = { ...assembled.input, order: order?.subject };
+      const input = { ...assembled.input, order: order?.subject, ...(!isNumberTyped && { number: undefined }) };
       const corrects = purpose === "change" || (order !== null && party !== idOf(order[side]));
       const articles = values.articles?.[seller ?? ""];
       const reviewed = await call({ call: corrects ? "order-correction-review" : "order-review", input, articles });
