@@ -175,6 +175,15 @@ pub struct Receipt {
     /// The recipient's other shipments that were counted together with this one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub further: Vec<Subject>,
+    /// With `further`, in place of `orders`: release 0.2.0 would book those on this shipment alone.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub combined: Vec<Counted>,
+}
+
+impl Receipt {
+    pub fn counts(&self) -> impl Iterator<Item = &Counted> {
+        self.orders.iter().chain(&self.combined)
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -303,6 +303,7 @@ impl<'a> Outgoing<'a> {
         let mut receipt = Receipt {
             packages: receipts::counted_packages(self.workspace, &shipments)?,
             orders: Vec::new(),
+            combined: Vec::new(),
             further: link.further.into_iter().filter_map(|one| one.theirs).collect(),
         };
         if *sides == [Side::Recipient, Side::Sender] {
@@ -310,7 +311,11 @@ impl<'a> Outgoing<'a> {
             let lines = receipt.orders.iter().flat_map(|one| &one.lines);
             self.advice.products = self.products(lines.map(|line| &line.product).collect())?;
         }
-        Ok((receipt.packages.is_some() || !receipt.orders.is_empty()).then_some(receipt))
+        if !receipt.further.is_empty() {
+            receipt.combined = std::mem::take(&mut receipt.orders);
+        }
+        let has_figures = receipt.packages.is_some() || receipt.counts().next().is_some();
+        Ok(has_figures.then_some(receipt))
     }
 
     fn name_orders(&self, shipment: &mut Shipment, orders: &[Subject], sides: &[Side; 2]) -> Result<()> {

@@ -249,7 +249,7 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
             findings.extend((count > 0).then_some((code, note, &packages.at)));
         }
     }
-    if let Some(first) = receipt.orders.first().filter(|_| !short.is_empty()) {
+    if let Some(first) = receipt.counts().next().filter(|_| !short.is_empty()) {
         let mut named = short[..short.len().min(MAX_NAMED)].join(", ");
         named.extend((short.len() > MAX_NAMED).then_some('…'));
         let note = translate(language, "partner-file.counted-less", &[("value", named.as_str())]);
@@ -303,7 +303,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
             shipments.push(further.clone());
         }
     }
-    for count in &receipt.orders {
+    for count in receipt.counts() {
         for received in as_ours(intake, &shipments, count, &mut short)? {
             let known = counted(
                 intake.workspace,

@@ -142,7 +142,16 @@ impl Deal {
     /// Sends the buyer's shipment to the seller. Returns what its sale has as received, and the first exception of S-1.
     fn report(&self, number: &str) -> Value {
         let shipment = json!(self.buyer.subject("shipment", number));
-        take(&self.seller, &send(&self.buyer, &shipment, &self.to_seller));
+        let file = send(&self.buyer, &shipment, &self.to_seller);
+        let bytes = decode_base64(file.as_str().unwrap(), "file").unwrap();
+        let advice = json!(::partner_files::file::PartnerFile::read(bytes).unwrap().advice);
+        let receipt = &advice["advice_shipment"]["receipt"];
+        // Release 0.2.0 reads only `orders`, and books those on one shipment.
+        assert!(
+            receipt["further"].is_null() || receipt["orders"] == json!([]),
+            "{receipt}"
+        );
+        take(&self.seller, &file);
         let sale = open(&self.seller, self.sale.as_ref().unwrap());
         let sent = open(&self.seller, &json!(self.seller.subject("shipment", "S-1")));
         json!([
