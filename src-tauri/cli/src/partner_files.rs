@@ -6,7 +6,7 @@ use super::{CliContext, print_json};
 use crate::output::outln;
 use app::{ErrorCode, Result};
 use base::convert::{decode_base64, in_language};
-use base::i18n::translate;
+use base::i18n::{format_message, translate};
 use clap::Args;
 use partner_files::types::PartnerFileReport;
 use serde_json::{Value, json};
@@ -81,6 +81,14 @@ pub(super) fn print_report(context: &CliContext, report: &PartnerFileReport, as_
     }
     for warning in report.conflict.iter().chain(&report.warnings) {
         outln!("{}", warning.message(language));
+    }
+    for difference in &report.invoice_differences {
+        let mut values = difference.values.clone();
+        for (name, text) in &difference.names {
+            values.insert(name.clone(), in_language(text, language).to_owned());
+        }
+        let key = difference.code.replacen("consequence", "consequences", 1);
+        outln!("{}", format_message(language, &key, &values));
     }
     Ok(())
 }

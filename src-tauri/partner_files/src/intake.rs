@@ -5,6 +5,7 @@ use super::file::{PartnerFile, sender_code};
 use super::links::{Link, Links, Target};
 use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
 use super::{answers, lots, notices, orders, products, senders, shipments};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::catalog;
 use goods::supply_chain::suppliers::foreign_key;
@@ -14,6 +15,7 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::marketplace::records::Received;
 use systems::shared::goods::PartyRef;
+use trade::purchases::invoice_match;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::compose::PrivateValues;
@@ -104,6 +106,10 @@ impl<'a> Intake<'a> {
         notices::take(&mut intake)?;
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;
+        }
+        // A file has one order.
+        if let Some(invoice) = intake.report.entries.iter().find(|entry| entry.kind == "invoice") {
+            intake.report.invoice_differences = invoice_match::warnings(workspace, &parse_subject(&invoice.id)?)?;
         }
         Ok(intake)
     }

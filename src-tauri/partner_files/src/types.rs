@@ -9,6 +9,7 @@ use systems::shared::money::Money;
 use systems::supply_chain::records::Hazard;
 use trade::payables::types::StatedInvoice;
 use ts_rs::TS;
+use workspace::signing::types::SigningEffect;
 
 /// What the user has decided about a file.
 #[derive(Clone, Debug, Default, Deserialize, TS)]
@@ -56,6 +57,10 @@ pub struct PartnerFileReport {
     pub products: Vec<PartnerFileProduct>,
     /// What a person should look at.
     pub warnings: Vec<UserError>,
+    /// Where its invoices ask for more than was ordered or received. This holds no file back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SigningEffect>>", optional)]
+    pub invoice_differences: Vec<SigningEffect>,
     /// Statuses that no earlier file had.
     pub events: u32,
     /// True if new lots get our own numbers.

@@ -60,11 +60,12 @@ impl Purchase {
         );
         let ordered = json!({ "number": "O-1", "seller": seller.party, "lines": [{ "product": product, "quantity": pieces(100) }],
             "delivery": { "incoterm": incoterm, "place": named_place, "by": "2099-01-01T00:00:00.000Z" } });
-        let offer = buyer.sign("marketplace.ordered.1", ordered, json!({}));
+        let prices = json!({ "prices": { "currency": "USD", "lines": [80_000], "freight": 0 } });
+        let offer = buyer.sign("marketplace.ordered.1", ordered, prices);
         let order = json!(buyer.subject("order", "O-1"));
         seller.sign(
             "marketplace.accepted.1",
-            json!({ "order": order, "offer": offer }),
+            json!({ "order": order, "offer": offer, "prices": open(&buyer, &order)["timeline"][0]["committed"]["prices"] }),
             json!({}),
         );
         let draft = json!({ "call": "goods-receipt-draft", "order": order });
@@ -227,6 +228,32 @@ fn a_members_goods_are_usable_before_their_delivery() {
 
     // In an alliance another product needs another lot.
     purchase.change_product("YD");
+}
+
+#[test]
+fn acknowledging_a_members_invoice_names_what_is_missing() {
+    let network = TestNetwork::new(1);
+    let (purchase, seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));
+    let billing = json!({ "call": "billing", "subject": purchase.order });
+    seller.wait_until(&billing, "the prices", |page| page["order"]["total"] == 80_000);
+    let input = json!({ "about": seller.subject("shipment", "S-1"), "number": "I-1", "due": "2099-01-01" });
+    sign(
+        &seller,
+        &seller.call(json!({ "call": "billing-review", "input": input })),
+    );
+    purchase.buyer.wait_until(&billing, "the invoice", |page| {
+        page["invoices"][0]["balance"]["total"] == 80_000
+    });
+    purchase.receive(&[("YA", 60, 0), ("YB", 20, 0)]);
+    let invoice = json!(seller.subject("invoice", "I-1"));
+    let amount = open(&seller, &invoice)["timeline"][0]["committed"]["amount"].take();
+    let body = json!({ "invoice": invoice, "owed": true, "amount": amount });
+    let payload = json!({ "kind": "marketplace.invoice-answered.1", "body": body });
+    let review = purchase.buyer.call(json!({ "call": "review", "payloads": [payload] }));
+    assert_eq!(
+        super::invoice_match::differences(&review["records"][0]["consequences"]),
+        ["above-received 160.00 640.00", "invoiced 80 100"]
+    );
 }
 
 #[test]

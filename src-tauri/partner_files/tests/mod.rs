@@ -2,6 +2,7 @@
 
 mod entered_invoices;
 mod goods_receipts;
+mod invoice_match;
 mod late_files;
 mod late_paperwork;
 mod later_changes;

@@ -272,6 +272,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "paper-options", "subject": subject }),
             json!({ "call": "parcel", "order": subject }),
             json!({ "call": "goods-receipt-draft", "order": subject }),
+            json!({ "call": "invoice-match", "order": subject }),
             json!({ "call": "goods-receipts", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "supplier-invoices", "order": subject, "unpaid": false, "text": "", "offset": 0, "limit": 9 }),

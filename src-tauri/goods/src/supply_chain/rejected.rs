@@ -64,7 +64,8 @@ pub fn change(
     details::change(workspace, delivery, &note)
 }
 
-fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<BTreeMap<Disposal, i64>> {
+/// The millionths of a stock's lot that each disposal has taken as rejected.
+pub fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Result<BTreeMap<Disposal, i64>> {
     let mut notes = receipts::versions::<DisposalNote>(pending, delivery)?;
     notes.retain(|note| note.lot == stock.lot);
     Ok(notes.into_iter().map(|note| (note.disposal, note.millionths)).collect())

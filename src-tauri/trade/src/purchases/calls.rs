@@ -1,12 +1,13 @@
 //! The calls of goods receipts.
 
-use super::types::{GoodsReceiptDraft, GoodsReceiptInput, ReceiptStock};
+use super::types::{GoodsReceiptDraft, GoodsReceiptInput, InvoiceMatch, ReceiptStock};
 use super::{by_product, draft, warnings};
 use base::error::Result;
 use ledger::Subject;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use systems::marketplace::records::Received;
+use systems::shared::money::Money;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Review, SignResult};
@@ -33,6 +34,22 @@ calls!(
         order: Subject,
     ) -> Result<Vec<GoodsReceiptDraft>> {
         draft::receipts(workspace, &order)
+    }
+
+    /// Compare the supplier's invoices of a purchase with what was ordered and received; null without its prices.
+    fn invoice_match(
+        workspace: &Workspace,
+        /// Our purchase.
+        #[ts(type = "string")]
+        order: Subject,
+        /// The total of an invoice that is not saved yet.
+        #[ts(optional)]
+        entered: Option<Money>,
+        /// The `id` of the invoice that it corrects.
+        #[ts(optional)]
+        replaces: Option<String>,
+    ) -> Result<Option<InvoiceMatch>> {
+        super::invoice_match::compare(workspace, &order, entered, replaces.as_deref())
     }
 
     /// Review a goods receipt or its correction, with the shipment, delivery, lots and stock that follow from it.

@@ -2,6 +2,7 @@
 
 pub(crate) mod arrival;
 pub mod articles;
+mod billable;
 mod by_product;
 pub mod calls;
 mod delivery;
@@ -9,6 +10,7 @@ mod draft;
 mod entry;
 pub mod expected;
 mod input;
+pub mod invoice_match;
 mod lots;
 mod purchase;
 mod receipt;
@@ -23,11 +25,12 @@ pub use receipt::drop_made_shipment;
 use crate::consumers::derive::is_consumer_order;
 use base::error::Result;
 use systems::Payload;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 use workspace::records::details::Declaration;
 use workspace::signing::correction::Correction;
+use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
@@ -49,6 +52,15 @@ impl BusinessSystem for GoodsReceipts {
             return Ok(());
         }
         warnings::derive(derivation)
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let invoice = match signing.payload {
+            Payload::InvoiceAnswered(answer) if answer.owed => &answer.invoice,
+            Payload::InvoicePaid(payment) => &payment.invoice,
+            _ => return Ok(Vec::new()),
+        };
+        invoice_match::invoice_warnings(signing.workspace, invoice)
     }
 
     fn has_further_steps(&self, workspace: &Workspace, payload: &Payload) -> Result<bool> {

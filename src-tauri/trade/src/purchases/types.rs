@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
 use ts_rs::TS;
+use workspace::signing::types::SigningEffect;
 
 /// What arrived of one lot.
 #[derive(Clone, Debug, Deserialize, TS)]
@@ -163,4 +164,23 @@ pub enum GoodsReceiptStatus {
     ToComplete,
     /// In full.
     Booked,
+}
+
+/// A purchase's invoices against what was ordered and received. Amounts are in minor units.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct InvoiceMatch {
+    /// The number of the purchase, and of those that share an undivided invoice with it.
+    pub number: String,
+    /// The purchase's ISO 4217 code.
+    pub currency: String,
+    /// The invoices less their credit notes.
+    pub invoiced: i64,
+    /// The goods that we have accepted and kept, at the agreed prices; of invoices with lines, only their goods.
+    pub accepted: i64,
+    /// What is invoiced for goods that are still to come, unless there are differences.
+    pub awaited: i64,
+    /// The excess, then the products that explain it; empty if there is none.
+    pub differences: Vec<SigningEffect>,
+    /// An invoice is left out, because it has another currency or cannot be read here.
+    pub is_partial: bool,
 }

@@ -7,9 +7,11 @@ use crate::purchases::types::LotSource;
 use crate::sales::order::load_order;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::serials::query::product_of;
 use goods::supply_chain::articles::stock_product;
 use goods::supply_chain::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::rejected::{self, Disposal};
 use goods::supply_chain::stock::on_hand;
 use goods::supply_chain::{inbound, receipts};
 use ledger::Subject;
@@ -152,6 +154,30 @@ fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -
         record: plan.stored.record.id().to_string(),
         goods,
     }))
+}
+
+/// The goods that we had accepted and have sent back, each with the product of its lot.
+pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) -> Result<Vec<(Subject, Quantity)>> {
+    let pending = PendingView::new(workspace);
+    let mut returned = Vec::new();
+    for shipment in numbered_after(workspace, &parse_subject(&order.subject)?)?.0 {
+        if sent_back(&pending, order, &shipment)?.is_none() {
+            continue;
+        }
+        let records = pending
+            .find_with_outbox(&shipment)?
+            .map(|found| found.records)
+            .unwrap_or_default();
+        for (lot, (mut millionths, unit)) in inbound::packed_lots(&shipment, &records) {
+            for delivery in &order.shipments {
+                let noted = rejected::noted(&pending, &parse_subject(&delivery.subject)?, &Stock::new(&lot, None))?;
+                millionths -= noted.get(&Disposal::Return(shipment.clone())).copied().unwrap_or(0);
+            }
+            let quantity = Quantity::from_millionths(millionths.max(0), unit);
+            returned.extend(product_of(workspace, &lot)?.map(|product| (product, quantity)));
+        }
+    }
+    Ok(returned)
 }
 
 pub(super) fn read(workspace: &Workspace, order: &Subject) -> Result<SupplierReturnable> {

@@ -100,7 +100,7 @@ pub struct ReviewPrivateFields {
 }
 
 /// An effect of signing a record, shown in its review.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct SigningEffect {
     /// Message code.
     pub code: String,

@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{days, names, parties};
+use workspace::query::{days, names, parties, twins};
 use workspace::read_model::roles::{BOUGHT_FROM, SOLD_TO};
 use workspace::read_model::{self, Role};
 use workspace::reads::{if_here, is_unreadable, or_mark_row};
@@ -292,13 +292,17 @@ pub fn supplier_account(workspace: &Workspace, supplier: &str, pages: AccountPag
         number: placed.number,
         currency: placed.line.currency,
     });
+    let bought = supplier.page(BOUGHT_FROM, pages.orders_offset, limit)?;
+    let mut orders = read_orders(&PendingView::new(workspace), &bought.rows)?;
+    twins::remove(workspace, &mut orders, |order| &order.row)?;
     let incomplete = supplier.page(side.incomplete_role(), 0, 0)?.total;
     Ok(CustomerAccount {
         balances: balances.into_values().collect(),
         credits: (!credits.is_empty()).then_some(credits),
+        orders,
         payments: Some(payments.collect()),
         totals: CustomerTotals {
-            orders: supplier.page(BOUGHT_FROM, 0, 0)?.total,
+            orders: bought.total,
             invoices: 0,
             payments: line_count,
         },

@@ -1,0 +1,232 @@
+//! The three-way match: compares a supplier's invoices, whichever way they came, with what was ordered and received.
+//!
+//! Typed and filed invoices name no delivery, so all invoices of a purchase are compared together.
+
+use super::billable::{Billable, Cost, Quantities, agreed_prices};
+use super::purchase::{Purchase, is_purchase};
+use super::types::InvoiceMatch;
+use crate::billing::query::book::signed_parts;
+use crate::billing::query::read_invoice;
+use crate::payables;
+use crate::payables::types::{Payable, PayableShare, PayableSource};
+use crate::pricing::apportion;
+use base::convert::parse_subject;
+use base::error::Result;
+use goods::supply_chain::articles::our_product;
+use ledger::Subject;
+use print::values;
+use std::collections::BTreeSet;
+use systems::shared::money::Money;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::signing::types::SigningEffect;
+
+/// Products that a difference names.
+const MAX_PRODUCTS: usize = 20;
+
+fn invoices_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Payable>> {
+    // The read model must not see the planned records of a file.
+    let book = payables::book_in(&PendingView::new(workspace), subject)?;
+    let mut invoices = book.unwrap_or_default().invoices;
+    invoices.retain(|invoice| !invoice.is_cancelled);
+    Ok(invoices)
+}
+
+/// A file does not divide an invoice among its purchases, so those are compared together.
+fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTreeSet<Subject>, Vec<Payable>)> {
+    let mut orders = BTreeSet::new();
+    let mut invoices = Vec::<Payable>::new();
+    let mut waiting = vec![order.clone()];
+    while let Some(next) = waiting.pop() {
+        if !orders.insert(next.clone()) {
+            continue;
+        }
+        for invoice in invoices_of(workspace, &next)? {
+            for share in invoice.shares.iter().filter(|share| share.amount.is_none()) {
+                waiting.push(parse_subject(&share.order)?);
+            }
+            if invoices.iter().all(|known| known.id != invoice.id) {
+                invoices.push(invoice);
+            }
+        }
+    }
+    Ok((orders, invoices))
+}
+
+/// The part of an invoice's `amount` that falls on these purchases.
+fn share_of(invoice: &Payable, orders: &BTreeSet<Subject>, amount: i64) -> i64 {
+    let weights: Option<Vec<i64>> = invoice.shares.iter().map(|share| share.amount).collect();
+    let Some(mut weights) = weights.filter(|weights| !weights.is_empty()) else {
+        return amount;
+    };
+    // It may also bill a purchase whose file has not come.
+    let known: i64 = weights.iter().sum();
+    weights.push((invoice.total - known).max(0));
+    let is_meant = |share: &PayableShare| orders.iter().any(|order| order.as_str() == share.order);
+    let parts = invoice.shares.iter().zip(apportion(amount, &weights));
+    parts.filter(|(share, _)| is_meant(share)).map(|(_, part)| part).sum()
+}
+
+/// What an invoice bills of these purchases after its credit notes. A member's say which purchase they are for.
+fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject>) -> Result<i64> {
+    let mut undivided = invoice.total.saturating_sub(invoice.credited);
+    let mut own = 0_i64;
+    if invoice.source == PayableSource::Ledger && invoice.shares.len() > 1 {
+        let sheet = read_invoice(&PendingView::new(workspace), &parse_subject(&invoice.subject)?)?;
+        for share in &invoice.shares {
+            let net: i64 = signed_parts(&sheet, &share.order)
+                .map(|(sign, part)| sign * part.total())
+                .sum();
+            undivided -= net;
+            if orders.contains(&parse_subject(&share.order)?) {
+                own += net;
+            }
+        }
+    }
+    Ok(own + share_of(invoice, orders, undivided))
+}
+
+/// The goods that the invoices bill of a purchase; none unless all of them have lines.
+fn billed_goods(workspace: &Workspace, purchase: &Purchase, invoices: &[Payable]) -> Result<Option<Quantities>> {
+    let pending = PendingView::new(workspace);
+    let mut goods = Quantities::new();
+    for invoice in invoices {
+        if invoice.source != PayableSource::Ledger {
+            return Ok(None);
+        }
+        let sheet = read_invoice(&pending, &parse_subject(&invoice.subject)?)?;
+        let parts = Vec::from_iter(signed_parts(&sheet, purchase.subject.as_str()));
+        if sheet.billed.is_none() || parts.is_empty() {
+            return Ok(None);
+        }
+        for (sign, part) in parts {
+            for line in &part.calculation.lines {
+                let ours = our_product(&pending, &line.product)?;
+                let Some(article) = purchase.article(&line.product).or_else(|| purchase.article(&ours)) else {
+                    return Ok(None);
+                };
+                let sum = goods.entry(article.product.clone()).or_default();
+                *sum = sum.saturating_add(line.quantity.millionths_in(article.unit).saturating_mul(sign));
+            }
+        }
+    }
+    Ok(Some(goods).filter(|goods| !goods.is_empty()))
+}
+
+/// Adds what speaks against the amount invoiced. `tolerance` covers the rounding of each invoice.
+fn judge(found: &mut InvoiceMatch, billable: &Billable, tolerance: i64) {
+    let invoiced = found.invoiced;
+    let equals = |amount: i64| invoiced.saturating_sub(amount).saturating_abs() <= tolerance;
+    let exceeds = |amount: i64| invoiced > amount && !equals(amount);
+    let fits = |cost: Cost| equals(cost.in_proportion) || equals(cost.with_all_fees);
+    let money = |amount: i64| {
+        values::money(&Money {
+            amount,
+            currency: found.currency.clone(),
+        })
+    };
+    let excess = |code: &str, value: i64| {
+        let amounts = [
+            ("amount", money(invoiced.saturating_sub(value))),
+            ("value", money(value)),
+        ];
+        effect_message(code, amounts).with_value("number", &found.number)
+    };
+    let accepted = billable.accepted.in_proportion;
+    let expected = billable.expected.in_proportion;
+    let ordered = billable.ordered.with_all_fees;
+    let is_ahead = exceeds(accepted) && !fits(billable.accepted);
+    let is_under_way = fits(billable.expected) || (invoiced < expected && billable.shortages.is_empty());
+    let products = if billable.shortages.is_empty() {
+        &billable.backlog
+    } else {
+        &billable.shortages
+    };
+    let mut differences = Vec::new();
+    if exceeds(ordered) && (!billable.has_receipt || products.is_empty()) {
+        differences.push(excess("consequence.match-above-order", ordered));
+    } else if is_ahead && billable.has_receipt && !is_under_way {
+        differences.push(if exceeds(expected) && expected > accepted {
+            excess("consequence.match-above-shipped", expected)
+        } else {
+            excess("consequence.match-above-received", accepted)
+        });
+        differences.extend(products.iter().take(MAX_PRODUCTS).cloned());
+    }
+    if is_ahead && differences.is_empty() {
+        found.awaited = invoiced.saturating_sub(accepted);
+    }
+    found.differences.extend(differences);
+}
+
+/// Compares the invoices of a purchase, with one that is being `entered` in place of the invoice `replaces`. None if it
+/// is no purchase of ours, or we do not read its prices.
+pub fn compare(
+    workspace: &Workspace,
+    order: &Subject,
+    entered: Option<Money>,
+    replaces: Option<&str>,
+) -> Result<Option<InvoiceMatch>> {
+    if !is_purchase(workspace, order)? {
+        return Ok(None);
+    }
+    let (orders, mut invoices) = with_joint_purchases(workspace, order)?;
+    if let Some(total) = entered {
+        let position = invoices
+            .iter()
+            .position(|invoice| Some(invoice.id.as_str()) == replaces);
+        let replaced = position.map(|position| invoices.remove(position));
+        invoices.push(Payable {
+            total: total.amount.max(0),
+            currency: total.currency,
+            credited: replaced.map_or(0, |replaced| replaced.credited),
+            ..Payable::default()
+        });
+    }
+    let mut found = InvoiceMatch {
+        number: Vec::from_iter(orders.iter().map(number_of)).join(", "),
+        ..InvoiceMatch::default()
+    };
+    let mut billable = Billable::default();
+    for subject in &orders {
+        let purchase = Purchase::load(workspace, subject)?;
+        let Some(prices) = agreed_prices(workspace, &purchase)? else {
+            return Ok(None);
+        };
+        let billed = billed_goods(workspace, &purchase, &invoices)?;
+        billable.add_purchase(workspace, &purchase, &prices, billed.as_ref())?;
+        found.currency = prices.currency;
+    }
+    let mut tolerance = 0;
+    for invoice in &invoices {
+        if invoice.is_incomplete || invoice.currency != found.currency {
+            found.is_partial = true;
+            continue;
+        }
+        found.invoiced = found.invoiced.saturating_add(net_share(workspace, invoice, &orders)?);
+        tolerance += 1;
+    }
+    found.accepted = billable.accepted.in_proportion;
+    judge(&mut found, &billable, tolerance);
+    Ok(Some(found))
+}
+
+/// The differences on a purchase, for a review or a report.
+pub fn warnings(workspace: &Workspace, order: &Subject) -> Result<Vec<SigningEffect>> {
+    let found = if_here(compare(workspace, order, None, None))?.flatten();
+    Ok(found.map(|found| found.differences).unwrap_or_default())
+}
+
+/// The differences on the purchases of a member's invoice.
+pub(super) fn invoice_warnings(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
+    let mut invoices = if_here(invoices_of(workspace, invoice))?.unwrap_or_default();
+    invoices.retain(|payable| payable.subject == invoice.as_str());
+    let mut found = Vec::new();
+    for share in invoices.iter().flat_map(|payable| &payable.shares) {
+        found.extend(warnings(workspace, &parse_subject(&share.order)?)?);
+    }
+    Ok(found)
+}
