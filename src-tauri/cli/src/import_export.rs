@@ -23,7 +23,7 @@ pub(super) struct ImportArgs {
     /// The file to import.
     file: PathBuf,
     /// The kind of data in the file.
-    #[arg(long = "as", value_parser = ["epcis", "events", "shipments", "products", "partners", "lots", "orders", "packing", "invoices", "evidence"])]
+    #[arg(long = "as", value_parser = ["epcis", "events", "shipments", "products", "partners", "lots", "orders", "packing", "invoices", "supplier-invoices", "evidence"])]
     kind: String,
     /// For evidence: the anchor of the sender's network, which confirms a new sender.
     #[arg(long, value_name = "FILE")]
@@ -130,7 +130,7 @@ impl ImportArgs {
 #[derive(Debug, Args)]
 pub(super) struct TemplateArgs {
     /// The kind of data that the workbook is for.
-    #[arg(long = "as", value_parser = ["shipments", "products", "partners", "lots", "orders", "packing", "invoices"])]
+    #[arg(long = "as", value_parser = ["shipments", "products", "partners", "lots", "orders", "packing", "invoices", "supplier-invoices"])]
     kind: String,
     /// XLSX file to write.
     #[arg(long, value_name = "FILE")]

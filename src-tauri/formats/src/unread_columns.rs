@@ -165,7 +165,10 @@ fn is_own_export(headers: &[String]) -> bool {
 
 impl Sheet<'_> {
     fn rules(&self, class: &'static str) -> impl Iterator<Item = &'static Rule> {
-        let name = self.kind.name();
+        let name = match self.kind {
+            SheetKind::SupplierInvoices => SheetKind::Invoices.name(),
+            kind => kind.name(),
+        };
         RULES
             .iter()
             .filter(move |rule| rule.class == class && (rule.sheets == "*" || rule.sheets.contains(name)))
@@ -323,7 +326,7 @@ impl Sheet<'_> {
         let settled_by = match (self.kind, field.name) {
             (SheetKind::Orders, "quantity" | "price" | "list_price" | "gross_price" | "price_unit") => "amount total",
             (SheetKind::Orders, _) if is_figure => "total",
-            (SheetKind::Invoices, "amount" | "paid") => "balance",
+            (SheetKind::Invoices | SheetKind::SupplierInvoices, "amount" | "paid") => "balance",
             _ => "",
         };
         (is_figure || is_identity || field.name == "currency").then(|| (self.column_of(field.name), settled_by))
@@ -346,7 +349,7 @@ impl Sheet<'_> {
         pairs.any(|(a, b)| match self.kind {
             _ if b == column || b == a => false,
             // The net amount and the tax of a gross amount.
-            SheetKind::Invoices => {
+            SheetKind::Invoices | SheetKind::SupplierInvoices => {
                 let is_tax = ["tax", "vat", "ust", "mwst", "steuer", "税"]
                     .iter()
                     .any(|word| spelling_key(&self.table.headers[b]).contains(word));

@@ -250,6 +250,26 @@ pub(super) const INVOICE_FIELDS: &[Field] = &[
     optional("remarks", Text),
 ];
 
+pub(super) const SUPPLIER_INVOICE_FIELDS: &[Field] = &[
+    required("number", Code),
+    required("supplier", Text),
+    optional("supplier_number", Code),
+    optional("supplier_country", Text),
+    required("date", Date),
+    optional("due_date", Date),
+    optional("currency", Code),
+    optional("amount", Money),
+    optional("tax", Money),
+    optional("payment_terms", Text),
+    optional("credited", Money),
+    optional("deposit", Money),
+    optional("paid", Money),
+    optional("balance", Money),
+    optional("document_type", Text),
+    optional("status", Text),
+    optional("order", Code),
+];
+
 /// The fields of a status sheet. Milestone columns are also recognised without being mapped.
 pub(super) const EVENT_FIELDS: &[Field] = &[
     optional("container", Code),

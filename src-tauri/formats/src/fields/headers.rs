@@ -12,7 +12,7 @@ use systems::shared::goods::Unit;
 
 /// Whether another column of the same field is better: `Qty (pcs)` than `Qty (kg)`, a net price than a gross one.
 fn is_second_choice(sheet: SheetKind, field: &str, header: &Header) -> bool {
-    let is_gross = sheet == SheetKind::Invoices || field.starts_with("gross") || field == "total";
+    let is_gross = sheet.has_invoices() || field.starts_with("gross") || field == "total";
     header.tax.is_some_and(|tax| (tax == TaxBasis::Gross) != is_gross)
         || (field == "quantity" && header.unit.is_some_and(|unit| !unit.is_single_item()))
         || (field == "price" && header.per.is_some_and(|per| !per.is_single_item()))

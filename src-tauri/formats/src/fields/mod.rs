@@ -17,7 +17,7 @@ pub use headers::detect_language;
 use crate::table::Mapping;
 use definitions::{
     EVENT_FIELDS, INVOICE_FIELDS, LOT_FIELDS, ORDER_FIELDS, PACKING_FIELDS, PARTNER_FIELDS, PRODUCT_FIELDS,
-    SHIPMENT_FIELDS,
+    SHIPMENT_FIELDS, SUPPLIER_INVOICE_FIELDS,
 };
 
 /// The type of a sheet.
@@ -37,6 +37,8 @@ pub enum SheetKind {
     Packing,
     /// One invoice per row, issued before the firm used Sealroad.
     Invoices,
+    /// One invoice or credit note of a supplier per row.
+    SupplierInvoices,
     /// Status events: one per row, or one per milestone column.
     Events,
 }
@@ -100,7 +102,7 @@ const fn private_field(name: &'static str, cell_type: CellType) -> Field {
 
 impl SheetKind {
     /// The types that are told apart by their mapped columns and have a template.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Shipments,
         Self::Products,
         Self::Orders,
@@ -108,7 +110,13 @@ impl SheetKind {
         Self::Lots,
         Self::Partners,
         Self::Invoices,
+        Self::SupplierInvoices,
     ];
+
+    /// Whether it lists invoices, ours or our suppliers'.
+    pub const fn has_invoices(self) -> bool {
+        matches!(self, Self::Invoices | Self::SupplierInvoices)
+    }
 
     /// Whether several rows may form one document.
     pub const fn has_documents(self) -> bool {
@@ -117,7 +125,7 @@ impl SheetKind {
 
     /// Whether a later import cannot add a value that this one leaves out.
     pub const fn is_final(self) -> bool {
-        matches!(self, Self::Lots | Self::Orders | Self::Packing | Self::Invoices)
+        matches!(self, Self::Lots | Self::Orders | Self::Packing) || self.has_invoices()
     }
 
     /// Its fields.
@@ -130,6 +138,7 @@ impl SheetKind {
             Self::Orders => ORDER_FIELDS,
             Self::Packing => PACKING_FIELDS,
             Self::Invoices => INVOICE_FIELDS,
+            Self::SupplierInvoices => SUPPLIER_INVOICE_FIELDS,
             Self::Events => EVENT_FIELDS,
         }
     }
@@ -144,6 +153,7 @@ impl SheetKind {
             Self::Orders => "orders",
             Self::Packing => "packing",
             Self::Invoices => "invoices",
+            Self::SupplierInvoices => "supplier-invoices",
             Self::Events => "events",
         }
     }
@@ -178,10 +188,15 @@ impl SheetKind {
             .filter(is_typical)
             .filter(|field| !shared.contains(&field.as_str()))
             .count();
-        for sheet in Self::ALL.into_iter().filter(|sheet| sheet.has_documents()) {
+        let invoices = Self::of_invoices(headers);
+        let is_candidate = |sheet: &Self| sheet.has_documents() && (!sheet.has_invoices() || *sheet == invoices);
+        for sheet in Self::ALL.into_iter().filter(is_candidate) {
             let mapping = sheet.guess_mapping(headers);
             // Lists of products name suppliers too.
-            let typical = mapping.columns.values().filter(|field| !field.starts_with("supplier"));
+            let typical = mapping
+                .columns
+                .values()
+                .filter(|field| sheet.has_invoices() || !field.starts_with("supplier"));
             let count = typical.count();
             if has_required_fields(sheet, &mapping)
                 && (count > known || (count == known && !best.has_required_fields(headers)))
@@ -190,6 +205,26 @@ impl SheetKind {
             }
         }
         best
+    }
+
+    /// Whose invoices a list has: our suppliers' if a header says so and none says customer. `Name` says neither.
+    pub fn of_invoices(headers: &[String]) -> Self {
+        let means = |sheet: Self, header: &str, firm: &str| {
+            let (_, meanings) = names::recognise(sheet, header);
+            meanings.iter().any(|meaning| meaning.field.starts_with(firm))
+        };
+        let mut sheet = Self::Invoices;
+        for header in headers {
+            let is_customer = means(Self::Invoices, header, "customer");
+            let is_supplier = means(Self::SupplierInvoices, header, "supplier");
+            if is_customer && !is_supplier {
+                return Self::Invoices;
+            }
+            if is_supplier && !is_customer {
+                sheet = Self::SupplierInvoices;
+            }
+        }
+        sheet
     }
 
     fn products_or_shipments(headers: &[String]) -> Self {
@@ -244,7 +279,7 @@ fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
         }
         // A number alone could be that of anything.
         SheetKind::Products => has_any(&["number"]) && has_any(&["unit"]),
-        SheetKind::Invoices => {
+        SheetKind::Invoices | SheetKind::SupplierInvoices => {
             has_any(&["number"]) && has_any(&["date", "due_date"]) && has_any(&["amount", "balance"])
         }
         SheetKind::Packing => {

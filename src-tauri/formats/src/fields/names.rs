@@ -98,7 +98,7 @@ fn is_name_word(word: &str) -> bool {
 
 /// Whether a concept goes without saying for a field, like the name in `Consignee name`.
 fn is_implied(sheet: SheetKind, field: &Field, concept: &str) -> bool {
-    use SheetKind::{Invoices, Lots, Orders, Packing, Partners, Products, Shipments};
+    use SheetKind::{Invoices, Lots, Orders, Packing, Partners, Products, Shipments, SupplierInvoices};
     match (concept, field.cell_type) {
         _ if matches!(field.name, "role" | "status" | "event" | "document_type") => false,
         ("name", CellType::Text) | ("number", CellType::Code) | ("date", CellType::Date) => true,
@@ -123,7 +123,8 @@ fn is_implied(sheet: SheetKind, field: &Field, concept: &str) -> bool {
         ("ship" | "delivery" | "packed", _) => sheet == Packing && matches!(field.name, "quantity" | "per_carton"),
         ("net", _) => field.name == "due_date",
         ("lot", _) => sheet == Lots,
-        ("invoice", _) => sheet == Invoices,
+        ("invoice", _) => sheet.has_invoices(),
+        ("purchase", _) => sheet == SupplierInvoices,
         ("customer" | "supplier", _) => sheet == Partners,
         ("company", _) => sheet == Partners || matches!(field.name, "customer" | "consignor" | "consignee"),
         ("contact", _) => matches!(field.name, "email" | "phone"),
@@ -139,7 +140,10 @@ struct Column {
 
 impl Column {
     fn field(&self, meaning: &HeaderMeaning) -> Option<&'static Field> {
-        (meaning.sheet == self.sheet.name()).then(|| self.sheet.public_field(meaning.field))?
+        // Suppliers' invoices have the headers of ours too, but `Received` is no payment there.
+        let is_shared =
+            self.sheet.has_invoices() && meaning.sheet == SheetKind::Invoices.name() && meaning.field != "paid";
+        (is_shared || meaning.sheet == self.sheet.name()).then(|| self.sheet.public_field(meaning.field))?
     }
 
     fn is_measured(&self, meaning: &HeaderMeaning) -> bool {

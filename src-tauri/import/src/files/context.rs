@@ -87,6 +87,10 @@ pub(super) struct Context<'a> {
     pub(super) namesakes: BTreeSet<(&'static str, String)>,
     /// The products that the file has so far given a lot of each number.
     pub(super) lots: BTreeMap<String, BTreeSet<Subject>>,
+    /// By supplier and spelling key, the purchases or the supplier on which the file has so far entered an invoice.
+    pub(super) supplier_invoices: BTreeMap<(Subject, String), BTreeSet<Subject>>,
+    /// By purchase and currency, what the file has so far invoiced, and deducted of the deposit.
+    pub(super) purchases: BTreeMap<(Subject, String), (i64, i64)>,
     /// Opened for the first row of a lot.
     pub(super) lot_index: Option<LotIndex<'a>>,
     pub(super) packed: SignedFigures,
@@ -150,6 +154,8 @@ impl<'a> Context<'a> {
             may_amend_partners: completion::may_amend(workspace)?,
             namesakes: BTreeSet::new(),
             lots: BTreeMap::new(),
+            supplier_invoices: BTreeMap::new(),
+            purchases: BTreeMap::new(),
             lot_index: None,
             packed: SignedFigures::default(),
             products,

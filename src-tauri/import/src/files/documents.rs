@@ -11,7 +11,7 @@ use super::shops::ImportShop;
 use super::stock_questions::Counts;
 use super::tally::{self, Outcomes};
 use super::types::{ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, RowProblem};
-use super::{invoice, lot, notes, order, packing, profile, questions, row_problem};
+use super::{invoice, lot, notes, order, packing, profile, questions, row_problem, supplier_invoice};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;
@@ -164,6 +164,7 @@ fn read(
         SheetKind::Orders => order::read(context, group)?,
         SheetKind::Packing => packing::read(context, group, reader)?,
         SheetKind::Invoices => invoice::read(context, group)?,
+        SheetKind::SupplierInvoices => supplier_invoice::read(context, group)?,
         SheetKind::Products | SheetKind::Shipments | SheetKind::Events => None,
     };
     if let Some(counts) = counts

@@ -3,6 +3,7 @@
 use super::context::Context;
 use super::likeness::{Likeness, Particulars};
 use super::rows::RowParser;
+use super::supplier_invoice;
 use formats::countries;
 use formats::fields::SheetKind;
 use formats::spelling::spelling_key;
@@ -97,11 +98,14 @@ fn document_id(sheet: SheetKind, row: &RowParser<'_>) -> Option<String> {
 pub(super) fn group_rows<'a>(
     context: &mut Context<'_>,
     sheet: SheetKind,
-    rows: Vec<RowParser<'a>>,
+    mut rows: Vec<RowParser<'a>>,
 ) -> Vec<RowGroup<'a>> {
     let (mut groups, mut places) = (Vec::<RowGroup<'a>>::new(), BTreeMap::new());
     let (mut previous, mut by_name) = (None, BTreeMap::<String, Vec<_>>::new());
     note_namesakes(context, &rows);
+    if sheet == SheetKind::SupplierInvoices {
+        supplier_invoice::ask_about_signs(&mut rows);
+    }
     for mut row in rows {
         row.remove_unreadable();
         let id = document_id(sheet, &row);
@@ -121,6 +125,13 @@ pub(super) fn group_rows<'a>(
                     context.namesakes.insert(("number", number.clone()));
                 }
                 place
+            }
+            // Each supplier has its own numbers, and an invoice may have a share on each of its purchases.
+            (Some(number), _) if sheet == SheetKind::SupplierInvoices => {
+                let owner = ["supplier", "supplier_number", "supplier_country", "order"]
+                    .map(|field| row.text(field).unwrap_or_default());
+                let key = format!("{}\n{}", spelling_key(number), spelling_key(&owner.concat()));
+                *places.entry(key).or_insert(groups.len())
             }
             (Some(id), _) => *places.entry(id.clone()).or_insert(groups.len()),
             (None, Some(previous)) if matches!(sheet, SheetKind::Orders | SheetKind::Packing) => {

@@ -1,9 +1,12 @@
-//! Reads a row of a list of invoices that were issued before the firm used Sealroad.
+//! Reads a row of a list of invoices that were issued before the firm used Sealroad. The reader of suppliers' invoices
+//! shares all but the records.
 
 use super::context::{Context, Firm};
 use super::document_firms::FirmCells;
 use super::documents::Document;
+use super::field_values::FieldValues;
 use super::groups::RowGroup;
+use super::order_sides::OtherSide;
 use super::order_status::Status;
 use super::rows::RowParser;
 use super::{field_values, money, order, terms};
@@ -15,6 +18,7 @@ use formats::spelling::spelling_key;
 use formats::table::TOTAL_LABELS;
 use ledger::Subject;
 use systems::parties::records::Role;
+use systems::shared::goods::PartyRef;
 use systems::shared::money::minor_digits;
 use trade::billing::opening::OpeningInvoice;
 use trade::billing::query::read_invoice;
@@ -28,22 +32,48 @@ use workspace::records::private::INTERNAL_NOTE;
 const MONEY_FIELDS: [&str; 5] = ["amount", "credited", "deposit", "paid", "balance"];
 /// Words of the columns of status and type, as spelling keys.
 const PAID_WORDS: &str =
-    "paid fullypaid settled closed bezahlt ausgeglichen beglichen 已收款 已收 已付款 已付清 已结清 结清";
+    "paid fullypaid settled closed bezahlt ausgeglichen beglichen 已收款 已收 已付 已付款 已付清 已结清 结清";
 const UNPAID_WORDS: &str = "open unpaid notpaid overdue due outstanding sent posted offen unbezahlt fallig uberfallig gemahnt \
-    未收款 未收 未付款 未付 待收款 逾期 已逾期";
+    未收款 未收 未付款 未付 待收款 待付款 逾期 已逾期";
 const CREDIT_WORDS: &str = "credit creditnote creditmemo cn gutschrift rechnungskorrektur gs payment zahlung \
-    红字发票 贷项通知单 收款单";
+    红字发票 贷项通知单 收款单 vendorcredit suppliercredit billcredit billpayment lieferantengutschrift 付款单";
 
 const INVOICE_WORDS: &str = "invoice inv ci salesinvoice customerinvoice commercialinvoice taxinvoice debitnote rechnung \
     ausgangsrechnung handelsrechnung schlussrechnung teilrechnung re rg ar rv dr 发票 销售发票 商业发票 出口发票 蓝字发票 普通发票 \
     专用发票 增值税专用发票 增值税普通发票 应收单 标准应收单";
 
+const SUPPLIER_INVOICE_WORDS: &str =
+    "bill vendorbill purchaseinvoice supplierinvoice eingangsrechnung er kr 采购发票 进项发票 应付单 标准应付单";
+
+/// What a row says of an invoice. Amounts are in minor units.
+pub(super) struct InvoiceRow {
+    pub(super) number: String,
+    pub(super) day: NaiveDate,
+    pub(super) due: NaiveDate,
+    pub(super) currency: String,
+    /// Negative for a credit note.
+    pub(super) total: i64,
+    pub(super) paid: i64,
+}
+
+/// What a row is compared with.
+pub(super) struct StoredInvoice {
+    pub(super) day: String,
+    pub(super) due: String,
+    /// None if its amounts cannot be read here.
+    pub(super) currency: Option<String>,
+    pub(super) total: i64,
+    /// With what is written off.
+    pub(super) credited: i64,
+    pub(super) open: i64,
+}
+
 fn is_among(words: &str, text: Option<&str>) -> bool {
     text.is_some_and(|text| money::is_among(words, text))
 }
 
-/// The sum of a customer or currency, which has no date.
-fn is_subtotal(row: &RowParser<'_>) -> bool {
+/// The sum of a firm or currency, which has no date.
+fn is_subtotal(row: &RowParser<'_>, firm: &str) -> bool {
     let has_label = |field: &str| {
         let key = spelling_key(&row.text(field).unwrap_or_default());
         TOTAL_LABELS
@@ -51,75 +81,96 @@ fn is_subtotal(row: &RowParser<'_>) -> bool {
             .any(|label| key.starts_with(label) || key.ends_with(label))
     };
     let is_dated = |field: &str| row.cell(field).is_some() && !has_label(field);
-    let is_nameless = row.cell("number").is_none() && row.cell("customer").is_none();
-    let is_labelled =
-        has_label("number") || (row.cell("number").is_none() && (has_label("customer") || has_label("date")));
+    let is_nameless = row.cell("number").is_none() && row.cell(firm).is_none();
+    let is_labelled = has_label("number") || (row.cell("number").is_none() && (has_label(firm) || has_label("date")));
     !is_dated("date") && !is_dated("due_date") && (is_nameless || is_labelled)
 }
 
 /// A new invoice. One that is stored is never changed, since payments may have been entered since.
 pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
-    if group.rows.iter().all(is_subtotal) {
+    let Some(is_credit) = read_kind(context, group, OtherSide::Customer) else {
+        return Ok(None);
+    };
+    let stored = stored_invoice(context, &group.id)?;
+    let buyer = stored.as_ref().map(|stored| &stored.buyer);
+    let Some(customer) = read_firm(context, group.first(), OtherSide::Customer, buyer)? else {
+        return Ok(None);
+    };
+    let balance = stored.as_ref().and_then(|stored| stored.balance.as_ref());
+    let currency = balance.map(|balance| balance.currency.as_str());
+    let Some(read) = read_figures(context, group, &customer, currency, is_credit)? else {
+        return Ok(None);
+    };
+    let row = group.first();
+    let Some(sheet) = &stored else {
+        if skips_empty(context, row, &read) {
+            return Ok(None);
+        }
+        return Ok(Some(new_document(read, customer, row.text("remarks"))));
+    };
+    let mut differences = Vec::new();
+    if names::resolve(context.workspace, &sheet.buyer)? != names::resolve(context.workspace, &customer.who)? {
+        let both = [&sheet.buyer, &customer.who].map(|who| context.firms.labels(std::slice::from_ref(who)));
+        differences.push(context.difference(row.line, &read.number, "customer", both));
+    }
+    let known = StoredInvoice {
+        day: sheet.day.clone(),
+        due: sheet.due.clone(),
+        currency: currency.map(str::to_owned),
+        total: balance.map_or(0, |balance| balance.total),
+        credited: balance.map_or(0, |balance| balance.credited + balance.written_off),
+        open: balance.map_or(0, |balance| balance.open),
+    };
+    Ok(compare(context, group, &known, &read, differences))
+}
+
+/// Whether the row is a credit note; none if it is left out or refused.
+pub(super) fn read_kind(context: &mut Context<'_>, group: &mut RowGroup<'_>, side: OtherSide) -> Option<bool> {
+    if group.rows.iter().all(|row| is_subtotal(row, side.field())) {
         for row in &group.rows {
             row.answers.leave_out(row.line, "total");
             context.note("import.total-rows", row.line.to_string());
         }
-        return Ok(None);
+        return None;
     }
     if group.rows.len() > 1 {
         for row in &mut group.rows {
             row.add_error("number", &group.id, "import.invoice-twice");
         }
-        return Ok(None);
+        return None;
     }
-    let stored = stored_invoice(context, &group.id)?;
     let (status, _) = Status::read(group);
-    let kind = document_kind(group.first());
+    let kind = document_kind(group.first(), side);
     if status != Status::Order || kind == "other" {
         status.leave_out(group);
         context.note("import.no-invoices", group.id.clone());
-        return Ok(None);
+        return None;
     }
-    let Some(customer) = read_customer(context, group.first(), stored.as_ref())? else {
-        return Ok(None);
-    };
-    let currency = read_currency(context, group, &customer, stored.as_ref())?;
-    let row = group.first();
-    let number = row.require("number").and_then(|_| row.parse_code("number"));
-    let (dates, amounts) = (
-        read_dates(context, row),
-        read_amounts(context, row, &currency, kind == "credit"),
-    );
-    let (Some(number), Some((day, due)), Some((total, paid)), false) = (number, dates, amounts, row.has_errors())
-    else {
-        return Ok(None);
-    };
-    let invoice = OpeningInvoice {
-        number,
-        customer: customer.who.clone(),
-        day,
-        due,
-        currency,
-        total,
-        paid,
-        note: None,
-    };
-    match stored {
-        Some(stored) => compare(context, group, &stored, &invoice),
-        None if total == 0 => {
-            row.answers.leave_out(row.line, "settled");
-            context.note("import.no-invoices", invoice.number);
-            Ok(None)
-        }
-        None => Ok(Some(new_document(invoice, customer, row.text("remarks")))),
+    Some(kind == "credit")
+}
+
+/// Leaves out a new row without an amount, and says whether it did.
+pub(super) fn skips_empty(context: &mut Context<'_>, row: &RowParser<'_>, read: &InvoiceRow) -> bool {
+    if read.total == 0 {
+        row.answers.leave_out(row.line, "settled");
+        context.note("import.no-invoices", read.number.clone());
     }
+    read.total == 0
 }
 
 /// `invoice`, `credit` or `other`.
-fn document_kind(row: &mut RowParser<'_>) -> String {
+fn document_kind(row: &mut RowParser<'_>, side: OtherSide) -> String {
+    let is_invoice = |text: &str| match side {
+        OtherSide::Customer => money::is_among(INVOICE_WORDS, text),
+        // A debit note is a charge if the supplier wrote it, and a credit if we did.
+        OtherSide::Supplier => {
+            money::is_among(SUPPLIER_INVOICE_WORDS, text)
+                || (money::is_among(INVOICE_WORDS, text) && !money::is_among("debitnote dr", text))
+        }
+    };
     let kind = match row.given_text("document_type") {
         Some(text) if money::is_among(CREDIT_WORDS, &text) => Some("credit".to_owned()),
-        Some(text) if !money::is_among(INVOICE_WORDS, &text) => {
+        Some(text) if !is_invoice(&text) => {
             row.ask("document_type", "document-type", &text, &["invoice", "credit", "other"])
         }
         _ => None,
@@ -141,49 +192,68 @@ fn stored_invoice(context: &Context<'_>, number: &str) -> Result<Option<InvoiceS
     }
 }
 
-fn read_customer(
+pub(super) fn read_firm(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
-    stored: Option<&InvoiceSheet>,
+    side: OtherSide,
+    stored: Option<&PartyRef>,
 ) -> Result<Option<Firm>> {
+    let (role, number_field, country_field) = match side {
+        OtherSide::Customer => (Role::Buyer, "customer_number", "customer_country"),
+        OtherSide::Supplier => (Role::Manufacturer, "supplier_number", "supplier_country"),
+    };
     let cells = FirmCells {
-        field: "customer",
-        role: Role::Buyer,
-        number: row.given_code("customer_number"),
-        country: row.parse_country("customer_country").unwrap_or_default(),
+        field: side.field(),
+        role,
+        number: row.given_code(number_field),
+        country: row.parse_country(country_field).unwrap_or_default(),
         address: None,
         is_seat: true,
-        stored: stored.map(|stored| &stored.buyer),
+        stored,
     };
     let numbered = cells
         .number
         .as_ref()
         .and_then(|number| context.firms.with_number(number));
-    if numbered.is_none() && row.require("customer").is_none() {
+    if numbered.is_none() && row.require(side.field()).is_none() {
         return Ok(None);
     }
     context.firm(row, &cells)
 }
 
-fn read_currency(
+/// None if the row has an error. `known_currency` is that of the stored invoice.
+pub(super) fn read_figures(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
-    customer: &Firm,
-    stored: Option<&InvoiceSheet>,
-) -> Result<String> {
-    let known = stored.and_then(|stored| Some(stored.balance.as_ref()?.currency.as_str()));
-    let usual = match customer.new {
-        None => sales::query::customer_terms(context.workspace, &customer.who)?,
+    firm: &Firm,
+    known_currency: Option<&str>,
+    is_credit: bool,
+) -> Result<Option<InvoiceRow>> {
+    let usual = match firm.new {
+        None => sales::query::customer_terms(context.workspace, &firm.who)?,
         Some(_) => None,
     };
-    Ok(order::choose_currency(
+    let currency = order::choose_currency(
         context,
         group,
         &MONEY_FIELDS,
-        customer,
-        known,
+        firm,
+        known_currency,
         &usual.unwrap_or_default(),
-    ))
+    );
+    let row = group.first();
+    let number = row.require("number").and_then(|_| row.parse_code("number"));
+    let dates = read_dates(context, row);
+    let amounts = read_amounts(context, row, &currency, is_credit);
+    let complete = number.zip(dates).zip(amounts).filter(|_| !row.has_errors());
+    Ok(complete.map(|((number, (day, due)), (total, paid))| InvoiceRow {
+        number,
+        day,
+        due,
+        currency,
+        total,
+        paid,
+    }))
 }
 
 fn read_dates(context: &mut Context<'_>, row: &mut RowParser<'_>) -> Option<(NaiveDate, NaiveDate)> {
@@ -248,7 +318,7 @@ fn with_tax(row: &mut RowParser<'_>, currency: &str, amount: i128, accounted: Op
     if is_added { gross } else { amount }
 }
 
-/// The total and what is paid of it. Of a credit note, only what is still owed to the customer is taken.
+/// The total and what is paid of it. Of a credit note, only what is still open is taken.
 fn read_amounts(context: &Context<'_>, row: &mut RowParser<'_>, currency: &str, is_credit: bool) -> Option<(i64, i64)> {
     let [amount, credited, deposit, paid, balance] = MONEY_FIELDS.map(|field| signed_amount(row, field, currency));
     let settled = [credited, deposit, paid]
@@ -308,29 +378,26 @@ fn money_text(amount: i64, currency: &str) -> String {
     }
 }
 
-/// Another customer or amount is an error. Other dates and payments are only named.
-fn compare(
+/// Another amount is an error, as the given `differences` are. Other dates and payments are only named.
+pub(super) fn compare(
     context: &Context<'_>,
     group: &mut RowGroup<'_>,
-    stored: &InvoiceSheet,
-    new: &OpeningInvoice,
-) -> Result<Option<Document>> {
-    let (workspace, line, mut differences) = (context.workspace, group.first().line, Vec::new());
-    if names::resolve(workspace, &stored.buyer)? != names::resolve(workspace, &new.customer)? {
-        let both = [&stored.buyer, &new.customer].map(|who| context.firms.labels(std::slice::from_ref(who)));
-        differences.push(context.difference(line, &new.number, "customer", both));
-    }
-    let balance = stored.balance.as_ref();
-    let is_same = balance.is_some_and(|old| {
-        old.currency == new.currency && [old.total, old.total - old.credited - old.written_off].contains(&new.total)
-    });
-    if !is_same {
-        let old = balance.map_or("?".to_owned(), |old| money_text(old.total, &old.currency));
-        differences.push(context.difference(line, &new.number, "amount", [old, money_text(new.total, &new.currency)]));
+    stored: &StoredInvoice,
+    new: &InvoiceRow,
+    mut differences: Vec<String>,
+) -> Option<Document> {
+    let currency = stored.currency.as_deref();
+    // Of a credit, a list gives only what is left.
+    let totals = [stored.total, stored.total - stored.credited];
+    let is_same = totals.contains(&new.total) || (new.total < 0 && new.total == stored.open);
+    if currency != Some(new.currency.as_str()) || !is_same {
+        let old = currency.map_or("?".to_owned(), |currency| money_text(stored.total, currency));
+        let both = [old, money_text(new.total, &new.currency)];
+        differences.push(context.difference(group.first().line, &new.number, "amount", both));
     }
     if !differences.is_empty() {
         context.report_differences(group.first(), &new.number, differences);
-        return Ok(None);
+        return None;
     }
     let mut kept = Vec::new();
     for (field, old, day) in [("date", &stored.day, new.day), ("due_date", &stored.due, new.due)] {
@@ -338,23 +405,41 @@ fn compare(
             kept.push((field, old.clone()));
         }
     }
-    let differing = balance.filter(|old| old.open != new.total - new.paid);
-    kept.extend(differing.map(|old| ("balance", money_text(old.open, &old.currency))));
-    Ok(Document::keeping(group, kept))
+    if stored.open != new.total - new.paid {
+        kept.push(("balance", money_text(stored.open, &new.currency)));
+    }
+    Document::keeping(group, kept)
 }
 
-fn new_document(invoice: OpeningInvoice, customer: Firm, remarks: Option<String>) -> Document {
-    let money = |amount: i64| Some(money_value(amount, &invoice.currency));
-    let values = field_values::collect(vec![
-        ("number", Some(ImportValue::Text(invoice.number.clone()))),
-        ("customer", Some(customer.value())),
-        ("date", Some(ImportValue::Day(invoice.day.to_string()))),
-        ("due_date", Some(ImportValue::Day(invoice.due.to_string()))),
-        ("currency", Some(ImportValue::Text(invoice.currency.clone()))),
-        ("amount", money(invoice.total)),
-        ("paid", money(invoice.paid)),
-        ("balance", money(invoice.total - invoice.paid)),
-    ]);
+impl InvoiceRow {
+    /// What the preview shows.
+    pub(super) fn values(&self, side: OtherSide, firm: &Firm) -> FieldValues {
+        let money = |amount: i64| Some(money_value(amount, &self.currency));
+        field_values::collect(vec![
+            ("number", Some(ImportValue::Text(self.number.clone()))),
+            (side.field(), Some(firm.value())),
+            ("date", Some(ImportValue::Day(self.day.to_string()))),
+            ("due_date", Some(ImportValue::Day(self.due.to_string()))),
+            ("currency", Some(ImportValue::Text(self.currency.clone()))),
+            ("amount", money(self.total)),
+            ("paid", money(self.paid)),
+            ("balance", money(self.total - self.paid)),
+        ])
+    }
+}
+
+fn new_document(read: InvoiceRow, customer: Firm, remarks: Option<String>) -> Document {
+    let values = read.values(OtherSide::Customer, &customer);
+    let invoice = OpeningInvoice {
+        number: read.number,
+        customer: customer.who.clone(),
+        day: read.day,
+        due: read.due,
+        currency: read.currency,
+        total: read.total,
+        paid: read.paid,
+        note: None,
+    };
     Document {
         values: vec![values],
         partner: customer.new,

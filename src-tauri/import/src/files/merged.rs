@@ -26,7 +26,7 @@ fn summed_fields(sheet: SheetKind) -> &'static [&'static str] {
             "discount_amount",
             "freight",
         ],
-        SheetKind::Invoices => &["amount", "credited", "deposit", "paid", "balance"],
+        SheetKind::Invoices | SheetKind::SupplierInvoices => &["amount", "credited", "deposit", "paid", "balance"],
         _ => &[],
     }
 }

@@ -76,6 +76,7 @@ mod status_sheet;
 mod stock_questions;
 mod stored_order;
 mod streets;
+mod supplier_invoice;
 pub mod survey;
 mod tally;
 pub mod template;
@@ -325,6 +326,12 @@ fn parse_file(
             });
         }
     };
+    let sheet = match choices.mapping {
+        None if lacks_customers(local_store, sheet, &table.headers, &options)? => {
+            SheetKind::of_invoices(&table.headers)
+        }
+        _ => sheet,
+    };
     let shop = choices.shop_layout(&table.headers);
     let mut mapping = match choices.mapping {
         Some(mapping) => mapping.clone(),
@@ -352,6 +359,22 @@ fn parse_file(
         asks_about_columns,
         answers,
     })
+}
+
+/// Whether nothing names the customers of a list of invoices, which may then be our suppliers'.
+fn lacks_customers(
+    local_store: &LocalStore,
+    sheet: SheetKind,
+    headers: &[String],
+    options: &ImportOptions,
+) -> Result<bool> {
+    if sheet != SheetKind::Invoices {
+        return Ok(false);
+    }
+    let mut mapping = saved_mapping(local_store, sheet, headers)?.unwrap_or_else(|| sheet.guess_mapping(headers));
+    mapping.defaults.extend(options.defaults.clone().unwrap_or_default());
+    let mut fields = mapping.columns.values().chain(mapping.defaults.keys());
+    Ok(!fields.any(|field| matches!(field.as_str(), "customer" | "customer_number")))
 }
 
 fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<()> {

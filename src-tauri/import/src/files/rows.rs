@@ -361,7 +361,7 @@ impl<'a> RowParser<'a> {
             }
             let (currency, amount) = match currencies::split_signed(&cell.text) {
                 (false, currency, amount) => (currency, amount),
-                (true, currency, amount) if self.sheet == SheetKind::Invoices || field.name.contains("discount") => {
+                (true, currency, amount) if self.sheet.has_invoices() || field.name.contains("discount") => {
                     self.negative.insert(field.name);
                     (currency, amount)
                 }

@@ -56,7 +56,7 @@ fn build_workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxE
         let required = field.required
             || field.name == "name"
             || field.name == "mode"
-            || (sheet, field.name) == (SheetKind::Invoices, "amount");
+            || (sheet.has_invoices() && field.name == "amount");
         let style = Format::new()
             .set_bold()
             .set_background_color(if required { 0x00ff_f2cc } else { 0x00ee_eeee });

@@ -8,6 +8,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::amendment::{Lifecycle, amended_subject};
+use trade::payables::entry_place;
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::records::private::find_record;
@@ -21,6 +22,8 @@ pub(super) struct Unit {
     pub(super) subject: Subject,
     /// Oldest first.
     pub(super) records: Vec<Hash>,
+    /// The suppliers' invoices that they enter, each with its purchase or supplier. Those with one number share a unit.
+    pub(super) invoices: Vec<(Subject, String)>,
 }
 
 impl Unit {
@@ -84,16 +87,23 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
             continue;
         }
         first.get_or_insert(*id);
+        let entry = entry_place(workspace, &record)?;
+        let of_invoice = entry.as_ref().map(|entry| entry.subject.clone());
         if marks::stands(workspace, &record)?
-            && let Some(subject) = subject_of(&record, &payload)?
+            && let Some(subject) = of_invoice.or(subject_of(&record, &payload)?)
             && !is_gone(workspace, &subject, id)?
         {
             let place = *places.entry(subject.to_string()).or_insert(units.len());
+            let invoice = entry.and_then(|entry| Some((entry.holder, entry.invoice?)));
             match units.get_mut(place) {
-                Some(unit) => unit.records.push(*id),
+                Some(unit) => {
+                    unit.records.push(*id);
+                    unit.invoices.extend(invoice);
+                }
                 None => units.push(Unit {
                     subject,
                     records: vec![*id],
+                    invoices: Vec::from_iter(invoice),
                 }),
             }
         }
@@ -197,6 +207,7 @@ impl LaterWork {
             true => parts::join(workspace, payload, &[])?.body(),
             false => payload.body(),
         };
+        let entry = entry_place(workspace, record)?;
         let mut named: Vec<&str> = record
             .subjects()
             .iter()
@@ -204,6 +215,7 @@ impl LaterWork {
             .map(Subject::as_str)
             .collect();
         collect_texts(&body, &mut named);
+        named.extend(entry.as_ref().map(|entry| entry.holder.as_str()));
         named.retain(|subject| self.uses.contains_key(*subject));
         if named.is_empty() || !marks::stands(workspace, record)? || is_gone(workspace, &own, &record.id())? {
             return Ok(());

@@ -139,6 +139,11 @@ impl<'a> Run<'a> {
 
     fn count(&mut self, unit: &Unit, outcome: Result<Undoing<'_>>) -> Result<()> {
         let kept = match outcome {
+            Ok(_) if !unit.invoices.is_empty() => {
+                let count = saturating_u32(unit.invoices.len() as u64);
+                *self.report.lock().removed.entry("invoice".to_owned()).or_default() += count;
+                None
+            }
             Ok(undoing) => {
                 let report = &mut *self.report.lock();
                 let counts = if undoing.is_new {
@@ -164,7 +169,12 @@ impl<'a> Run<'a> {
         report.done += 1;
         report.kept_total += u32::from(kept.is_some());
         if let Some(reason) = kept.filter(|_| report.kept.len() < MAX_NAMED) {
-            let row = names::row(self.workspace, &unit.subject)?;
+            let invoice = unit.invoices.first();
+            let mut row = names::row(self.workspace, invoice.map_or(&unit.subject, |(holder, _)| holder))?;
+            if let Some((_, number)) = invoice {
+                "invoice".clone_into(&mut row.r#type);
+                row.number.clone_from(number);
+            }
             report.kept.push(KeptSubject { row, reason });
         }
         Ok(())

@@ -23,6 +23,7 @@ mod shops;
 mod status;
 mod status_phrases;
 mod stock;
+mod supplier_invoices;
 mod undo;
 mod unprintable;
 mod values;

@@ -19,7 +19,7 @@ fn wait_until_undone(app: &App, import: u32) -> Value {
 
 /// The report of undoing an import, which must be that of its preview.
 #[track_caller]
-fn undo_keeping(app: &App, import: u32, kept: &[&str]) -> Value {
+pub(super) fn undo_keeping(app: &App, import: u32, kept: &[&str]) -> Value {
     let preview = call_ok(app, json!({ "call": "import-undo-preview", "import": import }));
     call_ok(app, json!({ "call": "import-undo", "import": import }));
     let report = wait_until_undone(app, import);

@@ -14,6 +14,7 @@ mod grouping;
 mod journal;
 mod numbers;
 mod paying;
+mod place;
 mod postings;
 mod query;
 mod reader;
@@ -28,6 +29,7 @@ pub use documents::statement_key;
 pub use entering::{invoice_changes, is_currency};
 pub use journal::{holder_in, new_id, paid_holder, payment_in};
 pub use paying::{add_line, remove_line};
+pub use place::{EntryPlace, entry_place};
 pub use query::{
     Item, book, book_in, entries, find, item, lines, open_items, owed_on, page, parts_of, purchases_by_invoice,
 };
