@@ -233,7 +233,7 @@ pub(super) fn review_refund(
     let currency = input.currency.clone().or(usual).ok_or_else(no_currency)?;
     // A refund may come before its credit note.
     let invoice = found.invoice.as_ref().filter(|invoice| invoice.currency == currency);
-    let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency));
+    let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency)) + found.unrecorded_refunds;
     let gross = -input.amount - transfer.charges;
     payment::require_at_most(gross, most, ErrorCode::BillingRefundTooMuch, &currency)?;
     plan.add(&input.about, &currency, input.amount, transfer)?;
