@@ -48,6 +48,14 @@ fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<
     export.firm.subject("order", number)
 }
 
+fn ship(export: &Export, number: &str, order: &str, to: &Value) -> String {
+    let row = json!({ "product": export.firm.subject("product", "P"), "cartons": 1, "per_carton": "100" });
+    let input = json!({ "subject": order, "number": number, "containers": [], "rows": [row],
+        "legs": [{ "from": place("Hamburg", "DEHAM"), "to": to, "mode": "truck" }] });
+    export.sign(json!({ "call": "packing-review", "input": input }));
+    export.firm.subject("shipment", number)
+}
+
 fn bill(export: &Export, number: &str, mut input: Value) -> String {
     input["number"] = json!(number);
     export.sign(json!({ "call": "billing-review", "input": input }));
@@ -155,14 +163,16 @@ fn the_treatment_follows_the_goods_and_is_remembered_for_the_same_case() {
     let next = draft(&export, json!({ "about": order }));
     assert_eq!(next["billed"]["supply"]["note"], "Article 151");
 
-    let row = json!({ "product": export.firm.subject("product", "P"), "cartons": 1, "per_carton": "100" });
-    let input = json!({ "subject": order, "number": "S1", "containers": [], "rows": [row],
-        "legs": [{ "from": place("Hamburg", "DEHAM"), "to": place("Duisburg", "DEDUI"), "mode": "truck" }] });
-    export.sign(json!({ "call": "packing-review", "input": input }));
-    let shipment = export.firm.subject("shipment", "S1");
+    let shipment = ship(&export, "S1", &order, &place("Duisburg", "DEDUI"));
     assert_eq!(proposed(&export, &shipment), json!(["taxed", 119_238]));
     let invoice = bill(&export, "R2", json!({ "about": shipment, "propose_vat": true }));
     assert_eq!(gaps(&export, &invoice), json!(["departure"]));
+
+    for (customer, expected) in [("FR", json!(["export", 100_200])), ("DE", json!(["taxed", 119_238]))] {
+        let order = sell(&export, customer, customer, 100, None);
+        let shipment = ship(&export, customer, &order, &place("Basel", "CHBSL"));
+        assert_eq!(proposed(&export, &shipment), expected);
+    }
 }
 
 #[test]

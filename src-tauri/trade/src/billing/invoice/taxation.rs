@@ -95,6 +95,9 @@ impl Facts {
         let agreed = addressed
             .map(str::to_owned)
             .or_else(|| known_country(&delivery.filter(|_| handover.is_none())?.place));
+        // What a customer at home takes out of the EU itself is not our export (Article 146(1)(b)).
+        let is_collected_at_home = handover.is_some() && self.buyer.country == self.seller.country;
+        let counts = |country: &String| !is_collected_at_home || is_in_vat_area(country);
         for shipment in &basis.shipments {
             let view = if_here(shipments::shipment_view(&request.pending, shipment))?;
             let legs = view.map(|view| view.legs).unwrap_or_default();
@@ -103,10 +106,12 @@ impl Facts {
                 .last()
                 .filter(|leg| handover.is_none_or(|terms| !is_same_place(&terms.place, &leg.to)));
             let to = last.and_then(|leg| known_country(&leg.to)).or_else(|| agreed.clone());
-            self.add_route(legs.first().and_then(|leg| known_country(&leg.from)), to);
+            let from = legs.first().and_then(|leg| known_country(&leg.from));
+            let starts_outside = from.as_deref().is_some_and(|from| !is_in_vat_area(from));
+            self.add_route(from, to.filter(|to| starts_outside || counts(to)));
         }
         if basis.shipments.is_empty() {
-            self.add_route(None, agreed);
+            self.add_route(None, agreed.filter(counts));
         }
         Ok(())
     }
