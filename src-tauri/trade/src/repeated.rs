@@ -1,7 +1,7 @@
 //! Names on Home what two of the firm's computers have both entered, and no rule refuses: a customer's order, a credit
 //! note or its number, a receipt of money. It follows from the records, so every computer shows it.
 
-use crate::billing::query::invoice::CREDITED_FIELD;
+use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{Billed, PaymentLine};
 use crate::sales::query::TERMS_FIELD;
 use crate::sales::types::OrderTerms;
@@ -57,6 +57,23 @@ fn note(derivation: &Derivation<'_>, record: &Record, target: &str, name: &str, 
     );
 }
 
+/// Whether the credit notes among an invoice's records exceed it.
+fn is_overcredited(workspace: &Workspace, records: &[DecodedRecord]) -> Result<bool> {
+    let mut left = 0_i64;
+    for decoded in records {
+        let (sign, field) = match decoded.payload {
+            Payload::Invoiced(_) => (1, BILLED_FIELD),
+            Payload::Credited(_) => (-1, CREDITED_FIELD),
+            _ => continue,
+        };
+        let Some(billed) = read_private_field::<Billed>(workspace, &decoded.stored.record.id(), field)? else {
+            return Ok(false);
+        };
+        left += sign * billed.total();
+    }
+    Ok(left < 0)
+}
+
 /// Notes the entry of our order, or the credit notes of our invoice.
 pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result<()> {
     let workspace = derivation.workspace;
@@ -88,7 +105,13 @@ pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> 
                     None,
                 );
                 if let Some(billed) = read_private_field::<Billed>(workspace, &record.id(), CREDITED_FIELD)? {
-                    let target = format!("credit-repeated {} {}", credit.invoice, billed.total());
+                    // Beyond the invoice, any two notes may be the same.
+                    let amount = if is_overcredited(workspace, records)? {
+                        0
+                    } else {
+                        billed.total()
+                    };
+                    let target = format!("credit-repeated {} {amount}", credit.invoice);
                     note(derivation, record, &target, number, None);
                 }
             }
