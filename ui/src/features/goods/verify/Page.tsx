@@ -34,6 +34,7 @@ import { AttestedGoodsSummary } from "./Attested";
 import { CorrectedOrigins } from "./CorrectedOrigins";
 import { CreditProofFile } from "./CreditProofFile";
 import { detectFileKind, type KnownFileKind, type PdfOutcome, readEvidence } from "./fileKind";
+import { PartnerFileVerdict } from "./PartnerFile";
 
 type VerifyCheck = VerifyReport["checks"][number] & {
   /** For the network check when no network was required: whether the file matches a network known here. */
@@ -201,11 +202,14 @@ function SubjectSummary({ about }: { about: string }) {
   );
 }
 
-function VerificationResult({ verdict }: { verdict: Verdict }) {
+function VerificationResult({ verdict, name, file }: { verdict: Verdict; name: string; file?: string }) {
   const { t } = useLocale();
   const { report, label } = verdict;
   const isOutdated = useLaterRecall(verdict) && label?.state === "genuine";
   const caveat = report.verdict === "accepted" ? undefined : t("sightings.untrusted");
+  // Only a file that has passed every check has a subject.
+  if (file && verdict.attested && verdict.about?.startsWith("notes:"))
+    return <PartnerFileVerdict name={name} content={file} />;
   return (
     <>
       {label && !isOutdated && <LabelBanner label={label} caveat={caveat} />}
@@ -389,7 +393,11 @@ export function VerifyPage(props: { code: string | null }) {
       {mutation.data && !otherFile && !mutation.isPending && (
         <>
           <p className="sr-checked-name">{name}</p>
-          <VerificationResult verdict={mutation.data} />
+          <VerificationResult
+            verdict={mutation.data}
+            name={name}
+            file={mutation.variables?.call === "verify" ? mutation.variables.file : undefined}
+          />
         </>
       )}
       <PinnedNetworks />
