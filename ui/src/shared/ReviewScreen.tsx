@@ -19,6 +19,7 @@ import type {
 import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../components/Blocks";
 import { useShortcuts } from "../components/shortcuts";
 import { AmendmentChanges } from "./AmendmentChanges";
+import { InvoiceDifferences } from "./billing/InvoiceMatch";
 import { ConcernList } from "./Concerns";
 import { withCartonNumbers } from "./cartonNumbers";
 import { isAboutGoods, isConcernWarning, reviewConcerns } from "./concernWarnings";
@@ -34,6 +35,7 @@ import { useSession } from "./session";
 import {
   awaitedShipments,
   containerWarnings,
+  isInvoiceDifference,
   isRecallWarning,
   lotWarnings,
   recallWarnings,
@@ -180,7 +182,9 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
       <ReferencedRecords payload={record.payload} names={names} shown={shown} />
       {record.consequences.length > 0 && (
         <Section title={t("review.follows")}>
-          <SigningEffects effects={record.consequences.filter((effect) => !isConcernWarning(effect))} />
+          <SigningEffects
+            effects={record.consequences.filter((effect) => !isConcernWarning(effect) && !isInvoiceDifference(effect))}
+          />
         </Section>
       )}
       <UnfoldButton aria-expanded={raw} onClick={() => setRaw(!raw)} data-testid="review-bytes">
@@ -329,6 +333,7 @@ export function ReviewScreen(props: ReviewProps) {
       {containerWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.container-elsewhere", f.values(effect))} />
       ))}
+      <InvoiceDifferences effects={review.records.flatMap((one) => one.consequences).filter(isInvoiceDifference)} />
       <LotWarnings review={review} />
       <UnknownLotWarnings review={review} />
       {props.warning}

@@ -65,6 +65,9 @@ export function unknownLotWarnings(review: Review) {
   return effects.filter(({ code }) => code === "consequence.stock-lot-unknown");
 }
 
+/** Whether an effect compares a supplier's invoice with order and receipt. */
+export const isInvoiceDifference = ({ code }: { code: string }) => code.startsWith("consequence.match-");
+
 const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequence.stock-");
 
 /** Whether a review says something that must be seen even where a form signs in one step. */

@@ -304,6 +304,11 @@ function cannedKeysReply(request: Call): unknown {
     case "edit-conflicts":
     case "similar-partners":
       return [];
+    case "payable-book":
+    case "invoice-match":
+      return null;
+    case "payables":
+      return { rows: [], total: 0, open: [] };
     case "import-answers":
       return { answers: [], total: 0 };
     case "import-history":

@@ -49,6 +49,10 @@ const SCREENS: Record<string, Screens> = {
     forms: ["buyers.", "marketplace.tender", "marketplace.opinion-stated"],
   },
   sales: { routes: ["orders"], subjects: ["order"], forms: ["marketplace.", "sales."] },
+  "supplier-invoices": {
+    routes: ["orders/supplier-invoices", "orders/supplier-invoice"],
+    forms: ["billing.supplier-"],
+  },
   invoices: {
     routes: ["orders/invoices", "orders/balances", "orders/sales"],
     subjects: ["invoice"],
@@ -77,7 +81,6 @@ const SCREENS: Record<string, Screens> = {
   lending: { routes: ["credit/loans", "credit/book"], subjects: ["loan"], forms: ["credit.loan"] },
   import: { routes: ["import"] },
   "supplier-returns": { routes: ["orders/send-back", "orders/scrap"] },
-  "partner-files": { routes: ["orders/supplier-invoices"] },
   status: { routes: ["status"] },
   feeds: { routes: ["feeds"] },
   network: { routes: ["network"], forms: ["alliance."] },

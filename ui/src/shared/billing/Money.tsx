@@ -26,16 +26,17 @@ interface MoneyButtonProps {
   about: string;
   /** The id of a supplier's invoice on the page of `about`. */
   item?: string;
+  id?: string;
   label?: string;
 }
 
-export function MoneyButton({ side, form, about, item, label }: MoneyButtonProps) {
+export function MoneyButton({ side, form, about, item, id, label }: MoneyButtonProps) {
   const { t } = useLocale();
   const name = side === "supplier" ? SUPPLIER_FORMS[form] : form;
   const open = () => navigate(["form", `billing.${name}`], { about, item, back: item && window.location.hash });
   return (
     <WhenUnlocked>
-      <SecondaryButton onClick={open} data-testid={`record-${name}`}>
+      <SecondaryButton onClick={open} data-testid={id ?? `record-${name}`}>
         {label ?? t(`actions.billing.${name}`)}
       </SecondaryButton>
     </WhenUnlocked>

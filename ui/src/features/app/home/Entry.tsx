@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import type { HomeEntry, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
+import { payableUrl } from "../../../shared/billing/Payables";
 import { EditConflict } from "../../../shared/EditConflict";
 import { noteText } from "../../../shared/findings";
 import { formPageUrl } from "../../../shared/form/open";
@@ -78,6 +79,8 @@ function entryUrl(entry: HomeEntry): string | null {
   if (entry.code === "consent-given" && record) return routeUrl(["correct", record]);
   if (entry.code.startsWith("consent-") && request) return subjectUrl(request);
   const subject = entry.subject ?? entry.row?.subject;
+  const { invoice } = entry.values;
+  if (subject && invoice && entry.code.startsWith("supplier-")) return payableUrl({ subject, number: invoice });
   if (subject) return subjectUrl(subject);
   const { conveyance, run } = entry.values;
   if (conveyance) return routeUrl(["shipments"], { conveyance, run: run || "none" });

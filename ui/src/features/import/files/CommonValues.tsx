@@ -11,6 +11,7 @@ const COMMON_FIELDS: Record<string, readonly string[]> = {
   lots: ["product", "made", "place", "origin"],
   orders: ["number", "customer", "place", "due", "payment_terms"],
   invoices: ["customer", "date", "currency"],
+  "supplier-invoices": ["supplier", "date", "currency"],
   packing: ["order", "shipment", "from", "to", "mode", "container"],
 };
 

@@ -31,6 +31,7 @@ const IMPORT_KINDS = [
   "orders",
   "packing",
   "invoices",
+  "supplier-invoices",
   "shipments",
   "events",
   "epcis",

@@ -6,6 +6,7 @@ import { errorMessage } from "../../../api/errors";
 import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, Link, PlainList, Section, Subline, Warning } from "../../../components/Blocks";
+import { InvoiceDifferences } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
@@ -38,6 +39,7 @@ function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolea
           </li>
         ))}
       </PlainList>
+      <InvoiceDifferences effects={report.invoice_differences ?? []} />
       {report.events > 0 && <Hint>{t("partner-file.events", { value: report.events })}</Hint>}
       {hasNewLots(report) && <Hint>{t("partner-file.in-stock")}</Hint>}
       {report.warnings.map((warning, at) => (

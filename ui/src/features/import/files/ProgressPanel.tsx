@@ -23,6 +23,7 @@ const RESULT_LISTS: Record<string, [labelKey: string, path: string[]]> = {
   orders: ["import.result.orders", ["orders"]],
   parcels: ["import.result.parcels", ["parcels"]],
   invoices: ["import.result.invoices", ["orders", "invoices"]],
+  "supplier-invoices": ["import.result.supplier-invoices", ["orders", "supplier-invoices"]],
   packing: ["shipments", ["shipments"]],
 };
 

@@ -11,6 +11,7 @@ import type {
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, Link, Section, Subline, TableHead, Warning } from "../../../components/Blocks";
 import { ageLabels, CorrectPaymentButton, MoneyButton, netBalance, PaymentNotes } from "../../../shared/billing/Money";
+import { AccountConflicts, SupplierInvoices } from "../../../shared/billing/Payables";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { amountText, BillTable, InvoiceTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
@@ -133,11 +134,14 @@ function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; sup
   );
 }
 
-function OrderTable({ orders }: { orders: CustomerOrder[] }) {
+function OrderTable({ orders, isSupplier }: { orders: CustomerOrder[]; isSupplier?: boolean }) {
   const { t, f } = useLocale();
+  const columns = isSupplier
+    ? ["payables.purchase", "billing.total"]
+    : ["types.order", "billing.total", "billing.invoiced"];
   return (
-    <BillTable label={t("tables.orders")} id="customer-orders">
-      <TableHead columns={[t("types.order"), t("billing.total"), t("billing.invoiced")]} />
+    <BillTable label={t("tables.orders")} id={isSupplier ? "supplier-purchases" : "customer-orders"}>
+      <TableHead columns={columns.map((key) => t(key))} />
       <tbody>
         {orders.map(({ row, balance }) => (
           <tr key={row.subject}>
@@ -150,7 +154,7 @@ function OrderTable({ orders }: { orders: CustomerOrder[] }) {
                 <Subline>{f.pair(t("billing.repriced-total"), amountText(f, balance.total, balance.currency))}</Subline>
               )}
             </td>
-            <td>{balance && amountText(f, balance.invoiced, balance.currency)}</td>
+            {!isSupplier && <td>{balance && amountText(f, balance.invoiced, balance.currency)}</td>}
           </tr>
         ))}
       </tbody>
@@ -209,9 +213,10 @@ export function CustomerAccountSection({ subject }: { subject: string }) {
 export function SupplierAccountSection({ subject }: { subject: string }) {
   const { t } = useLocale();
   const [offset, setOffset] = useState(0);
+  const [ordersOffset, setOrdersOffset] = useState(0);
   const side = "supplier";
   const request = { call: "customer-account", subject, side, limit: PAGE_SIZE, payments_offset: offset } as const;
-  const account = useCall(request, { keepPrevious: true }).data;
+  const account = useCall({ ...request, orders_offset: ordersOffset }, { keepPrevious: true }).data;
   if (!account || (!account.balances.length && LISTS.every((list) => !account.totals[list]))) return null;
   const { balances, payments = [], totals } = account;
   const holdsMoney = balances.some((balance) => (balance.on_account ?? 0) > 0);
@@ -228,8 +233,12 @@ export function SupplierAccountSection({ subject }: { subject: string }) {
         {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         {balances.length > 0 && <Balances balances={balances} credits={account.credits} isSupplier />}
         {balances.length === 0 && !account.incomplete && <Hint>{t("account.nothing-open")}</Hint>}
+        <SupplierInvoices supplier={subject} />
+        {holdsMoney && <AccountConflicts supplier={subject} />}
         {payments.length > 0 && <PaymentTable payments={payments} supplier={subject} />}
         <Pager offset={offset} size={PAGE_SIZE} total={totals.payments} onTurn={setOffset} />
+        {account.orders.length > 0 && <OrderTable orders={account.orders} isSupplier />}
+        <Pager offset={ordersOffset} size={PAGE_SIZE} total={totals.orders} onTurn={setOrdersOffset} />
       </div>
     </Section>
   );

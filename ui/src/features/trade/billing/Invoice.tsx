@@ -20,6 +20,7 @@ import {
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { BankWarning } from "../../../shared/billing/BankNotice";
+import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { numberOf, refinedState } from "../../../shared/billing/Tables";
 import { Concerns } from "../../../shared/Concerns";
@@ -51,16 +52,36 @@ function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView
   );
 }
 
-function InvoiceAmount({ detail, balance }: { detail: Detail; balance?: InvoiceBalance | null }) {
+/** The invoice by our books, if we are its buyer. */
+function usePayable({ subject, seller }: InvoiceView) {
+  const enabled = useSession().party !== seller;
+  const book = useCall({ call: "payable-book", subject }, { enabled }).data;
+  return book?.invoices.find((invoice) => invoice.subject === subject && !invoice.is_incomplete);
+}
+
+function PurchaseMatches({ view }: { view: InvoiceView }) {
+  return <InvoiceMatch orders={usePayable(view)?.shares.map(({ order }) => order) ?? []} />;
+}
+
+function InvoiceAmount({
+  detail,
+  view,
+  balance,
+}: {
+  detail: Detail;
+  view: InvoiceView;
+  balance?: InvoiceBalance | null;
+}) {
   const { t, f } = useLocale();
   const amount = useInvoiceAmount(detail);
+  const owed = usePayable(view)?.open;
   if (!amount) return <Hint>{t("orders.amount-closed")}</Hint>;
-  const left = balance ? balance.open - balance.reported : amount.amount;
+  const left = owed ?? (balance ? balance.open - balance.reported : amount.amount);
   const total = balance?.total ?? amount.amount;
   const money = f.money({ ...amount, amount: Math.abs(left) });
   const notes = joinParts(
     left > 0 && left < total && t("orders.left-to-pay", { amount: money }),
-    balance && balance.open < 0 && t("billing.overpaid", { amount: money }),
+    (owed ?? balance?.open ?? 0) < 0 && t("billing.overpaid", { amount: money }),
     balance && balance.days_late > 0 && t("billing.days-late", { count: balance.days_late }),
   );
   return (
@@ -117,6 +138,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const money = (amount?: number) =>
     !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
   const isLoading = useAwaitsButtons(view.subject);
+  const payable = usePayable(view);
   const isOpen = view.standing !== "settled";
   const payee = view.lender ?? view.seller;
   const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
@@ -124,7 +146,8 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
     <DetailPage subject={row.subject}>
       <InvoiceHead detail={detail} view={view} page={page} />
       <UnconfirmedNotice detail={detail} />
-      <InvoiceAmount detail={detail} balance={sheet?.balance} />
+      <InvoiceAmount detail={detail} view={view} balance={sheet?.balance} />
+      <PurchaseMatches view={view} />
       <RejectedNotice count={page?.rejected} />
       {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
       {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
@@ -164,7 +187,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
           ]}
         />
       </DetailTop>
-      {sheet && <InvoiceMoney sheet={sheet} names={names} />}
+      {sheet && <InvoiceMoney sheet={sheet} payable={payable} names={names} />}
       {!sheet?.balance && view.payments.length > 0 && <Payments detail={detail} view={view} />}
       <TimelineSection detail={detail} />
     </DetailPage>

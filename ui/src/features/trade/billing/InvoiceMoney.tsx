@@ -1,6 +1,6 @@
 // The sections of an invoice's page that show its lines, payments, credit notes and bank account.
 
-import type { Detail, InvoiceSheet } from "../../../api/generated";
+import type { Detail, InvoiceSheet, Payable } from "../../../api/generated";
 import { ButtonRow, Facts, Hint, Section } from "../../../components/Blocks";
 import { AccountFacts } from "../../../shared/billing/BankNotice";
 import { MoneyButton } from "../../../shared/billing/Money";
@@ -8,6 +8,7 @@ import { BilledTable, PaymentTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
+import { PayableMoney } from "../payables/Invoice";
 
 function Payments({ sheet }: { sheet: InvoiceSheet }) {
   const { t, f } = useLocale();
@@ -39,12 +40,21 @@ function Payments({ sheet }: { sheet: InvoiceSheet }) {
   );
 }
 
-export function InvoiceMoney({ sheet, names }: { sheet: InvoiceSheet; names: Detail["names"] }) {
+/** `payable` is the invoice by our books, if we are its buyer. */
+export function InvoiceMoney({
+  sheet,
+  payable,
+  names,
+}: {
+  sheet: InvoiceSheet;
+  payable?: Payable;
+  names: Detail["names"];
+}) {
   const { t } = useLocale();
   const isOurs = useSession().party === sheet.seller;
   return (
     <>
-      <Payments sheet={sheet} />
+      {payable ? <PayableMoney invoice={payable} /> : <Payments sheet={sheet} />}
       {sheet.billed && (
         <Section title={t("fields.billed")} id="invoice-lines">
           <BilledTable billed={sheet.billed} names={names} isCredit={false} />

@@ -1,6 +1,6 @@
 // The money side of an order's page: deposits, invoices and the bank account to pay into.
 
-import type { OrderView, PartnerCopy } from "../../../api/generated";
+import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, ButtonRow, Facts, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { BankAccountButton } from "../../../shared/billing/BankAccounts";
@@ -8,15 +8,13 @@ import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { InvoiceTable, PaymentTable } from "../../../shared/billing/Tables";
+import { ErrorBanner } from "../../../shared/CallStatus";
 import { openForm } from "../../../shared/form/open";
 import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { ExcessWarning } from "./ExcessWarning";
+import { PurchaseBilling, usePurchaseBook } from "../payables/Purchase";
 import { DEPOSIT_KIND } from "./kinds";
-import { usePurchaseInvoices } from "./purchaseInvoices";
-import { SupplierInvoiceButton } from "./SupplierInvoiceForm";
-import { SupplierInvoices } from "./SupplierInvoices";
 
 function useOrderBilling(view: OrderView) {
   const page = useCall({ call: "billing", subject: view.subject }).data;
@@ -67,27 +65,18 @@ export function OrderBankNotice({ view }: { view: OrderView }) {
   );
 }
 
-/** A seller invoices its own copy of an order that began by file. Once we read that, its files no longer count. */
-export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: PartnerCopy[] }) {
-  const twin = copies.find((copy) => copy.twin)?.twin;
+export function OrderBilling({ view }: { view: OrderView }) {
   const { t, f } = useLocale();
   const { page, sells, isLive } = useOrderBilling(view);
   const mayCharge = useIsBilledOut(view) && view.stage !== "declined" && !view.void;
-  const billed = useCall({ call: "billing", subject: twin && !sells ? twin : view.subject }).data;
-  const purchase = usePurchaseInvoices(view);
-  if (!page) return null;
-  const { bank } = page;
-  const { order, invoices } =
-    billed && !page.invoices.length && (billed.order || billed.invoices.length) ? billed : page;
-  const stated = purchase.rows.filter((row) => row.is_entered || !invoices.length);
-  const isKeptByUs = purchase.applies && (!invoices.length || stated.length > 0);
-  const sums = isKeptByUs && !invoices.length && (order === page.order || stated.length > 0) ? purchase.sums : order;
-  if (!order && !invoices.length && !stated.length) return null;
+  const purchase = usePurchaseBook(view);
+  if (!page || purchase.isLoading) return null;
+  const { bank, order, invoices } = page;
+  if (purchase.book) return <PurchaseBilling view={view} book={purchase.book} bank={bank} />;
+  if (purchase.error) return <ErrorBanner error={purchase.error} />;
+  if (!order && !invoices.length) return null;
   const money = (amount?: number | null) => !!order && !!amount && f.money({ amount, currency: order.currency });
   const unused = order ? order.deposit_received - order.deposit_used : 0;
-  const enter = isKeptByUs && order && !view.void && (
-    <SupplierInvoiceButton order={view.subject} currency={order.currency} />
-  );
   const actions = sells && order && (
     <WhenUnlocked>
       <ButtonRow>
@@ -107,22 +96,20 @@ export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: 
     </WhenUnlocked>
   );
   return (
-    <Section title={t("billing.title")} id="order-invoices" actions={actions || enter}>
+    <Section title={t("billing.title")} id="order-invoices" actions={actions}>
       <div className="sr-bill-stack">
         {order?.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         <Facts
           items={[
             [t("billing.deposit-agreed"), money(order?.deposit_agreed)],
             [t("billing.deposit-received"), money(order && order.deposit_received + order.deposit_late)],
-            [t("billing.deposit-open"), !stated.length && money(order?.deposit_open)],
+            [t("billing.deposit-open"), money(order?.deposit_open)],
             [t("billing.repriced-total"), order?.ordered !== undefined && money(order.total)],
-            [t("billing.invoiced"), money(sums?.invoiced)],
+            [t("billing.invoiced"), money(order?.invoiced)],
             [t("billing.forgone"), money(order?.forgone)],
-            [t("billing.uninvoiced"), money(sums?.uninvoiced)],
+            [t("billing.uninvoiced"), money(order?.uninvoiced)],
           ]}
         />
-        {isKeptByUs && <ExcessWarning order={view.subject} />}
-        {isKeptByUs && <SupplierInvoices order={view.subject} />}
         {order && order.deposits.length > 0 && (
           <PaymentTable
             label={t("billing.deposits")}

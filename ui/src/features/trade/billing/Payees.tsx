@@ -4,6 +4,7 @@ import type { CashReceiptDraft } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Banner } from "../../../components/Blocks";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
+import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { joinParts, nameOf, useLocale } from "../../../shared/format";
 
 function Payee({ subject, withAccount }: { subject: string; withAccount: boolean }) {
@@ -30,5 +31,12 @@ export function Payees({ draft: { documents = [], allocations, source } }: { dra
   const paid = documents.filter(
     (subject) => subject.startsWith("invoice:") || allocations.some(({ item }) => item.subject === subject),
   );
-  return paid.map((subject) => <Payee key={subject} subject={subject} withAccount={paid.length === 1} />);
+  return (
+    <>
+      <InvoiceMatch orders={documents.filter((subject) => subject.startsWith("order:"))} />
+      {paid.map((subject) => (
+        <Payee key={subject} subject={subject} withAccount={paid.length === 1} />
+      ))}
+    </>
+  );
 }

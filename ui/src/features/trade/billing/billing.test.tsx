@@ -432,21 +432,23 @@ describe("payment form", () => {
   });
 });
 
-it.each([false, true])("lists an invoice that came by file once (the seller's own is read: %s)", async (isRead) => {
-  const stated = {
+it("lists an invoice that came by file once, although the seller's own is read too", async () => {
+  const invoice = {
+    id: "item",
+    subject: M.ORDER,
     number: "R-1",
-    day: "2026-11-03",
     due: "2026-12-03",
     currency: "EUR",
     total: 9,
     credited: 0,
     open: 9,
+    shares: [],
   };
-  const copy = { partner: "p", name: { en: "Jilin" }, number: "1", is_member: isRead, as_of: null, invoices: [stated] };
   renderApp(READY_SESSION, subjectUrl(M.ORDER), {
-    open: () => M.orderDetail({ seller: { partner: "partner:S" } }, { copies: [copy] }),
-    "supplier-invoices": () => ({ rows: [{ invoice: stated, order: M.ORDER }], total: 1, open: [] }),
-    billing: isRead ? invoicePage({}) : () => ({ order: null, invoices: [], bank: null }),
+    open: () => M.orderDetail({ seller: { partner: "partner:S" } }),
+    "payable-book": () => ({ supplier: "partner:S", invoices: [invoice], advances: [] }),
+    billing: invoicePage({}),
   });
+  await screen.findByTestId("supplier-invoices");
   expect(await screen.findAllByRole("rowheader", { name: /R-1/ })).toHaveLength(1);
 });

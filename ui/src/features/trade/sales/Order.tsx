@@ -223,7 +223,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderShipments detail={detail} view={view} />
       {role === "buying" && view.shipments.length > 0 && <PurchaseReceipts detail={detail} />}
       <OrderContract detail={detail} view={view} />
-      <OrderBilling view={view} copies={detail.copies} />
+      <OrderBilling view={view} />
       <InvoiceReminder view={view} />
       <OrderReturns detail={detail} view={view} />
       <ConversationSection detail={detail} />

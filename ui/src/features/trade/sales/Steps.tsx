@@ -5,7 +5,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { InvoiceSheet, OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { usePurchaseInvoices } from "../billing/purchaseInvoices";
+import { usePurchaseBook } from "../payables/Purchase";
 
 type StepStatus = "done" | "now" | "ahead";
 
@@ -28,7 +28,10 @@ function orderSteps(
     ["sent", isAgreed && (view.complete || shipments.some((one) => one.arrived))],
     // A customer without a key signs no receipt.
     ...(isDelivered ? [] : [["received", isAgreed && view.complete] as [string, boolean]]),
-    ["paid", isAgreed && (invoices.length > 0 ? invoices.every((one) => one.standing === "settled") : isSupplierPaid)],
+    [
+      "paid",
+      isAgreed && (isSupplierPaid || (invoices.length > 0 && invoices.every((one) => one.standing === "settled"))),
+    ],
   ];
   const currentIndex = done.findIndex(([, isDone]) => !isDone);
   return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
@@ -38,7 +41,7 @@ export function OrderStepper({ view, isDelivered }: { view: OrderView; isDeliver
   const { t } = useTranslation();
   const { stage } = view;
   const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
-  const { isPaid } = usePurchaseInvoices(view);
+  const { isPaid } = usePurchaseBook(view);
   if (stage === "declined" || stage === "cancelled" || view.closed) return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">

@@ -15,9 +15,8 @@ const OrdersDetail = lazyComponent(async () => (await import("./Detail")).Orders
 const OrderStepPage = lazyComponent(async () => (await import("./OrderSteps")).OrderStepPage);
 const ReturnedGoodsPage = lazyComponent(async () => (await import("./ReturnedGoods")).ReturnedGoodsPage);
 const SendBackPage = lazyComponent(async () => (await import("../returns/SendBack")).SendBackPage);
-const SupplierInvoicesPage = lazyComponent(
-  async () => (await import("../billing/SupplierInvoices")).SupplierInvoicesPage,
-);
+const SupplierInvoicesPage = lazyComponent(async () => (await import("../payables/List")).SupplierInvoicesPage);
+const SupplierInvoicePage = lazyComponent(async () => (await import("../payables/Invoice")).SupplierInvoicePage);
 const VoidReceiptPage = lazyComponent(async () => (await import("../purchases/Receipts")).VoidReceiptPage);
 const SetOffPage = lazyComponent(async () => (await import("../billing/SetOffs")).SetOffPage);
 const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
@@ -31,6 +30,8 @@ export const orders = {
     "orders/send-back": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: false }),
     "orders/scrap": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: true }),
     "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
+    "orders/supplier-invoice": ({ query }) =>
+      createElement(SupplierInvoicePage, { subject: query.get("subject") ?? "", number: query.get("number") ?? "" }),
     "orders/void-receipt": ({ query }) =>
       createElement(VoidReceiptPage, { order: query.get("order") ?? "", shipment: query.get("shipment") ?? "" }),
     "orders/set-off": ({ query }) => createElement(SetOffPage, { query }),

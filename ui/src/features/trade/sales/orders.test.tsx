@@ -118,36 +118,6 @@ describe("order page", () => {
     expect(window.location.hash).toContain("marketplace.credited");
   });
 
-  it("lists a supplier's invoice and marks it as paid", async () => {
-    const invoice = {
-      number: "I-7",
-      day: "2020-01-01",
-      due: "2020-02-01",
-      currency: "EUR",
-      total: 900,
-      credited: 0,
-      open: 900,
-    };
-    const row = {
-      invoice,
-      order: M.ORDER,
-      order_number: "PO-1",
-      partner: "partner:S",
-      supplier: { en: "Ningbo" },
-      is_marked_paid: false,
-      is_entered: false,
-    };
-    const transport = renderApp(READY_SESSION, "#/orders/supplier-invoices", {
-      "supplier-invoices": () => ({ rows: [row], total: 1, open: [{ amount: 900, currency: "EUR" }] }),
-      "supplier-invoice-mark": () => new Promise(() => undefined),
-    });
-    expect(await screen.findByTestId("stated-invoices")).toHaveTextContent(/I-7Ningbo · PO-1.*Overdue/);
-    fireEvent.click(screen.getByText("Mark as paid"));
-    await waitFor(() =>
-      expect(requestsOf(transport, "supplier-invoice-mark")).toMatchObject([{ number: "I-7", paid: true }]),
-    );
-  });
-
   it("shows no button before it knows them all, and none to ship a purchase", async () => {
     let answer = () => {};
     const loaded = new Promise((resolve) => {

@@ -1,0 +1,62 @@
+// The buttons that the forms of a supplier's invoice and credit note share.
+
+import { Button } from "@mantine/core";
+import { type ReactNode, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { SecondaryButton } from "../../../components/Blocks";
+import { Dialog } from "../../../shared/controls";
+import { HelpTopic } from "../../../shared/help";
+import { WhenUnlocked } from "../../../shared/Unlock";
+
+export interface EntryEvents {
+  onSaved(): void;
+  onEdited(): void;
+}
+
+interface Props {
+  id: string;
+  title: string;
+  /** The button's text, if it is not the title. */
+  label?: string;
+  size?: "xs" | "sm";
+  children(events: EntryEvents): ReactNode;
+}
+
+/** Escape closes the dialog only until something is typed. */
+export function EntryDialog({ id, title, label = title, size = "xs", children }: Props) {
+  const [state, setState] = useState<"closed" | "opened" | "edited">("closed");
+  const close = () => setState("closed");
+  return (
+    <WhenUnlocked>
+      <SecondaryButton size={size} onClick={() => setState("opened")} data-testid={id}>
+        {label}
+      </SecondaryButton>
+      <Dialog
+        opened={state !== "closed"}
+        closeOnEscape={state !== "edited"}
+        onClose={close}
+        title={title}
+        closeOnClickOutside={false}
+      >
+        {children({ onSaved: close, onEdited: () => setState("edited") })}
+        <HelpTopic page="supplier-invoices" />
+      </Dialog>
+    </WhenUnlocked>
+  );
+}
+
+/** Asks once more, with `confirmation` as its text. */
+export function RemoveButton(props: { confirmation: string; size?: "compact-xs"; onRemove(): void }) {
+  const { t } = useTranslation();
+  const [isConfirming, setConfirming] = useState(false);
+  return (
+    <Button
+      color="red"
+      size={props.size}
+      variant={isConfirming ? "filled" : "default"}
+      onClick={isConfirming ? props.onRemove : () => setConfirming(true)}
+    >
+      {isConfirming ? props.confirmation : t("forms.remove")}
+    </Button>
+  );
+}

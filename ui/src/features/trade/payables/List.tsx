@@ -1,0 +1,125 @@
+// The list of all suppliers' invoices, with what is left to pay.
+
+import { TextInput } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { useState } from "react";
+import { useCall, useCallMutation } from "../../../api/hooks";
+import {
+  ButtonRow,
+  EmptyState,
+  Facts,
+  Hint,
+  Link,
+  PageFrame,
+  PageHead,
+  SecondaryButton,
+} from "../../../components/Blocks";
+import { FilterChip } from "../../../components/Chip";
+import { PAYABLES_PAGE_SIZE, PayableTable, PayButton } from "../../../shared/billing/Payables";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { OpenFormButton } from "../../../shared/CreateButton";
+import { useLocale } from "../../../shared/format";
+import { ImportButton } from "../../../shared/ImportButton";
+import { Pager } from "../../../shared/Pager";
+import { OrderTabs } from "../../../shared/PageTabs";
+import { useFirm } from "../../../shared/partySearch";
+import { replaceRoute, routeUrl, useRoute } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { AnySupplierInvoiceButton } from "./SupplierChoice";
+
+const PATH = ["orders", "supplier-invoices"];
+
+interface Filter {
+  supplier?: string;
+  unpaid: boolean;
+  text: string;
+}
+
+function Rows(filter: Filter) {
+  const { t, f } = useLocale();
+  const [offset, setOffset] = useState(0);
+  const asked = useCall({ call: "payables", ...filter, offset, limit: PAYABLES_PAGE_SIZE }, { keepPrevious: true });
+  if (!asked.isSuccess) return <QueryStatus query={asked} />;
+  const { rows, total, open } = asked.data;
+  // The list shrinks as invoices are paid.
+  if (offset > 0 && offset >= total) setOffset(0);
+  if (total === 0) return <EmptyState>{t(filter.text ? "lists.nothing" : "payables.empty")}</EmptyState>;
+  return (
+    <>
+      <Facts items={[[t("payables.to-pay"), open.length > 0 && f.list(open.map(f.money))]]} />
+      <PayableTable invoices={rows} isWide actions={(invoice) => invoice.open > 0 && <PayButton invoice={invoice} />} />
+      <Pager offset={offset} size={PAYABLES_PAGE_SIZE} total={total} onTurn={setOffset} />
+      <Hint>
+        <Link href={routeUrl(["orders", "balances"], { side: "supplier" })}>{t("payables.to-balances")}</Link>
+      </Hint>
+    </>
+  );
+}
+
+export function SupplierInvoicesPage() {
+  const { t, f } = useLocale();
+  const { query } = useRoute();
+  const supplier = query.get("supplier") ?? undefined;
+  const chip = query.get("chip");
+  const firm = useFirm(supplier?.replace(/^party:(.*):self$/, "$1") ?? null);
+  const [typed, setTyped] = useState("");
+  const [text] = useDebouncedValue(typed, 200);
+  const filter = { supplier, unpaid: chip !== "all", text };
+  const save = useCallMutation<"payables-export">((file) => saveFile(file.name, file.content));
+  return (
+    <PageFrame layout="wide">
+      <PageHead title={t("nav.orders")}>
+        <WhenUnlocked>
+          <ImportButton as="supplier-invoices" />
+          <AnySupplierInvoiceButton supplier={supplier} />
+          <OpenFormButton kind="billing.supplier-payment" size="sm" />
+        </WhenUnlocked>
+      </PageHead>
+      <OrderTabs tab="supplier-invoices" />
+      <div className="sr-bill-stack">
+        <ButtonRow>
+          <FilterChip
+            id="chip-unpaid"
+            label={t("states.invoice.unpaid")}
+            pressed={filter.unpaid}
+            onClick={() => replaceRoute(PATH, { supplier })}
+          />
+          <FilterChip
+            id="chip-all"
+            label={t("lists.all")}
+            pressed={!filter.unpaid}
+            onClick={() => replaceRoute(PATH, { supplier, chip: "all" })}
+          />
+          {supplier && (
+            <FilterChip
+              id="chip-supplier"
+              label={f.local(firm?.name) || t("account.supplier.name")}
+              pressed
+              onClick={() => replaceRoute(PATH, { chip })}
+            />
+          )}
+          <TextInput
+            size="xs"
+            aria-label={t("lists.filter")}
+            placeholder={t("lists.filter")}
+            value={typed}
+            onChange={(event) => setTyped(event.currentTarget.value)}
+          />
+          {(["xlsx", "csv"] as const).map((format) => (
+            <SecondaryButton
+              key={format}
+              disabled={save.isPending}
+              onClick={() => save.mutate({ call: "payables-export", ...filter, format, language: f.language })}
+              data-testid={`export-${format}`}
+            >
+              {t(`lists.export.${format}`)}
+            </SecondaryButton>
+          ))}
+        </ButtonRow>
+        <ErrorBanner error={save.error} />
+        <Rows key={JSON.stringify(filter)} {...filter} />
+      </div>
+    </PageFrame>
+  );
+}
