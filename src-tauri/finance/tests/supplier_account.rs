@@ -297,3 +297,35 @@ fn a_payment_to_a_member_is_reported_and_counts_once() {
     assert_eq!(booked()["open"], 60_000);
     assert_eq!(booked()["reported"], 0);
 }
+
+#[test]
+fn home_names_money_that_two_clerks_have_used() {
+    let folder = TestFolder::new();
+    let app = &app_with_firm(&folder);
+    let account = Account::with_partner(app);
+    let supplier = &account.supplier;
+    let purchase = account.order("purchase", json!({ "partner": supplier }), &own(app, "product", "A"));
+    let is_warned = || {
+        call_ok(app, json!({ "call": "home" }))["now"]
+            .to_string()
+            .contains("money-used-twice")
+    };
+    for about in [supplier, &purchase] {
+        account.sign(payment(json!({ "about": about, "amount": 500 })));
+        let refund = |amount: i64, reference: &str| {
+            on_supplier_side(
+                "payment-review",
+                json!({ "about": about, "currency": "USD", "amount": -amount, "reference": reference }),
+            )
+        };
+        let colleagues = call_ok(app, refund(400, "theirs"));
+        account.sign(refund(300, "ours"));
+        call_ok(
+            app,
+            json!({ "call": "sign", "review": colleagues["review"], "draft": null }),
+        );
+        assert!(is_warned());
+        account.sign(void(&account.id("theirs")));
+        assert!(!is_warned());
+    }
+}

@@ -3,6 +3,7 @@
 use super::entries::ON_ACCOUNT;
 use super::query::customer::firm_of;
 use super::roles::OVERDUE_UNREAD;
+use crate::payables::PAID_ON_ACCOUNT;
 use base::error::Result;
 use ledger::Subject;
 use print::values;
@@ -23,16 +24,18 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             let row = names::row(workspace, &invoice)?;
             home.watch.push(home_entry("unreadable", Some(row), None, &[]));
         }
-        warn_of_overdrawn_accounts(workspace, home)?;
+        for account in [ON_ACCOUNT, PAID_ON_ACCOUNT] {
+            warn_of_overdrawn_accounts(workspace, account, home)?;
+        }
         crate::repeated::add_home_entries(workspace, home)?;
     }
     Ok(())
 }
 
 /// Two clerks may have used the same money on account. Merged partners share one account.
-fn warn_of_overdrawn_accounts(workspace: &Workspace, home: &mut Home) -> Result<()> {
+fn warn_of_overdrawn_accounts(workspace: &Workspace, account: &str, home: &mut Home) -> Result<()> {
     let mut sums = BTreeMap::<(Subject, String), i64>::new();
-    for total in read_model::current(workspace, &["partner", "party"])?.account_totals(ON_ACCOUNT)? {
+    for total in read_model::current(workspace, &["partner", "party"])?.account_totals(account)? {
         let customer = names::subject_of(&names::resolve(workspace, &firm_of(&total.party)?)?);
         *sums.entry((customer, total.currency)).or_default() += total.amount;
     }

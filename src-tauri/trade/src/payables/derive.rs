@@ -328,6 +328,10 @@ impl Account<'_> {
         if sources.awaits_goods && deposit.uninvoiced > 0 && advance.most > 0 {
             self.offer_for_payment(&advance.payable_item());
         }
+        if is_purchase && advance.free < 0 {
+            let entry = self.reminder("money-used-twice", "", advance.free, &advance.currency)?;
+            self.derivation.add_task(HomeColumn::Now, entry);
+        }
         if is_purchase && !sources.takes_deposit && advance.free > 0 && !self.derivation.is_dormant() {
             let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Waiting, entry);
