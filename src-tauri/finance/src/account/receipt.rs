@@ -401,6 +401,9 @@ pub(super) fn draft(
             .with("value", count));
     }
     let side = input.side.unwrap_or_default();
+    if side == AccountSide::Supplier {
+        payables::current(workspace)?;
+    }
     let pending = PendingView::new(workspace);
     let replaced = replaced_parts(workspace, side, corrects)?;
     if corrects.is_some() {

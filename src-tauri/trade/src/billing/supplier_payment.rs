@@ -82,6 +82,7 @@ pub struct PaymentPlan<'a> {
 impl<'a> PaymentPlan<'a> {
     /// Begins by taking back the payment that is corrected.
     pub fn begin(workspace: &'a Workspace, corrects: Option<&Correcting>) -> Result<Self> {
+        payables::current(workspace)?;
         let replaced = corrects
             .map(|corrects| parts(workspace, &corrects.record))
             .transpose()?;

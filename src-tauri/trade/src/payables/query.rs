@@ -128,8 +128,8 @@ pub(super) fn with_aliases(workspace: &Workspace, holder: &Subject) -> Result<Ve
     }
 }
 
+/// The caller has called [`current`], once for all the items of a payment.
 pub fn item(workspace: &Workspace, item: &str) -> Result<Item> {
-    current(workspace)?;
     let Located {
         mut reader,
         holder,
