@@ -118,7 +118,7 @@ calls!(
         workspace: &Workspace,
         /// Its party or partner.
         subject: String,
-        /// With `supplier`: only what we owe it and have paid it. The `record` of a payment is then its id.
+        /// With `supplier`: only our purchases, debts and payments. The `record` of a payment is then its id.
         #[ts(optional)]
         side: Option<AccountSide>,
         /// Rows of each list, 1–500; all without it.

@@ -1,9 +1,9 @@
-// The buttons that the forms of a supplier's invoice and credit note share.
+// What the forms of a supplier's invoice and credit note share.
 
 import { Button } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { SecondaryButton } from "../../../components/Blocks";
+import { SecondaryButton, Warning } from "../../../components/Blocks";
 import { Dialog } from "../../../shared/controls";
 import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
@@ -45,16 +45,27 @@ export function EntryDialog({ id, title, label = title, size = "xs", children }:
   );
 }
 
+/** Warns before an entry is changed if one of these days, `YYYY-MM-DD`, is in an earlier year. */
+export function EarlierYearWarning({ days }: { days: string[] }) {
+  const { t } = useTranslation();
+  const year = Math.min(...days.filter(Boolean).map((day) => Number(day.slice(0, 4))));
+  return year < new Date().getFullYear() && <Warning>{t("payables.earlier-year", { year: String(year) })}</Warning>;
+}
+
 /** Asks once more, with `confirmation` as its text. */
-export function RemoveButton(props: { confirmation: string; size?: "compact-xs"; onRemove(): void }) {
+export function RemoveButton(props: { confirmation: string; size?: "compact-xs"; onAsk?(): void; onRemove(): void }) {
   const { t } = useTranslation();
   const [isConfirming, setConfirming] = useState(false);
+  const ask = () => {
+    setConfirming(true);
+    props.onAsk?.();
+  };
   return (
     <Button
       color="red"
       size={props.size}
       variant={isConfirming ? "filled" : "default"}
-      onClick={isConfirming ? props.onRemove : () => setConfirming(true)}
+      onClick={isConfirming ? props.onRemove : ask}
     >
       {isConfirming ? props.confirmation : t("forms.remove")}
     </Button>

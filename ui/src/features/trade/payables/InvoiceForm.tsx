@@ -15,7 +15,7 @@ import { parseDate } from "../../../shared/form/dates";
 import { CURRENCIES } from "../../../shared/money";
 import { dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { termsOf } from "../sales/prefill";
-import { EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
+import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
 
 const FIELDS = ["number", "day", "due", "total", "deposit"] as const;
 const REQUIRED = ["number", "day", "due", "total", "currency"] as const;
@@ -92,7 +92,7 @@ interface FieldsProps {
 function Fields({ order, replaces, typed, problems, set }: FieldsProps) {
   const { t } = useTranslation();
   const { currency } = typed;
-  const { total } = parse(typed).invoice;
+  const { total, day } = parse(typed).invoice;
   const [amount] = useDebouncedValue(total.amount, 300);
   const advances = useCall({ call: "payable-book", subject: order ?? "" }, { enabled: !!order }).data?.advances;
   const available = (advances?.find((one) => one.currency === currency)?.free ?? 0) + (replaces?.deposit ?? 0);
@@ -120,6 +120,7 @@ function Fields({ order, replaces, typed, problems, set }: FieldsProps) {
           "deposit",
           t("supplier-invoice.deposit-hint", { amount: `${moneyText(available, currency)} ${currency}` }),
         )}
+      {replaces && <EarlierYearWarning days={[replaces.day, day]} />}
       {order && amount > 0 && <PurchaseMatch order={order} entered={{ amount, currency }} replaces={replaces?.id} />}
     </>
   );

@@ -1,5 +1,6 @@
 // What we have recorded on a supplier's invoice or as a deposit: payments, refunds and credit notes.
 
+import { useState } from "react";
 import type { Payable, SupplierAdvance, SupplierLine } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { TableHead } from "../../../components/Blocks";
@@ -9,11 +10,12 @@ import { BillTable } from "../../../shared/billing/Tables";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { RemoveButton } from "./EntryDialog";
+import { EarlierYearWarning, RemoveButton } from "./EntryDialog";
 
 export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; label: string }) {
   const { t, f } = useLocale();
   const { mutate, isPending, error } = useRefreshingMutation<"supplier-posting-remove">();
+  const [removing, setRemoving] = useState<string>();
   const lines = [...item.lines].sort((a, b) => a.transfer.day.localeCompare(b.transfer.day));
   const correction = ({ id, kind, transfer }: SupplierLine) => {
     if (kind !== "credit-note" || !("subject" in item))
@@ -24,6 +26,7 @@ export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; lab
         <RemoveButton
           size="compact-xs"
           confirmation={t("supplier-invoice.remove-posting")}
+          onAsk={() => setRemoving(id)}
           onRemove={() => isPending || mutate(request)}
         />
       </WhenUnlocked>
@@ -45,6 +48,7 @@ export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; lab
                     line.transfer.reference,
                   )}
                   <PaymentNotes line={line} currency={line.currency} />
+                  {removing === line.id && <EarlierYearWarning days={[line.transfer.day]} />}
                 </th>
                 <td>{f.money({ amount: line.amount + line.transfer.charges, currency: line.currency })}</td>
                 <td>{correction(line)}</td>
