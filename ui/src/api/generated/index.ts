@@ -18,6 +18,44 @@ sizes: { [key in string]: number },
  */
 last_backup: string | null, };
 
+export type AccountBalanceRow = { 
+/**
+ * Its party or partner.
+ */
+subject: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * The earliest due date of its open invoices.
+ */
+next_due: string | null, 
+/**
+ * Without what is not invoiced.
+ */
+balance: CustomerBalance, };
+
+export type AccountBalances = { 
+/**
+ * A page of the accounts that are not settled, the earliest due first.
+ */
+rows: Array<AccountBalanceRow>, 
+/**
+ * The sums of all rows, by currency.
+ */
+totals: Array<CustomerBalance>, 
+/**
+ * The number of all rows.
+ */
+row_count: number, 
+/**
+ * Whether this device lacks an amount.
+ */
+is_incomplete: boolean, };
+
+export type AccountSide = "customer" | "supplier";
+
 export type AccountStated = { 
 /**
  * The record of an account that must no longer be paid into.
@@ -100,7 +138,7 @@ confirms: string | null, };
 
 export type AllocationInput = { 
 /**
- * The invoice or order.
+ * The invoice or order; of a supplier's invoice, its id.
  */
 subject: string, 
 /**
@@ -108,7 +146,7 @@ subject: string,
  */
 amount?: number, 
 /**
- * Waives the rest of the invoice.
+ * Waives the rest of the invoice; towards a supplier, deducts it as a cash discount.
  */
 write_off?: boolean, 
 /**
@@ -803,6 +841,18 @@ receipt?: string,
  */
 moved?: boolean, 
 /**
+ * Of moved money: the day on which it had passed the bank, if that is earlier. A delay ends then.
+ */
+received?: string, 
+/**
+ * Of a payment to a supplier: the cash discount or other rest that we deduct beside it.
+ */
+discount?: number, 
+/**
+ * Of a payment to a supplier: what our bank took on top, in the currency that was sent. It pays nothing.
+ */
+fee?: number, 
+/**
  * What has arrived, if that was in another currency.
  */
 foreign?: ForeignAmount, 
@@ -832,6 +882,10 @@ name: LocalText,
  * The unit price.
  */
 price: UnitPrice, 
+/**
+ * The unit price after earlier credit notes, if they have lowered it.
+ */
+reduced_price?: UnitPrice, 
 /**
  * The quantity ordered; for a credit note, invoiced.
  */
@@ -891,6 +945,14 @@ reason: string,
  */
 parts?: Array<BilledPart>, 
 /**
+ * The VAT that it states, if rounding has given its parts another sum. Its total stays that of the parts.
+ */
+stated_taxes?: Array<TaxGroup>, 
+/**
+ * Of an EU seller's invoice: its VAT treatment and date of supply.
+ */
+supply?: Supply, 
+/**
  * The number of the letter of credit.
  */
 letter_of_credit?: string, 
@@ -902,6 +964,10 @@ consignee?: string,
  * The notify party.
  */
 notify?: NamedAddress, 
+/**
+ * Of a credit note: its goods and fees are not to be invoiced again.
+ */
+is_final?: boolean, 
 /**
  * The number of the void document that it replaces.
  */
@@ -957,7 +1023,20 @@ adjustment_taxes: Array<TaxGroup>,
 /**
  * The order's deposit that is set off or freed.
  */
-deposit: number, };
+deposit: number, 
+/**
+ * Of a credit note: the unit prices that it lowers, for all that stays billed of their lines.
+ */
+new_prices?: Array<ReducedPrice>, 
+/**
+ * What a credit note states in place of `calculation`: its goods at their reduced prices, and then a line for each of
+ * `new_prices` at the difference in price. The difference between the two totals is part of `adjustment`.
+ */
+stated?: PriceCalculation, 
+/**
+ * Of a credit note: its goods' share of earlier reductions, by which `adjustment` is lower.
+ */
+deducted?: number, };
 
 export type BilledShipment = { 
 /**
@@ -1018,6 +1097,10 @@ departure: DueDeparture | null,
  */
 deposit_open: number, 
 /**
+ * Of an EU seller's invoice: what its VAT treatment rests on, and what it lacks.
+ */
+vat?: VatDraft, 
+/**
  * The lines to choose from.
  */
 lines: Array<BillableLine>, 
@@ -1049,6 +1132,10 @@ total: number,
  * Of an invoice: the deposit that is not set off yet. Of a credit note: the most that can be credited.
  */
 available: number, 
+/**
+ * Of a credit note: what `deduct_reductions` takes off, if anything.
+ */
+deductible?: number, 
 /**
  * The numbers of the order's earlier invoices, or of the invoice's earlier credit notes.
  */
@@ -1158,6 +1245,18 @@ afresh?: boolean,
  */
 returned?: boolean, 
 /**
+ * Of a credit note: its goods and fees are not to be invoiced again.
+ */
+is_final?: boolean, 
+/**
+ * Of a credit note: lower prices, of which it credits the difference. Later notes credit goods at these prices.
+ */
+new_prices?: Array<BillingPrice>, 
+/**
+ * Of a credit note: deduct its goods' share of earlier reductions.
+ */
+deduct_reductions?: boolean, 
+/**
  * The fees, freight included; those that are not listed are not billed.
  */
 fees?: Array<BillingFee>, 
@@ -1169,6 +1268,22 @@ discount?: Discount,
  * Of an invoice: the VAT on all of it; the rate 0 for none.
  */
 vat?: OrderVat, 
+/**
+ * Of an EU seller's invoice: `taxed` gives a rate to goods that have none, and any other treatment removes VAT.
+ */
+vat_treatment?: VatTreatment, 
+/**
+ * Of such an invoice: a text to print with the treatment, such as the reason for an exemption.
+ */
+vat_note?: string, 
+/**
+ * Of such an invoice: the date of supply; empty for the goods' departure, or else the invoice's date.
+ */
+supply_day?: string, 
+/**
+ * Of an invoice: add VAT if the proposed treatment asks for it. Otherwise a missing rate is only a gap.
+ */
+propose_vat?: boolean, 
 /**
  * Of an invoice without an order: its ISO 4217 code.
  */
@@ -1223,6 +1338,20 @@ rejected?: number,
  * Of our sale to a customer without a key: what has come back, if anything.
  */
 returns?: OrderReturns, };
+
+export type BillingPrice = { 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * The line of the draft; without it, all charged lines of the product.
+ */
+key?: string, 
+/**
+ * The new price.
+ */
+price: UnitPrice, };
 
 export type BillingQuantity = { 
 /**
@@ -1647,8 +1776,9 @@ format?: PaperFormat,
  */
 number?: string, 
 /**
- * Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed, or
- * `draft` for the present data without storing it; none: the revision in force.
+ * Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed,
+ * `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`,
+ * but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
  */
 revision?: string, }
 | { "call": "home", 
@@ -2000,6 +2130,27 @@ change: RowChange, }
  * Which rows, in which order.
  */
 query: ListQuery, 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * The language of its headers: `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "payables-export", 
+/**
+ * The party or partner of one supplier; by default all.
+ */
+supplier?: string, 
+/**
+ * Only those that are not settled, the earliest due first.
+ */
+unpaid: boolean, 
+/**
+ * Part of a number or of the supplier's name; empty for all.
+ */
+text: string, 
 /**
  * The type of file.
  */
@@ -2972,9 +3123,19 @@ corrects?: Correcting, }
  */
 input: PaymentInput, 
 /**
- * The record that this replaces.
+ * The record that this replaces; of a supplier, the id of the refund.
  */
 corrects?: Correcting, }
+| { "call": "supplier-payment", 
+/**
+ * Its id.
+ */
+payment: string, }
+| { "call": "supplier-payment-void", 
+/**
+ * Its id.
+ */
+payment: string, }
 | { "call": "set-offs", 
 /**
  * The contract, its order or an invoice.
@@ -2998,6 +3159,10 @@ clause: number, }
  * Its party or partner.
  */
 subject: string, 
+/**
+ * With `supplier`: only our purchases, debts and payments. The `record` of a payment is then its id.
+ */
+side?: AccountSide, 
 /**
  * Rows of each list, 1–500; all without it.
  */
@@ -3166,7 +3331,7 @@ shipment: string,
  */
 language?: string, 
 /**
- * `next` or `draft`, as for `paper`; none: the revisions in force.
+ * `next`, `draft`, `issued` or none, as for `paper`.
  */
 revision?: string, }
 | { "call": "letterhead", }
@@ -3206,6 +3371,118 @@ goods?: Array<SupplierReturnLine>,
  * The day on which it was scrapped; without it, today.
  */
 day?: string, }
+| { "call": "payables", 
+/**
+ * Only those of this party or partner.
+ */
+supplier?: string, 
+/**
+ * Only those that are not settled, the earliest due first.
+ */
+unpaid: boolean, 
+/**
+ * Part of the invoice's or a purchase's number, or of the supplier's name.
+ */
+text: string, 
+/**
+ * First row, from 0.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
+| { "call": "payable-book", 
+/**
+ * Our purchase, a member's invoice to us, or a supplier for what belongs to no purchase.
+ */
+subject: string, }
+| { "call": "supplier-lines-confirm", 
+/**
+ * The `id` of the invoice or advance.
+ */
+item: string, }
+| { "call": "supplier-invoices", 
+/**
+ * Only those of this purchase, the oldest first.
+ */
+order?: string, 
+/**
+ * Only those to pay, the earliest due first.
+ */
+unpaid: boolean, 
+/**
+ * Part of the invoice's or the purchase's number, or of the supplier's name.
+ */
+text: string, 
+/**
+ * First row, from 0.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
+| { "call": "supplier-invoice-mark", 
+/**
+ * Its purchase, or else its `subject` in `payables`.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * Whether we have paid what is open.
+ */
+paid: boolean, }
+| { "call": "supplier-invoice-save", 
+/**
+ * Its purchase, or else its `subject` in `payables`.
+ */
+order: string, 
+/**
+ * Absent to remove the one that `replaces` names.
+ */
+invoice?: SupplierInvoiceInput, 
+/**
+ * The number of an entered invoice. If that is marked as paid, so is its replacement.
+ */
+replaces?: string, 
+/**
+ * Accept a number that another purchase from this supplier has.
+ */
+allow_repeat?: boolean, }
+| { "call": "supplier-posting-add", 
+/**
+ * Its purchase, or else its `subject` in `payables`.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * What to add.
+ */
+posting: Posting, 
+/**
+ * Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
+ */
+confirmed?: boolean, }
+| { "call": "supplier-posting-remove", 
+/**
+ * Its purchase, or else its `subject` in `payables`.
+ */
+order: string, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * Its key in the invoice's `postings`.
+ */
+id: string, }
 | { "call": "goods-receipt-draft", 
 /**
  * Our purchase.
@@ -3220,6 +3497,19 @@ shipment?: string, }
  * Our purchase.
  */
 order: string, }
+| { "call": "invoice-match", 
+/**
+ * Our purchase.
+ */
+order: string, 
+/**
+ * The total of an invoice that is not saved yet.
+ */
+entered?: Money, 
+/**
+ * The `id` of the invoice that it corrects.
+ */
+replaces?: string, }
 | { "call": "review-goods-receipt", 
 /**
  * What has arrived.
@@ -3396,6 +3686,32 @@ replaces?: string,
  * The list to add.
  */
 list?: PriceList, }
+| { "call": "number-series", 
+/**
+ * Which documents.
+ */
+series: SeriesKind, 
+/**
+ * The document's date; none: today.
+ */
+day?: string, 
+/**
+ * Answer as if this were saved.
+ */
+setting?: SeriesSetting, }
+| { "call": "number-series-save", 
+/**
+ * Which documents.
+ */
+series: SeriesKind, 
+/**
+ * A day of the period for which the counter is meant; none: today.
+ */
+day?: string, 
+/**
+ * None: learn it from the last number again.
+ */
+setting?: SeriesSetting, }
 | { "call": "parcels-list", 
 /**
  * Which orders.
@@ -4218,7 +4534,7 @@ amount: number | null, }
  */
 input: CashReceiptInput, 
 /**
- * Any part of the receipt that this replaces.
+ * Any part of the receipt that this replaces; of a supplier, the id of the payment.
  */
 corrects?: Correcting, }
 | { "call": "receipt-review", 
@@ -4227,7 +4543,7 @@ corrects?: Correcting, }
  */
 input: CashReceiptInput, 
 /**
- * Any part of the receipt that this replaces.
+ * Any part of the receipt that this replaces; of a supplier, the id of the payment.
  */
 corrects?: Correcting, }
 | { "call": "statement-export", 
@@ -4235,6 +4551,10 @@ corrects?: Correcting, }
  * Its party or partner.
  */
 customer: string, 
+/**
+ * By default `customer`.
+ */
+side?: AccountSide, 
 /**
  * The first day; by default the start of the last day's year.
  */
@@ -4249,6 +4569,32 @@ to?: string,
 format: PaperFormat, 
 /**
  * Its language.
+ */
+language: string, }
+| { "call": "account-balances", 
+/**
+ * Whose accounts.
+ */
+side: AccountSide, 
+/**
+ * First row, from 0.
+ */
+offset?: number, 
+/**
+ * Rows, 1–500; by default 50.
+ */
+limit?: number, }
+| { "call": "account-balances-export", 
+/**
+ * Whose accounts.
+ */
+side: AccountSide, 
+/**
+ * The type of the file.
+ */
+format: ListFormat, 
+/**
+ * The language of its headers.
  */
 language: string, }
 | { "call": "sales-report", 
@@ -4486,9 +4832,13 @@ order: string,
  */
 record: string, 
 /**
- * The right amount in minor units; without it, the return is taken back.
+ * The right amount in minor units; without it and `day`, the return is taken back.
  */
-refund?: number, }
+refund?: number, 
+/**
+ * The right day of the refund.
+ */
+day?: string, }
 | { "call": "parcels-recall", 
 /**
  * Its id or number.
@@ -4751,87 +5101,6 @@ file: string,
  * A new sender needs `code` or `anchor`.
  */
 choices?: PartnerFileChoices, }
-| { "call": "supplier-invoices", 
-/**
- * Only those of this purchase, in the order of its file.
- */
-order?: string, 
-/**
- * Only those to pay, the earliest due first.
- */
-unpaid: boolean, 
-/**
- * Part of the invoice's or the purchase's number, or of the supplier's name.
- */
-text: string, 
-/**
- * First row, from 0.
- */
-offset: number, 
-/**
- * 1–500.
- */
-limit: number, }
-| { "call": "supplier-invoice-mark", 
-/**
- * Its purchase.
- */
-order: string, 
-/**
- * The supplier's number.
- */
-number: string, 
-/**
- * Whether we have paid what is open.
- */
-paid: boolean, }
-| { "call": "supplier-invoice-save", 
-/**
- * Its purchase.
- */
-order: string, 
-/**
- * Absent to remove the one that `replaces` names.
- */
-invoice?: SupplierInvoiceInput, 
-/**
- * The number of an entered invoice. If that is marked as paid, so is its replacement.
- */
-replaces?: string, 
-/**
- * Accept a number that another purchase from this supplier has.
- */
-allow_repeat?: boolean, }
-| { "call": "supplier-posting-add", 
-/**
- * Its purchase.
- */
-order: string, 
-/**
- * The supplier's number.
- */
-number: string, 
-/**
- * What to add.
- */
-posting: Posting, 
-/**
- * Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
- */
-confirmed?: boolean, }
-| { "call": "supplier-posting-remove", 
-/**
- * Its purchase.
- */
-order: string, 
-/**
- * The supplier's number.
- */
-number: string, 
-/**
- * Its key in the invoice's `postings`.
- */
-id: string, }
 | { "call": "sender-code", }
 | { "call": "partner-mail-answer", 
 /**
@@ -5216,6 +5485,10 @@ origin: string | null, };
 
 export type CashReceiptDraft = { 
 /**
+ * As in the input.
+ */
+side?: AccountSide, 
+/**
  * The subject of the customer.
  */
 customer: string, 
@@ -5236,6 +5509,10 @@ currency: string,
  */
 charges: number, 
 /**
+ * What our bank took on top, if anything.
+ */
+fee?: number, 
+/**
  * The value of both in the currency of the allocations, if that is another.
  */
 worth: Money | null, 
@@ -5244,7 +5521,7 @@ worth: Money | null,
  */
 exchange_difference: boolean, 
 /**
- * That difference, in the currency of the allocations; positive for a loss.
+ * That difference, in the currency of the allocations; positive if the money is less than they are.
  */
 difference: number, 
 /**
@@ -5259,6 +5536,10 @@ reference: string,
  * What it pays.
  */
 allocations: Array<Allocation>, 
+/**
+ * Towards a supplier: the subjects of the purchases and members' invoices behind the allocations.
+ */
+documents?: Array<string>, 
 /**
  * What stays on account, in `currency`.
  */
@@ -5282,6 +5563,10 @@ problems: Array<UserError>, };
 
 export type CashReceiptInput = { 
 /**
+ * With `supplier` it is money that we have sent, and the customer below is that supplier.
+ */
+side?: AccountSide, 
+/**
  * The customer's party or partner, or the invoice or order that is paid first. A correction ignores it.
  */
 about: string, 
@@ -5302,9 +5587,13 @@ amount?: number,
  */
 currency?: string, 
 /**
- * What banks kept. It counts as paid.
+ * From a customer: what banks kept. It counts as paid.
  */
 charges?: number, 
+/**
+ * To a supplier: what our bank took on top. It pays nothing.
+ */
+fee?: number, 
 /**
  * The value of amount and charges in the currency of the allocations; required if that is another.
  */
@@ -7170,6 +7459,8 @@ values: unknown,
  * Its kept `AttachedFile`s.
  */
 attached: unknown, };
+
+export type CounterRestart = "period" | "year" | "never";
 
 export type CreatedKit = { 
 /**
@@ -12433,6 +12724,36 @@ at: string | null, };
 
 export type InvoiceFinding = "invoice-unknown" | "accepted" | "not-accepted" | "received" | "partly-received" | "not-received" | "receipt-unknown" | "not-pledged" | "pledged-here" | "pledged-elsewhere";
 
+export type InvoiceMatch = { 
+/**
+ * The number of the purchase, and of those that share an undivided invoice with it.
+ */
+number: string, 
+/**
+ * The purchase's ISO 4217 code.
+ */
+currency: string, 
+/**
+ * The invoices less their credit notes.
+ */
+invoiced: number, 
+/**
+ * The goods that we have accepted and kept, at the agreed prices; of invoices with lines, only their goods.
+ */
+accepted: number, 
+/**
+ * What is invoiced for goods that are still to come, unless there are differences.
+ */
+awaited: number, 
+/**
+ * The excess, then the products that explain it; empty if there is none.
+ */
+differences: Array<SigningEffect>, 
+/**
+ * An invoice is left out, because it has another currency or cannot be read here.
+ */
+is_partial: boolean, };
+
 export type InvoicePaid = { 
 /**
  * The invoice.
@@ -14751,6 +15072,8 @@ asked: string | null,
  */
 declined: string | null, };
 
+export type NetSalesBasis = "original" | "dated";
+
 export type NetworkPage = { 
 /**
  * `solo`: operated by one firm; `alliance`: others write once admitted; `open`: anybody writes, with stamps.
@@ -14938,6 +15261,36 @@ notes: Array<NoteLine>,
 readers: Array<LocalText>, };
 
 export type NoticeKind = "recall" | "revocation" | "voiding" | "correction";
+
+export type NumberSeries = { 
+/**
+ * Without a computer's letter.
+ */
+pattern: string, 
+/**
+ * When its counter starts again.
+ */
+restart: CounterRestart, 
+/**
+ * Whether the firm has set it, so that typed numbers do not change it.
+ */
+is_set: boolean, 
+/**
+ * The number from which it was learnt.
+ */
+learnt_from: string | null, 
+/**
+ * Set if that is an imported invoice, so that an earlier program may have given later numbers.
+ */
+is_imported?: boolean, 
+/**
+ * This computer's next number. An ellipsis stands for the number of a credited invoice.
+ */
+next: string, 
+/**
+ * The counter in that number.
+ */
+counter: number, };
 
 export type NumberedLot = { 
 /**
@@ -15274,6 +15627,10 @@ invoiced: number,
  * What is still to invoice; of a closed or cancelled order, only for goods that have left.
  */
 uninvoiced: number, 
+/**
+ * What final credit notes have taken back and is therefore not to invoice, if anything.
+ */
+forgone?: number, 
 /**
  * The total at the order's own prices, if that differs.
  */
@@ -16686,7 +17043,7 @@ code: PaperGapCode,
  */
 subject: string, };
 
-export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin";
+export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin" | "vat-treatment" | "vat-rate" | "vat-exemption" | "buyer-vat-number" | "departure";
 
 export type PaperGoods = { 
 /**
@@ -16749,6 +17106,10 @@ shipment: string | null,
  * What our documents lack.
  */
 gaps: Array<PaperGap>, 
+/**
+ * A notice if the law asks for our invoice as an e-invoice, which Sealroad does not write.
+ */
+e_invoice?: LocalText, 
 /**
  * Those that our firm has issued.
  */
@@ -17348,6 +17709,10 @@ orders: number, };
 
 export type ParcelReturn = { at: string, reason: ParcelReturnReason, lines: Array<ParcelReturnLine>, refund: number, 
 /**
+ * The day of the refund, if one was entered.
+ */
+day?: string, 
+/**
  * With it, all goods of the order are back.
  */
 is_whole: boolean, 
@@ -17360,7 +17725,11 @@ export type ParcelReturnEntry = { reason?: ParcelReturnReason,
 /**
  * Without them, what the consumer has announced, or else all. Empty for a refund alone.
  */
-lines?: Array<ParcelReturnLine>, refund?: number, };
+lines?: Array<ParcelReturnLine>, refund?: number, 
+/**
+ * The day of the refund, if it is entered late.
+ */
+day?: string, };
 
 export type ParcelReturnLine = { 
 /**
@@ -17721,6 +18090,10 @@ products: Array<PartnerFileProduct>,
  */
 warnings: Array<UserError>, 
 /**
+ * Where its invoices ask for more than was ordered or received. This holds no file back.
+ */
+invoice_differences?: Array<SigningEffect>, 
+/**
  * Statuses that no earlier file had.
  */
 events: number, 
@@ -18065,6 +18438,118 @@ currencies: Array<string>,
  */
 total: string | null, };
 
+export type Payable = { 
+/**
+ * Names it as an item.
+ */
+id: string, 
+/**
+ * The page that shows it: a member's invoice, a purchase, or else the supplier.
+ */
+subject: string, 
+/**
+ * The subject of the supplier, after merges and links.
+ */
+supplier: string, 
+/**
+ * Its name.
+ */
+supplier_name: LocalText, 
+/**
+ * Where its heading comes from.
+ */
+source: PayableSource, 
+/**
+ * The supplier's number.
+ */
+number: string, 
+/**
+ * Its date.
+ */
+day: string, 
+/**
+ * The last day for payment.
+ */
+due: string, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * Its purchases.
+ */
+shares: Array<PayableShare>, 
+/**
+ * Before the deposit; 0 if it is cancelled, negative for a credit note without an invoice.
+ */
+total: number, 
+/**
+ * What credit notes take off.
+ */
+credited: number, 
+/**
+ * Our deposits that are set off.
+ */
+deposit: number, 
+/**
+ * Of an entered one: the most that it sets off.
+ */
+deposit_limit?: number, 
+/**
+ * Payments and waivers less refunds, including `unrecorded` and `marked`.
+ */
+paid: number, 
+/**
+ * What the supplier has booked as paid and we have not recorded.
+ */
+unrecorded: number, 
+/**
+ * What counts as paid only because the invoice is marked as paid.
+ */
+marked: number, 
+/**
+ * It is marked as paid, and nothing is open.
+ */
+is_marked_paid?: boolean, 
+/**
+ * Still to pay; negative if the supplier owes it.
+ */
+open: number, 
+/**
+ * What the supplier states as open.
+ */
+stated_open: number | null, 
+/**
+ * The supplier has taken it back. It is listed while it has lines of ours.
+ */
+is_cancelled: boolean, 
+/**
+ * It may have been paid or changed on two computers. Cleared by `supplier-lines-confirm`.
+ */
+has_conflict: boolean, 
+/**
+ * This device lacks one of its amounts.
+ */
+is_incomplete: boolean, 
+/**
+ * Our payments, credit notes and refunds, in the order of entry.
+ */
+lines: Array<SupplierLine>, };
+
+export type PayableBook = { 
+/**
+ * The subject of the supplier, after merges and links.
+ */
+supplier: string, 
+/**
+ * Oldest first.
+ */
+invoices: Array<Payable>, 
+/**
+ * By currency; that of a purchase first.
+ */
+advances: Array<SupplierAdvance>, };
+
 export type PayableItem = { 
 /**
  * Subject.
@@ -18094,6 +18579,36 @@ most: number,
  * The buyer's unconfirmed reports.
  */
 reports: Array<PaymentLine>, };
+
+export type PayablePage = { 
+/**
+ * The invoices.
+ */
+rows: Array<Payable>, 
+/**
+ * How many there are on all pages.
+ */
+total: number, 
+/**
+ * What is to be paid of all those, by currency.
+ */
+open: Array<Money>, };
+
+export type PayableShare = { 
+/**
+ * The purchase.
+ */
+order: string, 
+/**
+ * Our number of it.
+ */
+number: string, 
+/**
+ * Its part of the total; none if the supplier's file does not say.
+ */
+amount: number | null, };
+
+export type PayableSource = "entered" | "file" | "ledger";
 
 export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-merged.1", "body": PartnerMerged } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.adjusted.1", "body": StockAdjusted } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.received.1", "body": ShipmentReceived } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.guarantee-payment.1", "body": GuaranteePayment } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "parties.consent-asked.1", "body": ConsentAsked } | { "kind": "parties.consent-answered.1", "body": ConsentAnswered } | { "kind": "parties.voided.1", "body": Void } | { "kind": "supply-chain.voided.1", "body": Void } | { "kind": "logistics.voided.1", "body": Void } | { "kind": "marketplace.voided.1", "body": Void } | { "kind": "contracts.voided.1", "body": Void } | { "kind": "customs.voided.1", "body": Void } | { "kind": "credit.voided.1", "body": Void } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.member-vouched.1", "body": MemberVouched } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
 
@@ -18138,6 +18653,10 @@ export type PaymentInput = {
  * The order or invoice; for a refund of money on account, the customer.
  */
 about: string, 
+/**
+ * With `supplier` it is a supplier's refund, and `about` is the supplier, a purchase or the id of its invoice.
+ */
+side?: AccountSide, 
 /**
  * Of money on account: its ISO 4217 code.
  */
@@ -18518,6 +19037,24 @@ region: string | null, };
 
 export type PlaceRole = "loading" | "transshipment" | "discharge" | "final";
 
+export type PlacedLine = { 
+/**
+ * The item.
+ */
+item: string, 
+/**
+ * The number of the invoice or purchase; empty for money on account.
+ */
+number: string, 
+/**
+ * The subject of the supplier.
+ */
+supplier: string, 
+/**
+ * The line.
+ */
+line: SupplierLine, };
+
 export type PledgeTotals = { 
 /**
  * The group order.
@@ -18584,7 +19121,11 @@ day: string,
 /**
  * Above zero, in minor units of the invoice's currency.
  */
-amount: number, };
+amount: number, 
+/**
+ * The credit note's number, or the bank's reference.
+ */
+reference?: string, };
 
 export type PostingKind = "payment" | "credit-note" | "refund";
 
@@ -19919,6 +20460,20 @@ export type RecoveryNamed = {
  */
 key: string, };
 
+export type ReducedPrice = { 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * Which of its charged lines, from 0.
+ */
+ordinal: number, 
+/**
+ * The new price.
+ */
+price: UnitPrice, };
+
 export type RefundAnswered = { 
 /**
  * The order.
@@ -20174,6 +20729,7 @@ export type Replies = {
 "list": Rows,
 "edit-rows": RowEdits,
 "export-list": GeneratedFile,
+"payables-export": GeneratedFile,
 "bring-look": MigrationPreview,
 "bring": MigrationResult,
 "move-preview": MovePreview,
@@ -20295,6 +20851,8 @@ export type Replies = {
 "billing-draft": BillingDraft,
 "billing-review": Review,
 "payment-review": Review,
+"supplier-payment": Array<PlacedLine>,
+"supplier-payment-void": Review,
 "set-offs": Array<SetOff>,
 "set-off-review": Review,
 "customer-account": CustomerAccount,
@@ -20326,8 +20884,17 @@ export type Replies = {
 "supplier-returnable": SupplierReturnable,
 "review-supplier-return": Review,
 "review-rejected-scrap": Review,
+"payables": PayablePage,
+"payable-book": PayableBook | null,
+"supplier-lines-confirm": SignResult,
+"supplier-invoices": SupplierInvoicePage,
+"supplier-invoice-mark": SignResult,
+"supplier-invoice-save": SignResult,
+"supplier-posting-add": SignResult,
+"supplier-posting-remove": SignResult,
 "goods-receipt-draft": GoodsReceiptDraft,
 "goods-receipts": Array<GoodsReceiptDraft>,
+"invoice-match": InvoiceMatch | null,
 "review-goods-receipt": Review,
 "review-goods-receipt-void": Review,
 "goods-receipt-keep-stock": SignResult,
@@ -20348,6 +20915,8 @@ export type Replies = {
 "customer-terms-save": SignResult,
 "price-lists": PriceLists,
 "price-list-save": SignResult,
+"number-series": NumberSeries,
+"number-series-save": NumberSeries,
 "parcels-list": ParcelRows,
 "parcels-select": Array<string>,
 "parcels-export": GeneratedFile,
@@ -20451,6 +21020,8 @@ export type Replies = {
 "receipt-draft": CashReceiptDraft,
 "receipt-review": Review,
 "statement-export": GeneratedFile,
+"account-balances": AccountBalances,
+"account-balances-export": GeneratedFile,
 "sales-report": SalesReport,
 "sales-export": GeneratedFile,
 "recall-templates": Array<RecallTemplate>,
@@ -20503,11 +21074,6 @@ export type Replies = {
 "parcel-declared": ParcelDeclared,
 "partner-file-preview": PartnerFileReport,
 "partner-file-import": PartnerFileReport,
-"supplier-invoices": SupplierInvoicePage,
-"supplier-invoice-mark": SignResult,
-"supplier-invoice-save": SignResult,
-"supplier-posting-add": SignResult,
-"supplier-posting-remove": SignResult,
 "sender-code": string,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
@@ -21521,6 +22087,10 @@ to?: string,
  */
 by: SalesRows, 
 /**
+ * By default `original`; the window shows `dated`.
+ */
+basis?: NetSalesBasis, 
+/**
  * The subject of one customer; by default all.
  */
 customer?: string, };
@@ -22014,6 +22584,8 @@ can_issue: boolean,
  */
 next: string | null, };
 
+export type SeriesKind = "invoice" | "credit-note" | "quotation" | "sale" | "purchase" | "shipment";
+
 export type SeriesLine = { 
 /**
  * The record that made it; none after a dry run.
@@ -22045,6 +22617,20 @@ lot: string,
  * The serial numbers.
  */
 series: SerialSeries, };
+
+export type SeriesSetting = { 
+/**
+ * Text with one counter such as `{####}`, and any of `{YYYY}`, `{YY}`, `{MM}`, `{DD}` and `{INVOICE}`.
+ */
+pattern: string, 
+/**
+ * Without it, `period`.
+ */
+restart?: CounterRestart, 
+/**
+ * The counter of this computer's next number; without it, counting goes on.
+ */
+counter?: number, };
 
 export type ServiceTicket = { 
 /**
@@ -22872,6 +23458,12 @@ unexplained: number,
  */
 returned: number, };
 
+export type ShopRefund = { 
+/**
+ * With VAT.
+ */
+amount: number, day: string | null, sku: string | null, };
+
 export type ShopSale = { 
 /**
  * The shop's number, as exported.
@@ -22897,6 +23489,10 @@ is_shipped_elsewhere: boolean,
  * All that the shop's newest export calls refunded.
  */
 refunded_in_shop: number, 
+/**
+ * The parts of that sum whose day or article the export states.
+ */
+refunds?: Array<ShopRefund>, 
 /**
  * The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
  */
@@ -23615,6 +24211,52 @@ changes: Array<RowFieldChange>, };
 
 export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
 
+export type SupplierAdvance = { 
+/**
+ * The purchase or supplier.
+ */
+id: string, 
+/**
+ * Our number of the purchase; empty for money on account.
+ */
+number: string, 
+/**
+ * The subject of the supplier, after merges and links.
+ */
+supplier: string, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * All that was paid in advance, less refunds.
+ */
+paid: number, 
+/**
+ * What no invoice has set off.
+ */
+free: number, 
+/**
+ * The part of `free` that only the supplier has booked.
+ */
+unrecorded: number, 
+/**
+ * What the payment terms ask for now.
+ */
+open: number, 
+/**
+ * The most that the purchase takes.
+ */
+most: number, 
+/**
+ * A payment may have been recorded on two computers.
+ */
+has_conflict: boolean, 
+/**
+ * Our payments and refunds, in the order of entry.
+ */
+lines: Array<SupplierLine>, };
+
 export type SupplierArticle = { 
 /**
  * Our article number.
@@ -23739,7 +24381,7 @@ within_limits: boolean, };
 
 export type SupplierInvoice = { 
 /**
- * As the newest file states it, or else as we entered it.
+ * As the newest file states it, or else as we entered it; `credited` and `open` count our postings.
  */
 invoice: StatedInvoice, 
 /**
@@ -23771,7 +24413,7 @@ is_entered: boolean,
  */
 has_conflict?: boolean, 
 /**
- * Those of an entered invoice, by ids that sort in the order of entry.
+ * Ours, by ids that sort in the order of entry.
  */
 postings: { [key in string]: Posting }, };
 
@@ -23789,9 +24431,13 @@ day: string,
  */
 due: string, 
 /**
- * What it asks for this purchase.
+ * What it bills for this purchase, before any recorded deposit. Without a purchase, negative for a credit note.
  */
-total: Money, };
+total: Money, 
+/**
+ * What it sets off of the purchase's recorded deposit; by default as much as it can.
+ */
+deposit?: number, };
 
 export type SupplierInvoicePage = { 
 /**
@@ -23806,6 +24452,34 @@ total: number,
  * What is to be paid of all those, by currency.
  */
 open: Array<Money>, };
+
+export type SupplierLine = { 
+/**
+ * Unique on its item.
+ */
+id: string, 
+/**
+ * What it is.
+ */
+kind: SupplierLineKind, 
+/**
+ * The item's ISO 4217 code.
+ */
+currency: string, 
+/**
+ * What it takes off our debt, together with the transfer's `charges`.
+ */
+amount: number, 
+/**
+ * Its day, reference and other particulars.
+ */
+transfer: BankTransfer, 
+/**
+ * RecordId of our report of it to a member.
+ */
+report: string | null, };
+
+export type SupplierLineKind = "payment" | "credit-note" | "waiver";
 
 export type SupplierReturn = { subject: string, number: string, 
 /**
@@ -23840,6 +24514,28 @@ goods: Array<PurchasedStock>,
  * Those that are not void, oldest first.
  */
 returns: Array<SupplierReturn>, };
+
+export type Supply = { 
+/**
+ * The treatment.
+ */
+treatment: VatTreatment, 
+/**
+ * What the proposal rested on.
+ */
+case: VatCase, 
+/**
+ * The treatment or the rate was entered, so the customer's next invoice of this case starts from it.
+ */
+is_entered: boolean, 
+/**
+ * A text that is printed with the treatment, such as the reason for an exemption.
+ */
+note?: string, 
+/**
+ * The date of supply, if it was entered. Otherwise the goods' departure counts, or else the invoice's date.
+ */
+day?: string, };
 
 export type SuspectSerial = { 
 /**
@@ -24955,6 +25651,40 @@ was_remembered: boolean,
  */
 invalid: string | null, };
 
+export type VatCase = "domestic" | "goods-in-eu" | "service-in-eu" | "no-vat-number" | "export" | "abroad" | "mixed";
+
+export type VatDraft = { 
+/**
+ * Where the goods go, or the customer's country; ISO 3166-1 alpha-2.
+ */
+destination: string, 
+/**
+ * The treatment that countries and VAT numbers give.
+ */
+proposed: VatTreatment, 
+/**
+ * Whether the treatment is taken from an earlier invoice to this customer.
+ */
+is_remembered: boolean, 
+/**
+ * The rate that `taxed` gives goods without one.
+ */
+rate: Bps | null, 
+/**
+ * The dates of supply as they would be printed now.
+ */
+days: Array<string>, 
+/**
+ * What the invoice lacks. None of it keeps it from being signed.
+ */
+gaps: Array<PaperGap>, 
+/**
+ * A notice if the law asks for an e-invoice, which Sealroad does not write.
+ */
+e_invoice: LocalText | null, };
+
+export type VatTreatment = "taxed" | "intra-community" | "export" | "reverse-charge" | "outside-scope" | "exempt";
+
 export type Verdict = { 
 /**
  * As `sealroad verify --json` prints it.
@@ -25170,3 +25900,13 @@ path: string | null,
  * Size in bytes.
  */
 size: number, };
+
+export const AMENDMENT_SHAPE = {"members":{"cargo":{"members":{}},"description":{"entries":{}},"legs":{"key":["from","to"],"row":{"members":{}},"sameKeys":true},"name":{"entries":{}},"private":{"members":{}},"profile":{"members":{"contacts":{"key":["name"],"row":{"members":{}},"sameKeys":false},"identifiers":{"key":["scheme"],"row":{"members":{}},"sameKeys":false},"name":{"entries":{}}}}}};
+
+export const INCOTERM_GROUPS: Array<{ code: Incoterm, names_origin: boolean, is_by_sea: boolean }> = [{"code":"EXW","is_by_sea":false,"names_origin":true},{"code":"FCA","is_by_sea":false,"names_origin":true},{"code":"FAS","is_by_sea":true,"names_origin":true},{"code":"FOB","is_by_sea":true,"names_origin":true},{"code":"CFR","is_by_sea":true,"names_origin":false},{"code":"CIF","is_by_sea":true,"names_origin":false},{"code":"CPT","is_by_sea":false,"names_origin":false},{"code":"CIP","is_by_sea":false,"names_origin":false},{"code":"DAP","is_by_sea":false,"names_origin":false},{"code":"DPU","is_by_sea":false,"names_origin":false},{"code":"DDP","is_by_sea":false,"names_origin":false}];
+
+export const MINOR_DIGITS: Record<string, number> = {"BHD":3,"BIF":0,"CLF":4,"CLP":0,"DJF":0,"GNF":0,"IQD":3,"ISK":0,"JOD":3,"JPY":0,"KMF":0,"KRW":0,"KWD":3,"LYD":3,"OMR":3,"PYG":0,"RWF":0,"TND":3,"UGX":0,"UYI":0,"UYW":4,"VND":0,"VUV":0,"XAF":0,"XOF":0,"XPF":0};
+
+export const PASSPORT_SHAPE = {"members":{"about":{"entries":{}},"warnings":{"entries":{}}}};
+
+export const PRICE_SCALE: number = 4;
