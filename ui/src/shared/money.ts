@@ -1,19 +1,12 @@
 // Currency data and conversion between typed amounts and the integer minor units that records store.
 
-import type { Money } from "../api/generated";
+import { MINOR_DIGITS, type Money } from "../api/generated";
 import { displayNames } from "./displayNames";
-import { decimalToInput, parseAmount, ungrouped } from "./form/numbers";
+import { type Decimal, decimalToInput, parseAmount, ungrouped } from "./form/numbers";
 
 const splitCodes = (text: string) => text.split(" ");
 
-/** Currencies whose minor unit is not a hundredth (ISO 4217:2015). `Intl` follows cash usage, which differs. */
-const MINOR_DIGITS: Record<string, number> = Object.fromEntries([
-  ...splitCodes("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF").map((code) => [code, 0]),
-  ...splitCodes("BHD IQD JOD KWD LYD OMR TND").map((code) => [code, 3]),
-  ...splitCodes("CLF UYW").map((code) => [code, 4]),
-]);
-
-/** The number of decimal places of a currency's minor unit. */
+/** The number of decimal places of a currency's minor unit (ISO 4217). `Intl` follows cash usage, which differs. */
 export const minorDigits = (currency: string): number => MINOR_DIGITS[currency] ?? 2;
 
 /** Countries that use the euro (as of 2026). */
@@ -91,12 +84,20 @@ export function parseMinorUnits(text: string, currency: string): number | "not-m
   return Number.isSafeInteger(amount) ? amount : "not-money";
 }
 
+/** Unit price × quantity in minor units, rounded half up. */
+export function multiply(price: Decimal, quantity: Decimal, currency: string): number {
+  const product = BigInt(price.value) * BigInt(quantity.value) * 10n ** BigInt(minorDigits(currency));
+  const unit = 10n ** BigInt(price.scale + quantity.scale);
+  return Number((2n * product + unit) / (2n * unit));
+}
+
 /** A share of an amount in basis points, rounded half to even as on every node (protocol section 19). */
 export function applyBasisPoints(value: Money, points: number): Money {
-  const product = BigInt(value.amount) * BigInt(points);
+  const sign = value.amount < 0 ? -1n : 1n;
+  const product = sign * BigInt(value.amount) * BigInt(points);
   const divisor = 10_000n;
   const quotient = product / divisor;
   const doubledRemainder = (product % divisor) * 2n;
   const roundUp = doubledRemainder > divisor || (doubledRemainder === divisor && quotient % 2n === 1n);
-  return { ...value, amount: Number(roundUp ? quotient + 1n : quotient) };
+  return { ...value, amount: Number(sign * (roundUp ? quotient + 1n : quotient)) };
 }

@@ -29,7 +29,7 @@ export const isProportional = (clause: Clause): boolean => "in-proportion" in cl
 export function withValueShares(lines: Line[], prices: Prices | undefined): Line[] {
   const goods = prices?.lines.reduce((sum, price) => sum + price, 0);
   if (!prices || !goods || lines.length < 2) return lines;
-  const shares = prices.lines.map((price) => Math.max(1, Math.round((price / goods) * 10_000)));
+  const shares = prices.lines.map((price) => Math.max(1, Math.round((price * 10_000) / goods)));
   const byShare = [...shares.keys()].sort((a, b) => (shares[b] ?? 0) - (shares[a] ?? 0));
   let remainder = shares.reduce((rest, share) => rest - share, 10_000);
   for (let turn = 0; remainder !== 0 && turn < 10_000 * shares.length; turn += 1) {

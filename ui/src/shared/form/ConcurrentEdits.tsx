@@ -7,7 +7,7 @@ import { sizeText } from "../cartonCells";
 import { joinParts, useLocale } from "../format";
 import { MemberValue, type SubjectNames } from "../RecordBody";
 import { isAmendment, sortedJson } from "../versions";
-import { type Conflict, mergeEdits, type RowIdentities } from "./merge";
+import { type Conflict, mergeEdits, type Shape } from "./merge";
 import { decimalToTrimmedInput } from "./numbers";
 
 /** A longer text is a picture. */
@@ -31,6 +31,9 @@ const LABEL_AREAS = [
   "recall",
   "parcels.shops",
 ];
+/** Fields whose rows are named entries, and where those have their labels. A name may end in `.` and its object. */
+const NAMED_ENTRIES = ["cells", "parcel_customs"];
+const ENTRY_AREAS = ["parcel-customs.entries", "declaration.cells", "declaration.boxes", "filings.elements"];
 /** Values whose members have their labels in these areas, not among those of records. */
 const COMPOSITES = ["certificate", "emissions", "packaging", "plots"];
 
@@ -41,14 +44,14 @@ const COMPOSITES = ["certificate", "emissions", "packaging", "plots"];
 export function useConcurrentEdits<Values extends object>(
   stored: object,
   { values, setValues, busy }: { values: Values; setValues(values: Values): void; busy: boolean },
-  identities?: RowIdentities,
+  shape?: Shape,
 ): Conflict[] {
   const seen = useRef("opened" in values ? values.opened : stored);
   const [conflicts, setConflicts] = useState<Conflict[]>([]);
   useLayoutEffect(() => {
     // While saving, the change is our own.
     if (busy || sortedJson(seen.current) === sortedJson(stored)) return;
-    const result = mergeEdits(seen.current, values, stored, identities);
+    const result = mergeEdits(seen.current, values, stored, shape);
     seen.current = stored;
     setValues({ ...result.merged, ...("opened" in values && { opened: stored }) });
     const byField = [...conflicts, ...result.conflicts].map(
@@ -69,6 +72,13 @@ export function useConflictLabel(names: SubjectNames): (conflict: Conflict) => s
     const { name, party, partner } = row as Record<string, string | undefined>;
     return name ?? f.local((names[partner ?? `party:${party}`] ?? names[party ?? ""])?.name);
   };
+  const entryName = (row: unknown) => {
+    const [kind, ...rest] = String(row).split(".");
+    return t(
+      ENTRY_AREAS.map((area) => `${area}.${kind}`),
+      { defaultValue: String(row), of: rest.join(".") },
+    );
+  };
   return ({ name, rows, label }) =>
     label ??
     joinParts(
@@ -76,7 +86,7 @@ export function useConflictLabel(names: SubjectNames): (conflict: Conflict) => s
         [...(rows.length > 0 ? ["edits.row"] : []), ...LABEL_AREAS].map((area) => `${area}.${name}`),
         name,
       ),
-      ...rows.map(rowName),
+      ...rows.map(NAMED_ENTRIES.includes(name) ? entryName : rowName),
     );
 }
 

@@ -1,14 +1,14 @@
 // Derives the form that amends a product, partner or shipment from the form that creates it, prefilled with the current
 // details.
 
-import type { JsonValue, Money } from "../../api/generated";
+import { AMENDMENT_SHAPE, type JsonValue, type Money } from "../../api/generated";
 import { minorDigits } from "../money";
 import type { Body } from "../payload";
 import { bodyOf } from "../payload";
 import { sortedJson } from "../versions";
 import { assembleBody } from "./assemble";
 import { toFormValues } from "./fill";
-import { mergeEdits } from "./merge";
+import { mergeEdits, type Shape } from "./merge";
 import { type Field, type Form, type FormContext, type FormValues, membersOf } from "./spec";
 
 /** Fields that cannot be amended, because other records refer to them. */
@@ -20,10 +20,16 @@ const currentDetails = (from: FormContext): Body => (from.detail?.amendment ? bo
  * Applies only the fields changed since the form opened to the newest values. This preserves a concurrent edit, and the
  * seconds of an untouched time, which the form does not show.
  */
-export function applyEdits(fields: Field[], newest: Body, opened: unknown, values: unknown) {
+export function applyEdits(
+  fields: Field[],
+  newest: Body,
+  opened: unknown,
+  values: unknown,
+  shape: Shape = AMENDMENT_SHAPE,
+) {
   const asBody = (input: unknown) => assembleBody(fields, (input ?? {}) as FormValues).body;
   const [before, entered] = [asBody(opened), asBody(values)];
-  const merged = { ...mergeEdits(before, entered, newest).merged };
+  const merged = { ...mergeEdits(before, entered, newest, shape).merged };
   // The members of one field, such as a tariff code and its national digits, change together.
   const joined = fields.map(membersOf).filter((members) => members.length > 1);
   for (const member of joined.filter((members) => members.some((name) => before[name] !== entered[name])).flat()) {
@@ -31,7 +37,7 @@ export function applyEdits(fields: Field[], newest: Body, opened: unknown, value
     else delete merged[member];
   }
   // Compared as the form shows it, or the seconds of a time would be a colleague's change.
-  return { merged, conflicts: mergeEdits(before, entered, asBody(toFormValues(fields, newest))).conflicts };
+  return { merged, conflicts: mergeEdits(before, entered, asBody(toFormValues(fields, newest)), shape).conflicts };
 }
 
 /** The new lifecycle status, if the form was opened only to set it. */

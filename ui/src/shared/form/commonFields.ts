@@ -1,6 +1,6 @@
 // Fields that the forms of several features have in common.
 
-import type { Incoterm } from "../../api/generated";
+import { INCOTERM_GROUPS, type Incoterm } from "../../api/generated";
 import type { Field } from "./spec";
 
 export const NUMBER: Field = { path: "number", type: "text" };
@@ -16,7 +16,7 @@ export const PRODUCT_WITH_UNIT: Field = {
 };
 export const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
 
-export const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
+export const INCOTERMS: Incoterm[] = INCOTERM_GROUPS.map(({ code }) => code);
 
 /** How much of our own profile stands on the ledger in clear. */
 export const VISIBILITY: Field = {

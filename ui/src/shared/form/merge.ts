@@ -3,14 +3,21 @@
 import { sortedJson } from "../versions";
 import type { FormValues } from "./spec";
 
-/** Members that are groups of fields. Any other object, such as a place or an amount, is one value. */
-const GROUPS = ["", "cargo", "pallets", "profile", "maker", "responsible"];
-/** Members that have a text for each language. */
-const TRANSLATED = ["name", "description", "about", "warnings"];
+/** Which parts of a value merge independently. With none of these it is one value, such as a place or an amount. */
+export interface Shape {
+  /** An object whose members merge one by one, with the shapes of those that have parts. */
+  members?: Record<string, Shape>;
+  /** An object with any keys, such as languages. */
+  entries?: Shape;
+  /** A list whose rows these members identify. */
+  key?: string[];
+  row?: Shape;
+  /** Whether two lists merge only if they have the same rows. */
+  sameKeys?: boolean;
+}
 
-/** The members that identify a row, by the name of its list. Any other list is one value. */
-export type RowIdentities = Record<string, string[]>;
-const ROW_IDENTITIES: RowIdentities = { contacts: ["name"], identifiers: ["scheme"], legs: ["from", "to"] };
+export const FLAT: Shape = { members: {} };
+export const rowsBy = (...key: string[]): Shape => ({ key, row: FLAT });
 
 /** A field that both changed. */
 export interface Conflict {
@@ -30,40 +37,41 @@ const isSame = (left: unknown, right: unknown) => sortedJson(left ?? "") === sor
 const isObject = (value: unknown): value is FormValues => value?.constructor === Object;
 
 /** Applies the changes from `opened` to `entered` to `newest`. In a conflict the entered value stays. */
-export function mergeEdits<Values>(opened: unknown, entered: Values, newest: unknown, identities = ROW_IDENTITIES) {
+export function mergeEdits<Values>(opened: unknown, entered: Values, newest: unknown, formShape = FLAT) {
   const conflicts: Conflict[] = [];
-  function mergeValue(name: string, rows: unknown[], sides: Sides): unknown {
+  function mergeValue(name: string, shape: Shape, rows: unknown[], sides: Sides): unknown {
     const [base, ours, theirs] = sides;
     if (isSame(base, ours)) return theirs;
     if (isSame(base, theirs) || isSame(ours, theirs)) return ours;
-    const hasFields = GROUPS.includes(name) || TRANSLATED.includes(name) || name in identities;
-    if (hasFields && isObject(ours) && isObject(theirs)) {
+    if ((shape.members || shape.entries) && isObject(ours) && isObject(theirs)) {
       const members = Object.keys({ ...theirs, ...ours }).map((member) => {
         const inner = sides.map((side) => (side as FormValues | undefined)?.[member]);
         return [
           member,
-          TRANSLATED.includes(name) ? mergeValue(name, [...rows, member], inner) : mergeValue(member, rows, inner),
+          shape.entries
+            ? mergeValue(name, shape.entries, [...rows, member], inner)
+            : mergeValue(member, shape.members?.[member] ?? {}, rows, inner),
         ];
       });
       return Object.fromEntries(members.filter(([, value]) => value !== undefined));
     }
-    const list = mergeList(name, rows, sides);
+    const list = mergeList(name, shape, rows, sides);
     if (!list) conflicts.push({ name, rows, kept: theirs });
     return list ?? ours;
   }
-  function mergeList(name: string, rows: unknown[], sides: Sides): unknown[] | undefined {
-    const [identity, lists] = [identities[name], sides.map((side) => side ?? []) as FormValues[][]];
+  function mergeList(name: string, shape: Shape, rows: unknown[], sides: Sides): unknown[] | undefined {
+    const identity = shape.key;
+    const lists = sides.map((side) => side ?? []) as FormValues[][];
     if (!identity || !lists.every(Array.isArray)) return undefined;
     const keyed = lists.map((list) => byIdentity(list, identity));
     const [, ours = [], theirs = []] = keyed.map((side) => [...side.keys()]);
-    // Legs of different routes do not join up.
-    if (name === "legs" && !isSame(ours, theirs)) return undefined;
+    if (shape.sameKeys && !isSame(ours, theirs)) return undefined;
     return [...new Set([...ours, ...theirs])].flatMap((key) => {
       const inner = keyed.map((side) => side.get(key));
-      return mergeValue(name, [...rows, inner.find(Boolean)?.[identity[0] ?? ""]], inner) ?? [];
+      return mergeValue(name, shape.row ?? {}, [...rows, inner.find(Boolean)?.[identity[0] ?? ""]], inner) ?? [];
     });
   }
-  return { merged: mergeValue("", [], [opened, entered, newest]) as Values, conflicts };
+  return { merged: mergeValue("", formShape, [], [opened, entered, newest]) as Values, conflicts };
 }
 
 /** Rows that are alike, such as empty ones, are told apart by their order. */

@@ -3,42 +3,41 @@
 import i18next from "i18next";
 import type { Quantity } from "../../api/generated";
 
-const GROUP_SEPARATORS = /[\s'’\u00a0\u202f]/g;
+/** A number as its digits and decimal places. */
+export type Decimal = { value: number; scale: number };
 
-/** Parses `1 234,50` or `1,234.50` into digits and scale; null if invalid. */
-export function parseDecimal(text: string): { value: number; scale: number } | null {
-  let normalised = text.replace(GROUP_SEPARATORS, "");
-  const comma = normalised.lastIndexOf(",");
-  const point = normalised.lastIndexOf(".");
-  if (comma >= 0 && point >= 0) {
-    const [group, mark] = comma > point ? [".", ","] : [",", "."];
-    normalised = normalised.split(group).join("").replace(mark, ".");
-  } else {
-    normalised = normalised.replace(",", ".");
-  }
-  const match = /^(\d{1,15})(?:\.(\d{1,6}))?$/.exec(normalised);
-  if (!match) return null;
-  const fraction = (match[2] ?? "").replace(/0+$/, "");
-  const value = Number(`${match[1]}${fraction}`);
-  return Number.isSafeInteger(value) ? { value, scale: fraction.length } : null;
+/** Without any separator, or in groups of three: `12 5` and `1.2,5` are typos, not 125 and 12.5. */
+const WITH_POINT = /^(\d*|[1-9]\d{0,2}(?:[,\s'’]\d{3})+)(?:\.(\d*))?$/;
+const WITH_COMMA = /^(\d*|[1-9]\d{0,2}(?:[.\s'’]\d{3})+)(?:,(\d*))?$/;
+const MAX_SCALE = 6;
+const MAX_COUNT = 999_999_999;
+
+function read(text: string, notation: RegExp): Decimal | null {
+  const [, whole = "", decimals = ""] = notation.exec(text.trim()) ?? [];
+  if (!whole && !decimals) return null;
+  const fraction = decimals.replace(/0+$/, "");
+  const value = Number(whole.replace(/\D/g, "") + fraction);
+  return Number.isSafeInteger(value) && fraction.length <= MAX_SCALE ? { value, scale: fraction.length } : null;
+}
+
+/** Parses `1 234,50` or `1,234.50`; null if invalid. A single point or comma is the decimal mark. */
+export function parseDecimal(text: string): Decimal | null {
+  const withPoint = read(text, WITH_POINT);
+  const withComma = read(text, WITH_COMMA);
+  return text.includes(",") ? (withComma ?? withPoint) : (withPoint ?? withComma);
 }
 
 /** `1,250,000`: the same separator between groups of three, more than once. */
 const GROUPED_THOUSANDS = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
 /** `1,250`: either 1250 or 1.25, depending on the convention. */
 const AMBIGUOUS_SEPARATOR = /^[1-9]\d{0,2}([.,])\d{3}$/;
-/** With both separators, the first must delimit groups of three: `1.2,5` is a typo, not 12.5. */
-const MIXED_SEPARATORS = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
 
 /**
  * Parses a typed amount. `1.000` is never resolved by the UI language: users paste from documents in the other
  * convention, and the two readings differ a thousandfold.
  */
-export function parseAmount(text: string): { value: number; scale: number } | "ambiguous" | null {
-  const stripped = text.replace(GROUP_SEPARATORS, "");
-  if (AMBIGUOUS_SEPARATOR.test(stripped)) return "ambiguous";
-  if (stripped.includes(",") && stripped.includes(".") && !MIXED_SEPARATORS.test(stripped)) return null;
-  return parseDecimal(GROUPED_THOUSANDS.test(stripped) ? stripped.replace(/[.,]/g, "") : stripped);
+export function parseAmount(text: string): Decimal | "ambiguous" | null {
+  return AMBIGUOUS_SEPARATOR.test(text.trim()) ? "ambiguous" : parseDecimal(text);
 }
 
 /** `120,000` without its separator, if the UI language groups digits so. For values that cannot have three decimals. */
@@ -58,8 +57,9 @@ export function ambiguousNumberError(text: string): { problem: string; values: R
 
 /** Parses a whole number; null if invalid. */
 export function parseWholeNumber(text: string): number | null {
-  const normalised = ungrouped(text.replace(GROUP_SEPARATORS, ""));
-  return /^\d{1,9}$/.test(normalised) ? Number(normalised) : null;
+  const plain = ungrouped(text.trim());
+  const number = /[.,]/.test(plain) ? null : parseDecimal(plain);
+  return number && number.value <= MAX_COUNT ? number.value : null;
 }
 
 /** Formats digits and scale as input text in the UI language, never ambiguously. */

@@ -1,7 +1,7 @@
 // Parses the prices of order lines, entered per unit or per line. The record always stores line totals.
 
-import type { JsonValue, Prices, Quantity, UserError } from "../../api/generated";
-import { minorDigits, parseMinorUnits, parseMoneyAmount, toMoneyInput } from "../money";
+import { type JsonValue, PRICE_SCALE, type Prices, type Quantity, type UserError } from "../../api/generated";
+import { minorDigits, multiply, parseMinorUnits, parseMoneyAmount, toMoneyInput } from "../money";
 import type { Body } from "../payload";
 import { ungrouped } from "./numbers";
 import type { Field, ParsedField } from "./spec";
@@ -43,9 +43,7 @@ type PriceErrorCode = Exclude<ReturnType<typeof parseMinorUnits>, number> | "req
 function multiplyPrice(each: string, quantity: Quantity, currency: string): number | PriceErrorCode {
   const sum = parseMoneyAmount(ungrouped(each.normalize("NFKC").trim()));
   if (typeof sum === "string") return sum;
-  const product = BigInt(sum.value) * BigInt(quantity.value) * 10n ** BigInt(minorDigits(currency));
-  const unit = 10n ** BigInt(sum.scale + quantity.scale);
-  const amount = Number((2n * product + unit) / (2n * unit));
+  const amount = multiply(sum, quantity, currency);
   return Number.isSafeInteger(amount) ? amount : "not-money";
 }
 
@@ -68,10 +66,9 @@ export function unitPrice(
 ): { value: number; scale: number } | null {
   if (!line.quantity?.value) return null;
   const { value, scale: digits } = line.quantity;
-  let each = Number((BigInt(total) * 100n * 10n ** BigInt(digits) * 2n + BigInt(value)) / (2n * BigInt(value)));
+  let extraDigits = PRICE_SCALE - minorDigits(currency);
+  let each = Number((BigInt(total) * 10n ** BigInt(extraDigits + digits) * 2n + BigInt(value)) / (2n * BigInt(value)));
   if (!Number.isSafeInteger(each)) return null;
-  // Up to two more decimals than the currency has, without trailing zeros.
-  let extraDigits = 2;
   for (; extraDigits > 0 && each % 10 === 0; extraDigits -= 1) each /= 10;
   return { value: each, scale: minorDigits(currency) + extraDigits };
 }

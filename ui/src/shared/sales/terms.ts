@@ -1,33 +1,29 @@
 // Reads the private terms of an order for display. No validator has checked them, so what is malformed is left out.
 
 import type { TFunction } from "i18next";
-import type {
-  CommercialLine,
-  Discount,
-  Instalment,
-  Money,
-  NamedAddress,
-  OrderFee,
-  OrderTerms,
-  PaymentTrigger,
-  Pricing,
-  Quantity,
+import {
+  type CommercialLine,
+  type Discount,
+  type Instalment,
+  type Money,
+  type NamedAddress,
+  type OrderFee,
+  type OrderTerms,
+  type PaymentTrigger,
+  PRICE_SCALE,
+  type Pricing,
+  type Quantity,
 } from "../../api/generated";
+import type { Decimal } from "../form/numbers";
 import { unitPrice } from "../form/prices";
 import type { Formats } from "../format";
-import { applyBasisPoints, minorDigits } from "../money";
+import { applyBasisPoints, minorDigits, multiply } from "../money";
 
 export const PAYMENT_TRIGGERS: PaymentTrigger[] = ["deposit", "before-shipment", "bl-copy", "letter-of-credit", "net"];
-/** The decimal places of a unit price. */
-export const PRICE_SCALE = 4;
-
-type Decimal = { value: number; scale: number };
 
 /** The price of a quantity in minor units, rounded half up as the core does. */
 export function priceTimes(price: number, quantity: Decimal, currency: string): number {
-  const product = BigInt(price) * BigInt(quantity.value) * 10n ** BigInt(minorDigits(currency));
-  const unit = 10n ** BigInt(PRICE_SCALE + quantity.scale);
-  return Number((2n * product + unit) / (2n * unit));
+  return multiply({ value: price, scale: PRICE_SCALE }, quantity, currency);
 }
 
 /** A unit price without zeros beyond the currency's decimals. */

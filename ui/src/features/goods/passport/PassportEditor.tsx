@@ -3,11 +3,18 @@
 import { Button, SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
-import type { PassportContact, PassportStatus, PassportText, UserError } from "../../../api/generated";
+import {
+  PASSPORT_SHAPE,
+  type PassportContact,
+  type PassportStatus,
+  type PassportText,
+  type UserError,
+} from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Fieldset, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
+import { FLAT } from "../../../shared/form/merge";
 import { useLocale } from "../../../shared/format";
 import { PictureField } from "../../../shared/PictureField";
 import "./passport.css";
@@ -19,6 +26,9 @@ const LANGUAGES = [
   { value: "de", label: "Deutsch" },
   { value: "zh", label: "中文" },
 ];
+
+/** In a form the user sees the merged contacts before saving them, so their lines merge too. */
+const SHAPE = { members: { ...PASSPORT_SHAPE.members, maker: FLAT, responsible: FLAT } };
 
 function ContactFields(props: {
   name: string;
@@ -52,7 +62,7 @@ export function PassportEditor({ product, status, close }: { product: string; st
   const set = (changed: Partial<typeof stored>) => setValues((now) => ({ ...now, ...changed }));
   const [language, setLanguage] = useState<TextLanguage>("en");
   const save = useRefreshingMutation<"passport-save">();
-  const conflicts = useConcurrentEdits(stored, { values, setValues, busy: save.isPending });
+  const conflicts = useConcurrentEdits(stored, { values, setValues, busy: save.isPending }, SHAPE);
   const { error } = save;
   // The error may be in a text that is not on show.
   const showError = ({ field }: UserError) =>

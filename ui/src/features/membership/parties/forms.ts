@@ -1,7 +1,7 @@
 // Form definitions for party profiles, partners, mandates and keys.
 
 import { createElement } from "react";
-import type { JsonValue, Profile } from "../../../api/generated";
+import { AMENDMENT_SHAPE, type JsonValue, type Profile } from "../../../api/generated";
 import { amendmentForm, applyEdits } from "../../../shared/form/amendment";
 import { assembleBody } from "../../../shared/form/assemble";
 import { NUMBER, REASON, VISIBILITY } from "../../../shared/form/commonFields";
@@ -54,7 +54,13 @@ const profileValues = (from: FormContext) => ({ visibility: "public", ...profile
 /** Without `opened`, as in a record that is signed again, the form holds the whole profile. */
 function editedProfile(from: FormContext, { opened, profile }: FormValues) {
   const newest = profileValues(from);
-  return applyEdits(OWN_PROFILE_FIELDS, assembleBody(OWN_PROFILE_FIELDS, newest).body, opened ?? newest, profile);
+  return applyEdits(
+    OWN_PROFILE_FIELDS,
+    assembleBody(OWN_PROFILE_FIELDS, newest).body,
+    opened ?? newest,
+    profile,
+    AMENDMENT_SHAPE.members.profile,
+  );
 }
 
 const updateProfileForm: Form = {

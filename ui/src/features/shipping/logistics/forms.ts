@@ -1,6 +1,6 @@
 // Form definitions for logistics records. The fields mirror the record bodies of the logistics system.
 
-import type { Detail, Place, ShipmentView } from "../../../api/generated";
+import { type Detail, INCOTERM_GROUPS, type Place, type ShipmentView } from "../../../api/generated";
 import { lazyComponent } from "../../../shared/feature";
 import { amendmentForm, asTexts, withPrivateTexts } from "../../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
@@ -79,10 +79,11 @@ function valuesFromOrder(from: FormContext): FormValues {
   const [buyer, seller] = [idOf(view.buyer), idOf(view.seller)];
   const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
   const { place, incoterm = "" } = view.delivery ?? {};
-  const namesOrigin = ["EXW", "FCA", "FAS", "FOB"].includes(incoterm);
+  const groups = INCOTERM_GROUPS.find(({ code }) => code === incoterm);
+  const namesOrigin = groups?.names_origin ?? false;
   const countryOf = (firm: string) => (firm === from.me ? from.country : from.detail?.names[firm]?.country);
   const overland = countryOf(buyer) && countryOf(buyer) === countryOf(seller) ? "truck" : "rail";
-  const mode = ["FAS", "FOB", "CFR", "CIF"].includes(incoterm) ? "vessel" : overland;
+  const mode = groups?.is_by_sea ? "vessel" : overland;
   return {
     orders: [view.subject],
     consignor: isReturn ? buyer : seller,

@@ -19,6 +19,7 @@ import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../shared/form/FormPage";
+import { FLAT, rowsBy } from "../../../shared/form/merge";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
 import { joinParts, useLocale } from "../../../shared/format";
@@ -35,7 +36,7 @@ import { PackingSummary } from "./Summary";
 import * as V from "./values";
 
 const PLAN_KIND = "logistics.shipment-planned";
-const ROWS = { rows: ["range", "product"], containers: ["number"] };
+const SHAPE = { members: { rows: rowsBy("range", "product"), containers: rowsBy("number"), pallets: FLAT } };
 
 interface ShipFormProps extends FormPageProps {
   proposal: PackingDraft;
@@ -52,7 +53,11 @@ function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormPr
   );
   const { values } = state;
   // What is proposed for a new shipment is nobody's work.
-  const conflicts = useConcurrentEdits(isNew ? (values.opened ?? stored) : stored, { ...state, busy: isSigning }, ROWS);
+  const conflicts = useConcurrentEdits(
+    isNew ? (values.opened ?? stored) : stored,
+    { ...state, busy: isSigning },
+    SHAPE,
+  );
   const chosen = useChosenOrders(proposal, values, state.setValues);
   useProposedNumber(isNew, values, state.setValues);
   const find = useMemo(() => V.productFinder(chosen.goods), [chosen.goods]);

@@ -11,6 +11,7 @@ import { assembleBody } from "../../../../shared/form/assemble";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
 import { resumeDraft, type StoredDraft } from "../../../../shared/form/draft";
 import { Fields } from "../../../../shared/form/Fields";
+import { rowsBy } from "../../../../shared/form/merge";
 import { parseWholeNumber } from "../../../../shared/form/numbers";
 import { formPageUrl } from "../../../../shared/form/open";
 import type { Field, FormPageProps, FormValues } from "../../../../shared/form/spec";
@@ -111,7 +112,7 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
   const { values } = form;
   // A list that is gone or has another currency now has nothing to merge with.
   const stored = list && list.currency === values.opened?.currency ? start() : (values.opened ?? {});
-  const conflicts = useConcurrentEdits(stored, form, { rows: ["product", "quantity"] });
+  const conflicts = useConcurrentEdits(stored, form, { members: { rows: rowsBy("product", "quantity") } });
   const isReplaced = list && values.opened && list.currency !== values.opened.currency && !form.busy;
   const { currency, replaces, rows } = values;
   const set = (next: FormValues) => form.change((now) => ({ ...now, ...next }));

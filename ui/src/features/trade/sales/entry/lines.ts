@@ -1,19 +1,20 @@
 // The rows of the grid of lines: what a typed or pasted cell resolves to, and how rows become the lines of a call.
 
-import type {
-  CatalogProduct,
-  Discount,
-  OrderDraft,
-  OrderLineInput,
-  PastedLine,
-  PriceList,
-  Unit,
-  UserError,
+import {
+  type CatalogProduct,
+  type Discount,
+  type OrderDraft,
+  type OrderLineInput,
+  type PastedLine,
+  PRICE_SCALE,
+  type PriceList,
+  type Unit,
+  type UserError,
 } from "../../../../api/generated";
 import { ambiguousNumberError, decimalToInput, parseAmount, ungrouped } from "../../../../shared/form/numbers";
 import type { GridRow } from "../../../../shared/grid/Grid";
 import { parseMinorUnits } from "../../../../shared/money";
-import { PRICE_SCALE, priceDigits, priceTimes } from "../../../../shared/sales/terms";
+import { priceDigits, priceTimes } from "../../../../shared/sales/terms";
 
 export const UNITS: Unit[] = ["H87", "SET", "PR", "KGM", "GRM", "TNE", "MTR", "MTK", "MTQ", "LTR"];
 

@@ -6,6 +6,7 @@ import { useCall } from "../../../../api/hooks";
 import { call } from "../../../../api/host";
 import { useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
 import type { StoredDraft } from "../../../../shared/form/draft";
+import { rowsBy } from "../../../../shared/form/merge";
 import type { FormPageProps, FormValues } from "../../../../shared/form/spec";
 import { useCallForm } from "../../../../shared/form/useCallForm";
 import { idOf, useLocale } from "../../../../shared/format";
@@ -119,7 +120,7 @@ function useOrderValues(props: OrderFormProps, me: string) {
   const form = useCallForm(props.form.kind, props.origin, props.draft, start);
   // Until the prices of a new version arrive, it has no currency.
   const stored = opened?.currency ? opened : (form.values.opened ?? {});
-  return { ...form, conflicts: useConcurrentEdits(stored, form, { rows: ["product"] }) };
+  return { ...form, conflicts: useConcurrentEdits(stored, form, { members: { rows: rowsBy("product") } }) };
 }
 
 /** Loads our listings for a quotation. Their currency is proposed if the customer has none and nothing is priced yet. */

@@ -1,18 +1,19 @@
 // The values of the order form: where they start, and the call that they become.
 
-import type {
-  CustomerTerms,
-  Delivery,
-  Detail,
-  Line,
-  OrderInput,
-  OrderPurpose,
-  OrderTerms,
-  PartyRef,
-  Periods,
-  Prices,
-  TenderView,
-  UserError,
+import {
+  type CustomerTerms,
+  type Delivery,
+  type Detail,
+  type Line,
+  type OrderInput,
+  type OrderPurpose,
+  type OrderTerms,
+  type PartyRef,
+  type Periods,
+  PRICE_SCALE,
+  type Prices,
+  type TenderView,
+  type UserError,
 } from "../../../../api/generated";
 import { assembleBody, dateInputInDays, toTimeInput } from "../../../../shared/form/assemble";
 import { INTERNAL_NOTE, PRINTED_NOTE_FIELD } from "../../../../shared/form/notes";
@@ -22,7 +23,7 @@ import type { Field, FormValues } from "../../../../shared/form/spec";
 import { idOf, localText } from "../../../../shared/format";
 import { toMoneyInput } from "../../../../shared/money";
 import { type Body, viewOf } from "../../../../shared/payload";
-import { PRICE_SCALE, readTerms, shownPrice, statedPrice } from "../../../../shared/sales/terms";
+import { readTerms, shownPrice, statedPrice } from "../../../../shared/sales/terms";
 import { orderOf, pricesOf, termsOf } from "../prefill";
 import { type ChargeValues, parseCharges, pricingValues, withFreeGoods } from "./charges";
 import { isBlank, type LineContext, type LineRow, parseLine, parseMoney, priceText, problem } from "./lines";
