@@ -75,9 +75,10 @@ fn add_reports(facts: &mut Facts) {
                 .position(|report| report.invoice == entry.holder && report.own.line.payment() == own.line.payment())
         {
             let report = reports.remove(position);
-            own.line.report = report.own.line.report;
             if report.is_void {
                 added.push(Fact::Removed(own.line.id.clone()).of(&entry.holder));
+            } else {
+                own.line.report = report.own.line.report;
             }
         }
     }

@@ -10,12 +10,13 @@ use super::tally::is_near;
 use super::types::{Payable, PlacedLine, SupplierLine, SupplierLineKind};
 use crate::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use crate::billing::types::BankTransfer;
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use systems::marketplace::records::Paid;
 use systems::marketplace::view::InvoiceStatus;
 use systems::{Payload, RuleSet, State};
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::records::details::Change;
@@ -114,7 +115,13 @@ pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: S
     with_line.lines.push(own.clone());
     // The seller would book a second time what it has booked already, or holds as another item's money.
     let unconfirmed = with_line.payments().unconfirmed(payable.deposit);
-    own.is_reported = standing.is_some_and(|standing| standing != InvoiceStatus::Settled)
+    let mut originals = invoice
+        .removed
+        .iter()
+        .filter(|removed| removed.line.payment() == own.line.payment());
+    let has_report = originals.any(|original| original.line.report.is_some());
+    own.is_reported = !has_report
+        && standing.is_some_and(|standing| standing != InvoiceStatus::Settled)
         && own.line.kind == SupplierLineKind::Payment
         && own.line.transfer.moved.is_none()
         && own.line.amount > 0
@@ -161,6 +168,21 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
     Ok(vec![Fact::Line(Box::new(own)).store_on(workspace, &holder)?])
 }
 
+/// Returns whether the rules allow that. Our own books must not wait for the supplier's consent.
+fn void_report(reader: &Reader<'_>, correction: &mut Correction, invoice: &Subject, report: &Hash) -> Result<bool> {
+    let workspace = reader.pending.workspace;
+    let state = reader.pending.signed_state(invoice)?;
+    let is_unconfirmed =
+        matches!(state.as_deref(), Some(State::Invoice(state)) if !state.settled && state.paid.contains(report));
+    if !is_unconfirmed || workspace.node.rule_status().current < RuleSet::Three {
+        return Ok(false);
+    }
+    match correction.take_back(workspace, report) {
+        Err(error) if error.code == ErrorCode::SharedVoidConsent => Ok(false),
+        voided => voided.map(|()| true),
+    }
+}
+
 /// Takes a line out of our books, and voids its report while the rules allow that.
 pub fn remove_line(workspace: &Workspace, correction: &mut Correction, placed: &PlacedLine) -> Result<()> {
     let Located {
@@ -175,12 +197,10 @@ pub fn remove_line(workspace: &Workspace, correction: &mut Correction, placed: &
             .map(drop);
     };
     if let Some(report) = placed.line.report.as_ref().and_then(|id| id.parse::<Hash>().ok())
-        && let Some(State::Invoice(state)) = reader.pending.signed_state(&invoice.holder)?.as_deref()
-        && !state.settled
-        && state.paid.contains(&report)
-        && workspace.node.rule_status().current >= RuleSet::Three
+        && !void_report(&reader, correction, &invoice.holder, &report)?
     {
-        correction.take_back(workspace, &report)?;
+        let effect = effect_message("consequence.supplier-report-stays", []);
+        correction.explain(effect.with_value("number", &invoice.heading.number));
     }
     // Beside the line itself, which may be under an earlier number.
     let own = invoice.lines.iter().find(|own| own.line.id == placed.line.id);
