@@ -126,6 +126,12 @@ pub(super) fn group_rows<'a>(
                 }
                 place
             }
+            _ if sheet == SheetKind::SupplierInvoices
+                && row.cell("supplier").is_none()
+                && row.cell("supplier_number").is_none() =>
+            {
+                groups.len()
+            }
             // Each supplier has its own numbers, and an invoice may have a share on each of its purchases.
             (Some(number), _) if sheet == SheetKind::SupplierInvoices => {
                 let owner = ["supplier", "supplier_number", "supplier_country", "order"]

@@ -146,7 +146,12 @@ pub(super) fn read_kind(context: &mut Context<'_>, group: &mut RowGroup<'_>, sid
         context.note("import.no-invoices", group.id.clone());
         return None;
     }
-    Some(kind == "credit")
+    // Ledgers write amounts without a sign, and beside them the side of the account.
+    let reducing_side = match side {
+        OtherSide::Customer => "h haben c cr credit 贷 贷方",
+        OtherSide::Supplier => "s soll d dr debit 借 借方",
+    };
+    Some(kind == "credit" || is_among(reducing_side, group.first().given_text("debit_credit").as_deref()))
 }
 
 /// Leaves out a new row without an amount, and says whether it did.

@@ -85,6 +85,24 @@ fn debts_with_a_minus_sign_are_asked_about() {
 }
 
 #[test]
+fn the_side_of_the_account_tells_a_credit_note() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let ledger =
+        "Name;Belegfeld 1;Belegdatum;Betrag (EUR);S/H\nWeber;A;13.01.2025;100,00;H\nWeber;B;13.01.2025;10,00;S\n";
+    for (kind, amounts) in [
+        ("supplier-invoices", ["100.00", "-10.00"]),
+        ("invoices", ["-100.00", "10.00"]),
+    ] {
+        let rows = look(&app, kind, ledger, json!({}))["values"]["rows"].take();
+        assert_eq!(
+            [0, 1].map(|row| rows[row]["values"]["amount"]["value"].clone()),
+            amounts
+        );
+    }
+}
+
+#[test]
 fn our_export_of_suppliers_invoices_is_read_back() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
