@@ -304,11 +304,6 @@ function cannedKeysReply(request: Call): unknown {
     case "edit-conflicts":
     case "similar-partners":
       return [];
-    case "payable-book":
-    case "invoice-match":
-      return null;
-    case "payables":
-      return { rows: [], total: 0, open: [] };
     case "import-answers":
       return { answers: [], total: 0 };
     case "import-history":
@@ -373,7 +368,11 @@ function cannedGoodsReply(request: Call): unknown {
     case "unknown-lots-total":
       return { value: 0, scale: 0, unit: "H87" };
     case "our-article":
+    case "payable-book":
+    case "invoice-match":
       return null;
+    case "payables":
+      return { rows: [], total: 0, open: [] };
     case "supplier-articles":
       return [];
     default:
