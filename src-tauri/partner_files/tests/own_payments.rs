@@ -180,4 +180,8 @@ fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
         buyer.call(list)["open"],
         json!([{ "amount": 60_500, "currency": "USD" }])
     );
+
+    buyer.call(entry(purchase, "2026-R7", 7));
+    buyer.call(entry(purchase, "2026-R8", 8));
+    assert_eq!(firms.owed()["2026-R7"], 7, "a series is no revision");
 }

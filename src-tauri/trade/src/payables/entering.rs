@@ -86,15 +86,21 @@ impl SupplierInvoiceInput {
 
 /// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it.
 fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoiceInput) -> Result<Option<Invoice>> {
-    let (_, revision) = split_revision(&new.number);
+    let (stem, revision) = split_revision(&new.number);
     if revision == 1 {
         return Ok(None);
     }
     let Some(mut reader) = Reader::find(&PendingView::new(workspace), holder)? else {
         return Ok(None);
     };
+    // Without a first `2026`, the numbers `2026-R7` and `2026-R8` are a series.
+    let entries = reader.journal(&journal::subject_of(workspace, stem)?)?;
+    let had_stem = entries.iter().any(|entry| {
+        entry.holder == *holder && matches!(&entry.fact, Fact::Invoice(first) if is_same(&first.invoice.number, stem))
+    });
     Ok(reader.connected(holder, &new.number)?.into_iter().find(|known| {
         known.holder == *holder
+            && (had_stem || is_same(&known.heading.number, stem))
             && known.documents.is_empty()
             && known.credited() < known.total()
             && known.heading.currency == new.total.currency
@@ -194,7 +200,11 @@ fn revise(workspace: &Workspace, known: &Invoice, input: Option<&SupplierInvoice
         let next = Entered {
             id: entered.id.clone(),
             version: entered.version.saturating_add(1),
-            invoice: new.clone(),
+            invoice: SupplierInvoiceInput {
+                // A total that was entered after the deposit stays so.
+                deposit: new.deposit.or(entered.invoice.deposit.filter(|deposit| *deposit == 0)),
+                ..new.clone()
+            },
             is_removed: input.is_none(),
         };
         if *old != new.number {

@@ -148,10 +148,18 @@ impl Groups {
     /// The supplier's invoice that stands for a number today.
     fn stated(&self, number: &str) -> Option<usize> {
         let has_number = |document: &Document| is_same(&document.invoice.number, number);
+        let is_revised = |document: &Document| {
+            let stated = &document.invoice.number;
+            // `2026-R7` and `2026-R8` may be a series.
+            let has_original = split_revision(stated).1 == 1
+                || split_revision(number).1 == 1
+                || names(document, BookingKind::Replaces, split_revision(number).0);
+            has_original && stem_key(stated) == stem_key(number)
+        };
         self.stated_where(false, |document| document.invoice.number == number)
             .or_else(|| self.stated_where(false, has_number))
             .or_else(|| self.stated_where(false, |document| names(document, BookingKind::Replaces, number)))
-            .or_else(|| self.stated_where(false, |document| stem_key(&document.invoice.number) == stem_key(number)))
+            .or_else(|| self.stated_where(false, is_revised))
             .or_else(|| self.stated_where(true, has_number))
     }
 
