@@ -63,17 +63,20 @@ const editLine = (row: GridRow, key: string, text: string): GridRow => ({
   ...(key === "discount" && { isDiscountTyped: "yes" }),
 });
 
-function Lines({ credits, draft, typed, problems, set }: PartProps) {
+function Lines({ credits, replaces, draft, typed, problems, set }: PartProps) {
   const { t } = useLocale();
   const columns = useLineColumns(draft, credits);
   const rows = useMemo(() => lineRows(draft, typed.rows), [typed.rows, draft]);
   const grid = { path: "lines", label: t("fields.lines"), columns, rows, problems };
+  // A proposed VAT rate also differs from the order, but has its own explanation.
+  const hasTypedPrice = rows.some((row) => row.isPriceTyped || row.isDiscountTyped);
+  const isEdited = replaces || hasTypedPrice || (typed.fees ?? typed.discount) !== undefined;
   const add = ({ subject, number, quantity }: Row) =>
     set({ rows: [...rows, { product: subject, number, unit: quantity?.unit ?? "H87", quantity: "1" }] });
   return (
     <>
       {rows.length > 0 && <Grid {...grid} fixed edit={editLine} onChange={(next) => set({ rows: next })} />}
-      {draft.billed.parts?.some((part) => part.repriced) && <Hint>{t("billing.repriced")}</Hint>}
+      {isEdited && draft.billed.parts?.some((part) => part.repriced) && <Hint>{t("billing.repriced")}</Hint>}
       {credits && rows.length > 0 && <Hint>{t("billing.new-price-hint")}</Hint>}
       {hasNoOrder(draft) && (
         <>
