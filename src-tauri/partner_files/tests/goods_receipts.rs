@@ -236,13 +236,14 @@ fn acknowledging_a_members_invoice_names_what_is_missing() {
     let (purchase, seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));
     let billing = json!({ "call": "billing", "subject": purchase.order });
     seller.wait_until(&billing, "the prices", |page| page["order"]["total"] == 80_000);
-    let input = json!({ "about": seller.subject("shipment", "S-1"), "number": "I-1", "due": "2099-01-01" });
+    let input = json!({ "about": seller.subject("shipment", "S-1"), "number": "I-1", "due": "2099-01-01",
+        "vat": { "rate": 1_300, "included": false } });
     sign(
         &seller,
         &seller.call(json!({ "call": "billing-review", "input": input })),
     );
     purchase.buyer.wait_until(&billing, "the invoice", |page| {
-        page["invoices"][0]["balance"]["total"] == 80_000
+        page["invoices"][0]["balance"]["total"] == 90_400
     });
     purchase.receive(&[("YA", 60, 0), ("YB", 20, 0)]);
     let invoice = json!(seller.subject("invoice", "I-1"));

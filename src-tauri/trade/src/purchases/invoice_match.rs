@@ -116,9 +116,25 @@ fn billed_goods(workspace: &Workspace, purchase: &Purchase, invoices: &[Payable]
     Ok(Some(goods).filter(|goods| !goods.is_empty()))
 }
 
-/// Adds what speaks against the amount invoiced. `tolerance` covers the rounding of each invoice.
-fn judge(found: &mut InvoiceMatch, billable: &Billable, tolerance: i64) {
-    let invoiced = found.invoiced;
+/// The VAT that members' invoices add to the prices of a purchase, less that of their credit notes.
+fn added_vat(workspace: &Workspace, order: &Subject, invoices: &[Payable], currency: &str) -> Result<i64> {
+    let mut vat = 0_i64;
+    for invoice in invoices {
+        if invoice.source != PayableSource::Ledger || invoice.is_incomplete || invoice.currency != currency {
+            continue;
+        }
+        let sheet = read_invoice(&PendingView::new(workspace), &parse_subject(&invoice.subject)?)?;
+        for (sign, part) in signed_parts(&sheet, order.as_str()).filter(|(_, part)| !part.calculation.vat_included) {
+            for group in part.calculation.taxes.iter().chain(&part.adjustment_taxes) {
+                vat = vat.saturating_add(group.tax.saturating_mul(sign));
+            }
+        }
+    }
+    Ok(vat)
+}
+
+/// Adds what speaks against the amount `invoiced`. `tolerance` covers the rounding of each invoice.
+fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance: i64) {
     let equals = |amount: i64| invoiced.saturating_sub(amount).saturating_abs() <= tolerance;
     let exceeds = |amount: i64| invoiced > amount && !equals(amount);
     let fits = |cost: Cost| equals(cost.in_proportion) || equals(cost.with_all_fees);
@@ -191,6 +207,7 @@ pub fn compare(
         ..InvoiceMatch::default()
     };
     let mut billable = Billable::default();
+    let mut unstated_vat = 0_i64;
     for subject in &orders {
         let purchase = Purchase::load(workspace, subject)?;
         let Some(prices) = agreed_prices(workspace, &purchase)? else {
@@ -198,6 +215,9 @@ pub fn compare(
         };
         let billed = billed_goods(workspace, &purchase, &invoices)?;
         billable.add_purchase(workspace, &purchase, &prices, billed.as_ref())?;
+        if prices.total == prices.net {
+            unstated_vat = unstated_vat.saturating_add(added_vat(workspace, subject, &invoices, &prices.currency)?);
+        }
         found.currency = prices.currency;
     }
     let mut tolerance = 0;
@@ -210,7 +230,8 @@ pub fn compare(
         tolerance += 1;
     }
     found.accepted = billable.accepted.in_proportion;
-    judge(&mut found, &billable, tolerance);
+    let compared = found.invoiced.saturating_sub(unstated_vat);
+    judge(&mut found, &billable, compared, tolerance);
     Ok(Some(found))
 }
 
