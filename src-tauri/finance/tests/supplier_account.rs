@@ -329,3 +329,35 @@ fn home_names_money_that_two_clerks_have_used() {
         assert!(!is_warned());
     }
 }
+
+#[test]
+fn money_for_a_purchase_pays_its_own_invoices() {
+    let folder = TestFolder::new();
+    let app = &app_with_firm(&folder);
+    let account = Account::with_partner(app);
+    let purchase = account.order(
+        "purchase",
+        json!({ "partner": account.supplier }),
+        &own(app, "product", "A"),
+    );
+    account.invoice(&account.supplier, "RE-0", "2020-01-01", 30_000);
+    account.invoice(&purchase, "RE-1", "2020-02-01", 30_000);
+    account.invoice(&purchase, "RE-2", "2020-03-01", 40_000);
+    for (mut input, expected) in [
+        (
+            json!({ "pays_invoices": true }),
+            json!([["RE-1", 30_000], ["RE-2", 40_000]]),
+        ),
+        (
+            json!({ "pays_invoices": true, "amount": 40_000 }),
+            json!([["RE-2", 40_000]]),
+        ),
+        (json!({ "amount": 30_000 }), json!([["O-1", 30_000]])),
+    ] {
+        input["about"] = json!(purchase);
+        let draft = call_ok(app, on_supplier_side("receipt-draft", input));
+        let allocations = draft["allocations"].as_array().unwrap().iter();
+        let proposed = allocations.map(|allocation| json!([allocation["item"]["number"], allocation["amount"]]));
+        assert_eq!(Value::from_iter(proposed), expected);
+    }
+}

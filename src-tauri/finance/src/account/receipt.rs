@@ -239,9 +239,34 @@ impl Basis<'_> {
         Ok(allocations)
     }
 
-    fn proposed(&self, items: &[PayableItem], draft: &CashReceiptDraft, gross: i64) -> Vec<Allocation> {
+    /// The invoices in this currency, or else in that of the first, that `pays_invoices` asks for.
+    fn purchase_invoices(&self, currency: &str) -> Result<Vec<PayableItem>> {
+        let is_asked = self.input.pays_invoices == Some(true) && self.side == AccountSide::Supplier;
+        if !is_asked || self.moves() || !self.is_customers(&self.about) {
+            return Ok(Vec::new());
+        }
+        let mut items = supplier::open_invoices(self.pending.workspace, &self.input.about)?;
+        let first = items.iter().find(|item| item.currency == currency).or(items.first());
+        let currency = first.map(|item| item.currency.clone()).unwrap_or_default();
+        items.retain(|item| item.currency == currency);
+        Ok(items)
+    }
+
+    fn proposed(
+        &self,
+        items: &[PayableItem],
+        first: &[PayableItem],
+        draft: &CashReceiptDraft,
+        gross: i64,
+    ) -> Vec<Allocation> {
         let mut chosen = Vec::new();
-        if let Some(about) = self
+        if !first.is_empty() {
+            proposal::complete(&mut chosen, first, &draft.reference, &draft.currency, gross);
+            // Money in another currency fits no amount.
+            if chosen.is_empty() {
+                chosen = first.to_vec();
+            }
+        } else if let Some(about) = self
             .about
             .item
             .as_ref()
@@ -302,10 +327,12 @@ impl Basis<'_> {
         }
         let (input, available) = (&self.input, self.available(&draft.currency));
         let amount = check_amount(input.amount, "amount")?.or(self.moves().then_some(available));
-        let gross = amount.map_or(self.about.awaited, |amount| amount + draft.charges);
+        let invoices = self.purchase_invoices(&draft.currency)?;
+        let awaited = self.about.awaited + invoices.iter().map(|invoice| invoice.open).sum::<i64>();
+        let gross = amount.map_or(awaited, |amount| amount + draft.charges);
         draft.allocations = match &input.allocations {
             Some(entered) => self.entered(entered)?,
-            None => self.proposed(items, draft, gross),
+            None => self.proposed(items, &invoices, draft, gross),
         };
         let expected = match input.allocations.is_none() && self.about.item.is_some() {
             _ if draft.allocated_currency() != draft.currency => 0,

@@ -10,9 +10,9 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use trade::billing::query::customer::firm_of;
 use trade::billing::supplier_payment::{self, PaymentPlan, payment_line};
-use trade::billing::types::PaymentLine;
+use trade::billing::types::{PayableItem, PaymentLine};
 use trade::payables;
-use trade::payables::types::{PayableSource, SupplierLineKind};
+use trade::payables::types::{Payable, PayableSource, SupplierLineKind};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 
@@ -64,6 +64,15 @@ pub(super) fn paid_since(
             return Ok(paid);
         }
     }
+}
+
+/// The open invoices of a purchase, by due date.
+pub(super) fn open_invoices(workspace: &Workspace, purchase: &str) -> Result<Vec<PayableItem>> {
+    let book = payables::book(workspace, &parse_subject(purchase)?)?.unwrap_or_default();
+    let mut items = Vec::from_iter(book.invoices.iter().map(Payable::payable_item));
+    items.retain(|item| item.open > 0);
+    items.sort_by(|one, other| one.due.cmp(&other.due));
+    Ok(items)
 }
 
 /// The purchases and members' invoices that are paid, whose warnings the form shows.

@@ -34,6 +34,8 @@ pub struct CashReceiptInput {
     pub side: Option<AccountSide>,
     /// The customer's party or partner, or the invoice or order that is paid first. A correction ignores it.
     pub about: String,
+    /// If `about` is a purchase: proposes its open invoices, and not a deposit.
+    pub pays_invoices: Option<bool>,
     /// The subject of the customer, if that is another one.
     pub customer: Option<String>,
     /// No new money has come: it is what `about` holds on account, as an unused deposit or as an overpayment.

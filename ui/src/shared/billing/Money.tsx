@@ -24,7 +24,7 @@ interface MoneyButtonProps {
   side?: AccountSide;
   form: keyof typeof SUPPLIER_FORMS;
   about: string;
-  /** The id of a supplier's invoice on the page of `about`. */
+  /** The id of a supplier's invoice on the page of `about`, or that purchase itself for all its invoices. */
   item?: string;
   id?: string;
   label?: string;

@@ -196,6 +196,7 @@ function assembleInput({ about, supplier, form, currency = "USD" }: ReceiptFormP
   const moves = form.kind === MOVE_KIND || form.kind === SUPPLIER_MOVE_KIND;
   const assembled = assembleReceipt(supplier?.item ?? about, moves, typed, typed.currency ?? currency);
   if (supplier) assembled.input.side = "supplier";
+  if (supplier?.item === about) assembled.input.pays_invoices = true;
   return assembled;
 }
 

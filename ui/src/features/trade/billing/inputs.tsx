@@ -24,7 +24,7 @@ export function subjectOf(props: FormPageProps): string | null {
 
 /** What a form on a supplier's account is about, beside the subject of its page. Its draft keeps both. */
 export interface SupplierTarget {
-  /** The id of an invoice. */
+  /** The id of an invoice, or the purchase for all its invoices. */
   item?: string;
   /** The id of the payment that is corrected. */
   payment?: string;

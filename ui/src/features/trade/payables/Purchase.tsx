@@ -80,7 +80,7 @@ export function PurchaseBilling({ view, book, bank }: { view: OrderView; book: P
           )}
           {takesInvoices && <SupplierInvoiceButton holder={view.subject} currency={currency} />}
           {unpaid[0] && (
-            <MoneyButton {...target} form="receipt" item={unpaid.length > 1 ? book.supplier : unpaid[0].id} />
+            <MoneyButton {...target} form="receipt" item={unpaid.length > 1 ? view.subject : unpaid[0].id} />
           )}
           {holdsDeposit && <MoneyButton {...target} form="move" label={t("account.move-deposit")} />}
           {holdsDeposit && <MoneyButton {...target} form="refund" />}
