@@ -5,7 +5,7 @@ use super::bookings::BookingKind;
 use super::deposits::Deposit;
 use super::documents::Sources;
 use super::journal::OwnLine;
-use super::reader::Reader;
+use super::reader::{Reader, supplier_of};
 use super::reconcile::{self, Unmatched};
 use super::statement::Entries;
 use super::tally::{self, day_number};
@@ -23,7 +23,9 @@ use node::model::MoneyEntry;
 use serde_json::json;
 use systems::Payload;
 use systems::marketplace::view::InvoiceStatus;
+use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
@@ -31,6 +33,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 use workspace::signing::correction::Correction;
+use workspace::signing::types::SigningEffect;
 
 /// The account of suppliers' invoices.
 pub const PAYABLE: &str = "payable";
@@ -86,6 +89,21 @@ impl BusinessSystem for Payables {
             derivation.relate(INCOMPLETE_PURCHASE, account.supplier.as_str());
         }
         Ok(())
+    }
+
+    /// No record reports money to a member before there is an invoice for it.
+    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+        let pending = PendingView::new(workspace);
+        for holder in correction
+            .added
+            .iter()
+            .filter_map(|step| super::paid_holder(&step.private))
+        {
+            if holder.type_name() != "invoice" && matches!(supplier_of(&pending, &holder)?, Some(PartyRef::Party(_))) {
+                return Ok(vec![effect_message("consequence.supplier-not-told", [])]);
+            }
+        }
+        Ok(Vec::new())
     }
 
     /// A void purchase frees its number, and the next to take that would get its invoices and payments.
