@@ -102,6 +102,17 @@ function Habit({ habit }: { habit: PaymentHabit }) {
   );
 }
 
+/** The sum that the bank statement shows. Some of its parts may be on another page of the list. */
+function WholeTransfer({ payment }: { payment: string }) {
+  const { t, f } = useLocale();
+  const parts = useCall({ call: "supplier-payment", payment }, { fresh: true }).data ?? [];
+  const sent = parts.map(({ line }) => line.transfer.foreign ?? line);
+  const currency = sent[0]?.currency;
+  if (!currency || sent.some((part) => part.currency !== currency)) return null;
+  const amount = sent.reduce((sum, part) => sum + part.amount, 0);
+  return <Subline>{t("payables.part-of", { amount: f.money({ amount, currency }) })}</Subline>;
+}
+
 /** With `supplier`, its subject, they are ours to that firm. */
 function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; supplier?: string }) {
   const { t, f } = useLocale();
@@ -110,11 +121,14 @@ function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; sup
   const row = (payment: CustomerPayment, n: number) => {
     const { subject, currency, line } = payment;
     const { record, transfer, amount } = line;
+    const isDivided = !transfer.moved && payments.some((other) => other !== payment && other.line.record === record);
     return (
       <tr key={`${record} ${n}`}>
         <th scope="row">
           <PaidItem payment={payment} isSupplier={!!supplier} />{" "}
-          {joinParts(/^order:[^\n]*$/.test(subject) && t("kinds.billing.deposit"), transfer.reference)}
+          {joinParts(/^order:[^\n]*$/.test(subject) && t("kinds.billing.deposit"), !supplier && transfer.reference)}
+          {supplier && transfer.reference && <Subline>{transfer.reference}</Subline>}
+          {supplier && isDivided && <WholeTransfer payment={record} />}
           <PaymentNotes line={line} currency={currency} />
         </th>
         <td>{f.date(transfer.day)}</td>

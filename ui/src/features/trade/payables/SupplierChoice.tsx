@@ -7,6 +7,8 @@ import { Select } from "../../../components/Select";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
+import { nationalCurrency } from "../../../shared/money";
+import { useSession } from "../../../shared/session";
 import { EntryDialog, type EntryEvents } from "./EntryDialog";
 import { InvoiceForm } from "./InvoiceForm";
 
@@ -17,11 +19,15 @@ function PurchaseChoice({ supplier, ...events }: EntryEvents & { supplier: strin
   const { t, f } = useLocale();
   const [purchase, setPurchase] = useState<string | null>(null);
   const account = useCall({ call: "customer-account", subject: supplier, side: "supplier", limit: PURCHASES_OFFERED });
+  const latest = useCall({ call: "payables", supplier, unpaid: false, text: "", offset: 0, limit: 1 });
+  const country = useSession().party_view?.profile.country;
+  if (!latest.data) return <QueryStatus query={latest} />;
   if (!account.data) return <QueryStatus query={account} />;
-  const { orders, balances, totals } = account.data;
+  const { orders, totals } = account.data;
   const isMember = supplier.startsWith("party:");
-  const model = orders.find(({ row }) => row.subject === purchase) ?? orders[0];
-  const currency = model?.balance?.currency ?? balances[0]?.currency ?? "";
+  const chosen = orders.find(({ row }) => row.subject === purchase);
+  const currency =
+    (chosen?.balance ?? latest.data.rows[0] ?? orders[0]?.balance)?.currency ?? nationalCurrency(country) ?? "";
   const choices = orders.map(({ row, balance }) => ({
     value: row.subject,
     label: joinParts(row.number, balance && f.money({ amount: balance.total, currency: balance.currency })),
