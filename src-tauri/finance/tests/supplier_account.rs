@@ -361,3 +361,22 @@ fn money_for_a_purchase_pays_its_own_invoices() {
         assert_eq!(Value::from_iter(proposed), expected);
     }
 }
+
+#[test]
+fn a_payment_net_of_a_credit_note_settles_all_three() {
+    let folder = TestFolder::new();
+    let app = &app_with_firm(&folder);
+    let account = Account::with_partner(app);
+    for (number, amount) in [("RE-1", 119_000), ("RE-2", 59_500), ("GS-1", -11_900)] {
+        account.invoice(&account.supplier, number, "2020-02-01", amount);
+    }
+    account.sign(payment(
+        json!({ "about": account.supplier, "amount": 166_600, "reference": "TT 7" }),
+    ));
+    account.sign(correcting(&account.id("TT 7"), payment(json!({ "reference": "TT 8" }))));
+    assert_eq!(account.open(), [0, 0]);
+    assert_eq!(account.side("supplier")["balances"], json!([]));
+    account.sign(void(&account.id("GS-1")));
+    assert_eq!(account.payable("GS-1")["open"], -11_900);
+    assert_eq!(account.side("supplier")["balances"][0]["open"], 0);
+}

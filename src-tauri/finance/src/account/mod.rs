@@ -4,6 +4,7 @@ mod allocation;
 mod balances;
 pub mod calls;
 mod corrections;
+mod credits;
 mod parts;
 mod proposal;
 mod receipt;

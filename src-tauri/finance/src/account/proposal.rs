@@ -37,7 +37,7 @@ pub(super) fn open_items(workspace: &Workspace, aliases: &[Subject]) -> Result<V
 }
 
 /// Whether a text holds a number, and not just the beginning or end of another.
-fn mentions(text: &str, number: &str) -> bool {
+pub(super) fn mentions(text: &str, number: &str) -> bool {
     let (text, number) = (text.to_lowercase(), number.to_lowercase());
     let continues = |sign: char| sign.is_ascii_alphanumeric() || sign == '-';
     text.match_indices(&number)
@@ -45,7 +45,7 @@ fn mentions(text: &str, number: &str) -> bool {
 }
 
 /// The oldest items whose open amounts add up to `sum`.
-fn exact_match<'a>(items: &[&'a PayableItem], sum: i64) -> Option<Vec<&'a PayableItem>> {
+pub(super) fn exact_match<'a>(items: &[&'a PayableItem], sum: i64) -> Option<Vec<&'a PayableItem>> {
     if let Some(single) = items.iter().find(|item| item.open == sum) {
         return Some(vec![single]);
     }

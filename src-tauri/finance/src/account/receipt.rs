@@ -2,7 +2,7 @@
 
 use super::parts::{Part, receipt_of};
 use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInput};
-use super::{corrections, money, proposal, supplier};
+use super::{corrections, credits, money, proposal, supplier};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
@@ -329,14 +329,20 @@ impl Basis<'_> {
         let amount = check_amount(input.amount, "amount")?.or(self.moves().then_some(available));
         let invoices = self.purchase_invoices(&draft.currency)?;
         let awaited = self.about.awaited + invoices.iter().map(|invoice| invoice.open).sum::<i64>();
-        let gross = amount.map_or(awaited, |amount| amount + draft.charges);
+        let mut offered = Vec::new();
+        if is_sent && !self.moves() && self.replaced.is_empty() {
+            offered = payables::credits(self.pending.workspace, &self.aliases[0])?;
+        }
+        draft.credits = credits::choose(offered, input, draft, items)?;
+        let gross = amount.map_or(awaited, |amount| amount + draft.charges + draft.chosen_credit());
         draft.allocations = match &input.allocations {
             Some(entered) => self.entered(entered)?,
             None => self.proposed(items, &invoices, draft, gross),
         };
+        let deducted = draft.deduct_credits();
         let expected = match input.allocations.is_none() && self.about.item.is_some() {
             _ if draft.allocated_currency() != draft.currency => 0,
-            true => gross,
+            true => gross - deducted,
             false => draft.allocations.iter().map(Allocation::wanted).sum(),
         };
         // Banks take their charges out of the amount that was sent.
@@ -503,6 +509,7 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
     if draft.side == Some(AccountSide::Supplier) {
         let mut plan = PaymentPlan::begin(workspace, corrects)?;
         explain(&mut plan.correction, &draft);
+        credits::add_moves(&mut plan, &draft)?;
         supplier::add_parts(&mut plan, &draft)?;
         return plan.review();
     }

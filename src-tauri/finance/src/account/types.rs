@@ -58,6 +58,8 @@ pub struct CashReceiptInput {
     pub reference: Option<String>,
     /// Invoices and orders in one currency, at most 400. The rest stays on account.
     pub allocations: Option<Vec<AllocationInput>>,
+    /// Of a new payment to a supplier: the ids of the credits to deduct. Without `allocations` they are proposed.
+    pub credits: Option<Vec<String>>,
     /// Of a draft: lists only the further open items whose number contains this.
     pub search: Option<String>,
 }
@@ -73,6 +75,17 @@ pub struct Allocation {
     pub amount: i64,
     /// RecordId of the buyer's report that this confirms.
     pub confirms: Option<String>,
+}
+
+/// A supplier's credit note or overpaid invoice that a payment can deduct.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SupplierCredit {
+    /// Its `open` is the amount in our favour.
+    pub item: PayableItem,
+    /// Whether it is deducted.
+    pub is_chosen: bool,
+    /// The items from which it is deducted, with the amounts.
+    pub uses: Vec<(String, i64)>,
 }
 
 /// A receipt as it would be signed, with all that its form shows.
@@ -112,6 +125,10 @@ pub struct CashReceiptDraft {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub documents: Option<Vec<String>>,
+    /// Of a new payment to a supplier: its credits. The items of the allocations are net of the chosen ones.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SupplierCredit>>", optional)]
+    pub credits: Vec<SupplierCredit>,
     /// What stays on account, in `currency`.
     pub rest: i64,
     /// The first 50 of the customer's other open items.

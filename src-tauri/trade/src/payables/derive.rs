@@ -54,6 +54,8 @@ pub(super) const LISTED: Role = Role::new("payable-listed", MONEY_HOLDERS);
 pub(super) const NUMBERED: Role = Role::new("payable-number", MONEY_HOLDERS);
 /// What can take money, by supplier. Its data is the `PayableItem`.
 pub(super) const PAYABLE_TO: Role = Role::new("payable-to", MONEY_HOLDERS);
+/// The invoices and credit notes in our favour, by supplier. Its data is a `PayableItem` with that amount as `open`.
+pub(super) const CREDIT_WITH: Role = Role::new("credit-with", MONEY_HOLDERS);
 /// Our lines under the empty target, their supplier and their payment, the newest first. Its data is the `PlacedLine`.
 pub(super) const LINES: Role = Role::new("payable-line", MONEY_HOLDERS);
 /// Each item by supplier. Its data is its list of `SupplierEntry`.
@@ -210,6 +212,17 @@ impl Account<'_> {
         }
         if payable.open > 0 {
             self.offer_for_payment(&payable.payable_item());
+        } else if payable.open < 0 {
+            let credit = PayableItem {
+                open: -payable.open,
+                ..payable.payable_item()
+            };
+            derivation.add_relation(
+                CREDIT_WITH,
+                self.supplier.as_str(),
+                day_number(&payable.day),
+                json!(credit).to_string(),
+            );
         }
     }
 

@@ -31,7 +31,7 @@ pub use journal::{holder_in, new_id, paid_holder, payment_in};
 pub use paying::{add_line, remove_line};
 pub use place::{EntryPlace, entry_place};
 pub use query::{
-    Item, book, book_in, entries, find, item, lines, open_items, owed_on, page, parts_of, purchases_by_invoice,
+    Item, book, book_in, credits, entries, find, item, lines, open_items, owed_on, page, parts_of, purchases_by_invoice,
 };
 pub use reconcile::current;
 

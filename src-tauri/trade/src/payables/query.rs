@@ -3,7 +3,7 @@
 use super::balance::Invoice;
 use super::bookings::BookingKind;
 use super::derive::{
-    ENTRIES, INVOICE, LINES, LISTED, MEMBERS, NUMBERED, PAYABLE, PAYABLE_TO, WITHOUT_MEMBERS, list_name,
+    CREDIT_WITH, ENTRIES, INVOICE, LINES, LISTED, MEMBERS, NUMBERED, PAYABLE, PAYABLE_TO, WITHOUT_MEMBERS, list_name,
 };
 use super::reader::{Reader, supplier_of};
 use super::reconcile::current;
@@ -288,6 +288,15 @@ pub fn page(workspace: &Workspace, filter: PayableFilter<'_>, offset: u32, limit
 /// A supplier's open invoices by due day, and then the purchases that take a deposit.
 pub fn open_items(workspace: &Workspace, supplier: &Subject) -> Result<Vec<PayableItem>> {
     read_all(current(workspace)?, PAYABLE_TO, resolved(workspace, supplier)?.as_str())
+}
+
+/// A supplier's invoices and credit notes in our favour, the oldest first, each with that amount as `open`.
+pub fn credits(workspace: &Workspace, supplier: &Subject) -> Result<Vec<PayableItem>> {
+    read_all(
+        current(workspace)?,
+        CREDIT_WITH,
+        resolved(workspace, supplier)?.as_str(),
+    )
 }
 
 /// A page of our lines, the newest first, and the number of all.

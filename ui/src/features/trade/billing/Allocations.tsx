@@ -8,7 +8,15 @@ import { Select } from "../../../components/Select";
 import { BillTable } from "../../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../../shared/format";
 import { moneyText } from "./inputs";
-import { type ReceiptValues, shownMoney, type TypedAllocation, tick, tickedItems, wantedSum } from "./receiptValues";
+import {
+  type ReceiptValues,
+  shownMoney,
+  type TypedAllocation,
+  tick,
+  tickedCredits,
+  tickedItems,
+  wantedSum,
+} from "./receiptValues";
 
 export interface ReceiptProps {
   draft: CashReceiptDraft;
@@ -123,6 +131,8 @@ export function ItemTable({ movesFrom, ...props }: ReceiptProps & { movesFrom?: 
   const items = [...allocations.map(({ item }) => item), ...others].sort((a, b) =>
     sortKey(a).localeCompare(sortKey(b)),
   );
+  // The core proposes credits only together with the items.
+  const set = (change: ReceiptValues) => props.set({ ...change, credits: tickedCredits(props.typed, props.draft) });
   if (!items.length) return <Hint>{t("account.no-items")}</Hint>;
   return (
     <>
@@ -130,13 +140,34 @@ export function ItemTable({ movesFrom, ...props }: ReceiptProps & { movesFrom?: 
         <TableHead columns={[t("account.items"), t("billing.due"), t("billing.open"), t("account.allocated")]} />
         <tbody>
           {items.map((item) => (
-            <ItemRow key={item.subject} {...props} item={item} movesFrom={movesFrom?.subject} />
+            <ItemRow key={item.subject} {...props} set={set} item={item} movesFrom={movesFrom?.subject} />
           ))}
         </tbody>
       </BillTable>
       {movesFrom && others.length > 0 && <Hint>{t("account.tick-moves", { number: movesFrom.number })}</Hint>}
     </>
   );
+}
+
+/** A supplier's credit notes and overpaid invoices. */
+export function Credits({ draft, typed, set }: ReceiptProps) {
+  const { t, f } = useLocale();
+  const ticked = tickedCredits(typed, draft) ?? [];
+  const toggle = (id: string) =>
+    set({ credits: ticked.includes(id) ? ticked.filter((other) => other !== id) : [...ticked, id] });
+  return draft.credits?.map(({ item: { subject, number, open, currency }, is_chosen, uses }) => {
+    const used = uses.reduce((sum, [, amount]) => sum + amount, 0);
+    return (
+      <Checkbox
+        key={subject}
+        label={t("account.supplier.use-credit", { number, amount: f.money({ amount: open, currency }) })}
+        description={is_chosen && t("account.supplier.credit-used", { amount: f.money({ amount: used, currency }) })}
+        checked={ticked.includes(subject)}
+        onChange={() => toggle(subject)}
+        data-testid={`deduct-${number}`}
+      />
+    );
+  });
 }
 
 export function Difference({ draft, typed, set }: ReceiptProps) {
@@ -165,7 +196,7 @@ export function Difference({ draft, typed, set }: ReceiptProps) {
           {t("account.as-charges", { amount })}
         </SecondaryButton>
       )}
-      {gap !== 0 && (isSmall || draft.worth || isDifference) && (
+      {gap !== 0 && ((isSmall && !isSent(draft)) || draft.worth || isDifference) && (
         <Checkbox
           label={t("account.as-difference", { amount })}
           checked={isDifference}

@@ -179,6 +179,7 @@ interface PaymentFormProps extends FormPageProps {
   supplier?: SupplierTarget;
   /** Its refund that is corrected. */
   earlier?: SupplierLine;
+  subtitle?: string;
 }
 
 /** The values and the claim, on top of the record that is corrected. */
@@ -208,7 +209,7 @@ export function PaymentForm(props: PaymentFormProps) {
   if (props.supplier) assembled.input.side = "supplier";
   const { view } = detail;
   const buyer = !props.supplier && (view.type === "order" || view.type === "invoice") ? view.buyer : null;
-  const isRoutine = !corrects && buyer !== null && "partner" in buyer;
+  const isRoutine = !corrects && (!!props.supplier || (buyer !== null && "partner" in buyer));
   const send = async (atOnce: boolean): Promise<UserError[]> => {
     const prepared = await call({ call: "payment-review", input: assembled.input, corrects });
     const effects = prepared.records.flatMap((record) => record.consequences);
@@ -242,7 +243,7 @@ export function PaymentForm(props: PaymentFormProps) {
   const problems = [...assembled.problems, ...form.refused];
   return (
     <div className="sr-form" ref={formRef} data-testid={`form-${kind}`}>
-      <PageHead title={t(`actions.${kind}`)} subtitle={subtitle} />
+      <PageHead title={t(`actions.${kind}`)} subtitle={props.subtitle ?? subtitle} />
       <RejectedNotice count={page?.rejected} />
       <BankWarning notice={bank} isSeller={false} />
       {bank && (

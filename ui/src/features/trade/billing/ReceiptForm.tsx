@@ -20,7 +20,7 @@ import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute } from "../../../shared/route";
 import { SearchSelect } from "../../../shared/SearchSelect";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing";
-import { Difference, ItemTable, isSent, type ReceiptProps } from "./Allocations";
+import { Credits, Difference, ItemTable, isSent, type ReceiptProps } from "./Allocations";
 import { dayText, moneyText, type SupplierTarget, subjectOf, TextField, useCorrects, useTyped } from "./inputs";
 import { MOVE_KIND, PAYMENT_KIND, RECEIPT_KIND, SUPPLIER_MOVE_KIND } from "./kinds";
 import { Payees } from "./Payees";
@@ -43,7 +43,9 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
       <CustomerSelect
         side={draft.side}
         value={typed.customer ?? draft.customer}
-        onChange={(customer) => customer && set({ customer, allocations: undefined, conversion: undefined })}
+        onChange={(customer) =>
+          customer && set({ customer, allocations: undefined, credits: undefined, conversion: undefined })
+        }
       />
       <div className="sr-bill-fields">
         <TextField
@@ -149,6 +151,7 @@ function ReceiptFields(
         />
       )}
       <ItemTable {...props} movesFrom={isFixed && draft.rest === 0 ? main : undefined} />
+      <Credits {...props} />
       <Conversion {...props} />
       <Difference {...props} />
       <Payees draft={draft} />

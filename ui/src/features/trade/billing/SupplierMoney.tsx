@@ -33,6 +33,8 @@ function refundable(book: PayableBook | null, item: string): Claim[] {
 function Refund({ replaced, ...props }: Props & { replaced?: PlacedLine }) {
   const detail = useSubject(props.about);
   const book = useCall({ call: "payable-book", subject: props.about });
+  const { f } = useLocale();
+  const firm = useSubject(book.data?.supplier).data?.row;
   if (!detail.data) return <QueryStatus query={detail} />;
   if (!book.isSuccess) return <QueryStatus query={book} />;
   const item = replaced?.item ?? props.supplier.item ?? props.about;
@@ -40,7 +42,11 @@ function Refund({ replaced, ...props }: Props & { replaced?: PlacedLine }) {
   const [claim] = choices;
   if (!claim) return <ErrorBanner error={{ code: "billing.refund-too-much", values: { expected: "0" } }} />;
   const supplier = { ...props.supplier, item };
-  return <PaymentForm {...props} {...{ claim, choices, supplier }} detail={detail.data} earlier={replaced?.line} />;
+  const documents = [...(book.data?.invoices ?? []), ...(book.data?.advances ?? [])];
+  const subtitle = joinParts(firm && f.local(firm.name), documents.find(({ id }) => id === item)?.number);
+  return (
+    <PaymentForm {...props} {...{ claim, choices, supplier, subtitle }} detail={detail.data} earlier={replaced?.line} />
+  );
 }
 
 function Correction({ payment, ...props }: Props & { payment: string }) {

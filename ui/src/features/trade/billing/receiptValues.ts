@@ -21,6 +21,7 @@ export interface ReceiptValues {
   conversion?: { field: "worth" | "rate" | "inverse"; text: string; currency: string; isInFull?: boolean };
   isDifference?: boolean;
   allocations?: TypedAllocation[];
+  credits?: string[];
 }
 
 /** What one minor unit of `from` is in minor units of `to`, at a rate of 1. */
@@ -48,6 +49,7 @@ export function assembleReceipt(about: string, moves: boolean, typed: ReceiptVal
     exchange_difference: typed.isDifference,
     day: parser.day("day", typed.day),
     reference: typed.reference,
+    credits: typed.credits,
     allocations: typed.allocations?.map(({ text, currency: itemCurrency, ...rest }, n) => ({
       ...rest,
       amount: parser.money(`allocations.${n}`, text, itemCurrency),
@@ -65,6 +67,10 @@ export function tickedItems(typed: ReceiptValues, draft: CashReceiptDraft): Type
   }));
   return typed.allocations ?? proposed;
 }
+
+/** Likewise the supplier's credits that are deducted. */
+export const tickedCredits = (typed: ReceiptValues, draft: CashReceiptDraft): string[] | undefined =>
+  typed.credits ?? draft.credits?.filter((credit) => credit.is_chosen).map(({ item }) => item.subject);
 
 /** Ticks an item, instead of `replaced` if that is given. A receipt pays items of one currency. */
 export function tick(
