@@ -185,3 +185,24 @@ fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
     buyer.call(entry(purchase, "2026-R8", 8));
     assert_eq!(firms.owed()["2026-R7"], 7, "a series is no revision");
 }
+
+#[test]
+fn one_refund_returns_a_credit_and_the_rest_of_the_deposit() {
+    let firms = Firms::new();
+    let buyer = &firms.buyer;
+    let purchase = &firms.order("O-1");
+    let deposit = json!({ "side": "supplier", "about": purchase, "amount": 30_000 });
+    sign(
+        buyer,
+        &buyer.call(json!({ "call": "receipt-review", "input": deposit })),
+    );
+    let mut invoice = entry(purchase, "I-1", 100_000);
+    invoice["invoice"]["deposit"] = json!(29_760);
+    buyer.call(invoice);
+    for (kind, amount) in [("payment", 70_240), ("credit-note", 200), ("refund", 440)] {
+        firms.post(purchase, "I-1", kind, amount);
+    }
+    assert_eq!(firms.owed(), json!({}));
+    let book = buyer.call(json!({ "call": "payable-book", "subject": purchase }));
+    assert_eq!(book["advances"][0]["free"], 0);
+}

@@ -56,6 +56,15 @@ fn capacity(invoice: &Invoice, purchase: &Subject) -> i64 {
     share_of(invoice, purchase, most.min(limit.unwrap_or(most)))
 }
 
+/// What was refunded on a paid invoice beyond its credit. One transfer may also return the rest of the deposit.
+fn excess_refund(invoice: &Invoice, purchase: &Subject, deposit: i64) -> i64 {
+    let unpaid = invoice.total() - invoice.credited() - invoice.payments().own;
+    if share_of(invoice, purchase, unpaid) > deposit {
+        return 0;
+    }
+    share_of(invoice, purchase, unpaid + tally::refunded(&invoice.lines)) - deposit
+}
+
 impl Deposit {
     fn used_by(&self, invoice: &Invoice) -> i64 {
         self.uses.get(&invoice.id()).map_or(0, |(_, amount)| *amount)
@@ -92,6 +101,8 @@ impl Deposit {
             let available = self.advance.free - invoice.document().map_or(0, |_| kept.max(0));
             let wanted = capacity(invoice, purchase) - self.used_by(invoice);
             self.add_use(invoice, wanted.min(available).max(0));
+            let refunded = excess_refund(invoice, purchase, self.used_by(invoice));
+            self.add_use(invoice, refunded.min(self.advance.free).max(0));
         }
         for invoice in &cancelled {
             self.add_use(invoice, (-self.used_by(invoice)).min(self.advance.free).max(0));
