@@ -148,7 +148,7 @@ fn a_deposit_and_one_transfer_pay_two_invoices() {
     assert_eq!(account.side("customer")["balances"].as_array().unwrap().len(), 1);
     assert_eq!(
         account.last_csv_row(json!({ "call": "account-balances-export", "side": "customer" })),
-        r#""Total","EUR",,-7.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,-7.00"#
+        r#""Total","EUR",,-7.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,-7.00"#
     );
 
     let transfer =
@@ -176,7 +176,7 @@ fn a_deposit_and_one_transfer_pay_two_invoices() {
         json!({ "call": "statement-export", "customer": supplier, "side": "supplier", "from": "2020-01-01" });
     let text = format!("{:?}", read_pages(&account.file(statement, "pdf")));
     assert!(
-        ["TT 8", "Cash discount", "294.00", "100.00"]
+        ["TT 8", "Cash discount", "294.00", "594.00", "100.00"]
             .iter()
             .all(|part| text.contains(part)),
         "{text}"
@@ -379,4 +379,10 @@ fn a_payment_net_of_a_credit_note_settles_all_three() {
     account.sign(void(&account.id("GS-1")));
     assert_eq!(account.payable("GS-1")["open"], -11_900);
     assert_eq!(account.side("supplier")["balances"][0]["open"], 0);
+    let balances = call_ok(app, json!({ "call": "account-balances", "side": "supplier" }));
+    assert_eq!(balances["totals"][0]["in_credit"], 11_900);
+    account.sign(payment(
+        json!({ "about": account.payable("GS-1")["id"], "moves": true }),
+    ));
+    assert_eq!(account.side("supplier")["balances"], json!([]));
 }

@@ -2,23 +2,26 @@
 
 use super::types::{AccountBalanceRow, AccountBalances};
 use crate::lending::export::decimal;
-use base::convert::{in_language, saturating_u32};
+use base::convert::{in_language, parse_subject, saturating_u32};
 use base::error::Result;
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use chrono::NaiveDate;
 use formats::list_file::{Cell, Sheet};
 use ledger::Subject;
+use node::model::{FirmBalance, ReadModel};
 use std::collections::BTreeMap;
 use trade::billing::query::customer::firm_of;
+use trade::billing::roles::IN_CREDIT;
 use trade::billing::types::{AccountSide, CustomerBalance};
+use trade::payables::PAYABLE_CREDIT;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::ListFormat;
 use workspace::query::{days, names};
 
 /// The headers of the file, after that of the firm.
-const HEADERS: [&str; 11] = [
+const HEADERS: [&str; 12] = [
     "account.sales.currency",
     "account.next-due",
     "paper.account.balance",
@@ -28,6 +31,7 @@ const HEADERS: [&str; 11] = [
     "paper.account.late-60",
     "paper.account.late-90",
     "paper.account.late-more",
+    "account.in-credit",
     "paper.account.deposit",
     "account.unallocated",
 ];
@@ -39,19 +43,52 @@ struct Account {
     balance: CustomerBalance,
 }
 
+fn resolved(workspace: &Workspace, firm: &Subject) -> Result<Subject> {
+    Ok(names::subject_of(&names::resolve(workspace, &firm_of(firm)?)?))
+}
+
+/// What invoices hold in the buyer's favour, with the firm and the currency.
+fn credits(model: ReadModel<'_>, side: AccountSide, sums: &[FirmBalance]) -> Result<Vec<(Subject, String, i64)>> {
+    let mut credits = Vec::new();
+    if side == AccountSide::Supplier {
+        for sum in sums.iter().filter(|sum| sum.balance.account == PAYABLE_CREDIT) {
+            credits.push((sum.party.clone(), sum.balance.currency.clone(), -sum.balance.amount));
+        }
+        return Ok(credits);
+    }
+    for (customer, _) in model.targets(IN_CREDIT.name, "")? {
+        for invoice in model.related(IN_CREDIT.name, &customer, 0, u32::MAX)?.rows {
+            credits.push((
+                parse_subject(&customer)?,
+                invoice.data.unwrap_or_default(),
+                invoice.rank,
+            ));
+        }
+    }
+    Ok(credits)
+}
+
 pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit: u32) -> Result<AccountBalances> {
     let model = side.read_model(workspace)?;
     let sums = model.firm_balances(side.accounts(), days::today(workspace))?;
     let mut accounts = BTreeMap::<(Subject, String), Account>::new();
     let mut totals = BTreeMap::<String, CustomerBalance>::new();
     for of_firm in sums.chunk_by(|one, next| one.party == next.party) {
-        let firm = names::subject_of(&names::resolve(workspace, &firm_of(&of_firm[0].party)?)?);
+        let firm = resolved(workspace, &of_firm[0].party)?;
         for sum in of_firm.iter().filter(|sum| sum.balance.amount != 0) {
             let currency = &sum.balance.currency;
             let account = accounts.entry((firm.clone(), currency.clone())).or_default();
             account.next_due = account.next_due.into_iter().chain(sum.first_due).min();
             account.balance.include(&sum.balance);
             totals.entry(currency.clone()).or_default().include(&sum.balance);
+        }
+    }
+    for (firm, currency, amount) in credits(model, side, &sums)? {
+        if let Some(total) = totals.get_mut(&currency)
+            && let Some(account) = accounts.get_mut(&(resolved(workspace, &firm)?, currency.clone()))
+        {
+            *total.in_credit.get_or_insert(0) += amount;
+            *account.balance.in_credit.get_or_insert(0) += amount;
         }
     }
     let mut accounts = Vec::from_iter(accounts);
@@ -78,8 +115,11 @@ pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit:
 fn cells(name: &str, next_due: Option<&str>, balance: &CustomerBalance) -> Vec<Cell> {
     let on_account = balance.on_account.unwrap_or_default();
     let mut amounts = vec![balance.open - balance.deposits - on_account, balance.open];
-    amounts.extend(balance.ageing);
-    amounts.extend([-balance.deposits, -on_account]);
+    let in_credit = balance.in_credit.unwrap_or_default();
+    let [not_due, late @ ..] = balance.ageing;
+    amounts.push(not_due + in_credit);
+    amounts.extend(late);
+    amounts.extend([-in_credit, -balance.deposits, -on_account]);
     let mut cells = vec![
         Cell::Text(name.to_owned()),
         Cell::Text(balance.currency.clone()),

@@ -281,8 +281,9 @@ impl Basis<'_> {
                 chosen.retain(|item| item.most > 0);
             }
         }
-        // Where a deposit or an overpayment goes is for the customer to say.
-        if !(self.moves() && self.about.item.is_some()) {
+        // Where a deposit or an overpayment goes is for the customer to say; a supplier's credit is ours to use.
+        let is_ours_to_use = |item: &PayableItem| self.side == AccountSide::Supplier && item.due.is_some();
+        if !self.moves() || self.about.item.as_ref().is_none_or(is_ours_to_use) {
             proposal::complete(&mut chosen, items, &draft.reference, &draft.currency, gross);
         }
         let allocations = chosen.into_iter().take(MAX_ALLOCATIONS).map(|item| Allocation {

@@ -38,20 +38,22 @@ fn text(text: impl Into<String>) -> Cell {
 }
 
 /// The labels that read differently on a supplier's statement.
-const SUPPLIER_LABELS: [&str; 6] = [
-    "closing",
-    "closing-credit",
-    "customer",
-    "in-favour",
-    "on-account",
-    "waiver",
-];
+const SUPPLIER_LABELS: [&str; 5] = ["closing-credit", "customer", "in-favour", "on-account", "waiver"];
 
 fn label_key(side: AccountSide, code: &str) -> String {
     if side == AccountSide::Supplier && SUPPLIER_LABELS.contains(&code) {
         format!("account.supplier.{code}")
     } else {
         format!("account.{code}")
+    }
+}
+
+/// The number of an entry's own document, and what it refers to.
+fn numbers_of(entry: &StatementEntry) -> (&str, &str) {
+    if entry.kind == EntryKind::CreditNote.name() && !entry.reference.is_empty() {
+        (&entry.reference, &entry.document.number)
+    } else {
+        (&entry.document.number, &entry.reference)
     }
 }
 
@@ -96,7 +98,7 @@ impl Tables<'_> {
         } else {
             entry.kind.as_str()
         };
-        let mut words = vec![self.translate(kind), entry.reference.clone()];
+        let mut words = vec![self.translate(kind), numbers_of(entry).1.to_owned()];
         if let Some(id) = entry.record.filter(|_| is_any(&[EntryKind::CreditNote]))
             && let Some(Payload::Credited(note)) = find_record(self.workspace, &id)?.as_ref().and_then(parse_payload)
         {
@@ -119,6 +121,10 @@ impl Tables<'_> {
                     .map(|foreign| self.f.money(foreign.amount, &foreign.currency)),
             );
             words.push(transfer.reference);
+        }
+        if let Some(sent) = entry.transferred.as_ref().filter(|_| is_any(&transfers)) {
+            let amount = self.f.money(sent.amount, &sent.currency);
+            words.push(self.f.translate("account.transferred", &[("amount", amount.as_str())]));
         }
         words.retain(|word| !word.is_empty());
         Ok(text(words.join(", ")))
@@ -143,17 +149,15 @@ impl Tables<'_> {
                     Cell::default()
                 }
             };
-            let mut row = vec![
-                self.day(entry.day),
-                text(&entry.document.number),
-                self.description(entry)?,
-            ];
+            let mut row = vec![self.day(entry.day), text(numbers_of(entry).0), self.description(entry)?];
             row.extend([column(debit), column(-debit), self.amount(Style::Compact, balance)]);
             rows.push(row);
         }
         let mut table = self.table(["date", "document", "description", "debit", "credit", "balance"], rows);
         let closing = if self.account.closing < 0 {
             "closing-credit"
+        } else if self.account.closing > 0 && self.side == AccountSide::Supplier {
+            "supplier.closing"
         } else {
             "closing"
         };

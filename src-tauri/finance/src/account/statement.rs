@@ -1,11 +1,13 @@
 //! Calculates a statement of account from the entries of one side.
 
+use super::supplier::paid_since;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
 use trade::billing::entries::EntryKind;
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
@@ -45,6 +47,8 @@ pub struct StatementEntry {
     pub record: Option<Hash>,
     /// Of a supplier: the bank's reference, or the number of a credit note.
     pub reference: String,
+    /// Of a supplier: all that left the bank, if the entry is only a part of it or in another currency.
+    pub transferred: Option<Money>,
 }
 
 /// What is left at the end of the period of an invoice, a deposit or the money on account.
@@ -155,14 +159,34 @@ fn customer_entries(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<St
             amount,
             record: entry.record,
             reference: String::new(),
+            transferred: None,
         });
     }
     Ok(entries)
 }
 
-fn supplier_entries(workspace: &Workspace, supplier: &Subject) -> Result<Vec<StatementEntry>> {
+/// What has left the bank from this day on, by the id of its payment.
+fn transfers_to(workspace: &Workspace, supplier: &Subject, from: NaiveDate) -> Result<BTreeMap<String, Money>> {
+    let mut transfers = BTreeMap::<String, Money>::new();
+    for (currency, line) in paid_since(workspace, supplier, from)? {
+        let sent = line.arrived(&currency);
+        let nothing = Money {
+            amount: 0,
+            currency: sent.currency,
+        };
+        transfers.entry(line.record).or_insert(nothing).amount += sent.amount;
+    }
+    Ok(transfers)
+}
+
+fn supplier_entries(workspace: &Workspace, supplier: &Subject, from: NaiveDate) -> Result<Vec<StatementEntry>> {
+    let transfers = transfers_to(workspace, supplier, from)?;
     let mut entries = Vec::new();
     for entry in payables::entries(workspace, supplier)? {
+        let transfer = entry.payment.as_ref().and_then(|payment| transfers.get(payment));
+        let transferred = transfer
+            .filter(|sent| sent.currency != entry.currency || sent.amount != -entry.amount)
+            .cloned();
         let due = entry.due.map(|due| days::parse_day(&due, "due")).transpose()?;
         let document = if entry.number.is_empty() {
             Document::ACCOUNT
@@ -182,6 +206,7 @@ fn supplier_entries(workspace: &Workspace, supplier: &Subject) -> Result<Vec<Sta
             amount: entry.amount,
             record: None,
             reference: entry.reference,
+            transferred,
         });
     }
     Ok(entries)
@@ -214,7 +239,7 @@ pub fn read(
     }
     let entries = match side {
         AccountSide::Customer => customer_entries(workspace, &aliases)?,
-        AccountSide::Supplier => supplier_entries(workspace, &aliases[0])?,
+        AccountSide::Supplier => supplier_entries(workspace, &aliases[0], from)?,
     };
     let mut by_currency = BTreeMap::<String, Vec<StatementEntry>>::new();
     for entry in entries.into_iter().filter(|entry| entry.day <= to) {

@@ -238,5 +238,11 @@ pub(super) fn review_refund(
     let gross = -input.amount - transfer.charges;
     payment::require_at_most(gross, most, ErrorCode::BillingRefundTooMuch, &currency)?;
     plan.add(&input.about, &currency, input.amount, transfer)?;
+    let amount = values::money(&Money {
+        amount: -input.amount,
+        currency,
+    });
+    plan.correction
+        .explain(effect_message("consequence.receipt-arrived", [("amount", amount)]));
     plan.review()
 }

@@ -859,6 +859,10 @@ pub struct CustomerBalance {
     pub open: i64,
     /// The same by age: not due, and 1–30, 31–60, 61–90 and more days late.
     pub ageing: [i64; 5],
+    /// In the list of all firms: what invoices hold in the buyer's favour, if anything. The first age is net of it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub in_credit: Option<i64>,
     /// Deposits that no invoice has set off.
     pub deposits: i64,
     /// Money that is allocated to no invoice or order, if any; negative if it was used twice.

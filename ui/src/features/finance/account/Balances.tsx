@@ -26,13 +26,17 @@ import { saveFile } from "../../../shared/saving";
 const PAGE_SIZE = 50;
 const SIDES: AccountSide[] = ["supplier", "customer"];
 
-const partsOf = ({ ageing, deposits, on_account = 0 }: CustomerBalance) => [...ageing, -deposits, -on_account];
+function partsOf({ ageing: [notDue, ...late], in_credit = 0, deposits, on_account = 0 }: CustomerBalance): number[] {
+  return [notDue + in_credit, ...late, -in_credit, -deposits, -on_account];
+}
 
 function BalanceTable({ balances: { rows, totals }, side }: { balances: AccountBalances; side: AccountSide }) {
   const { t, f } = useLocale();
   const all = [...totals, ...rows.map((row) => row.balance)];
   const isUsed = (_: unknown, n: number) => all.some((balance) => partsOf(balance)[n]);
-  const labels = [...ageLabels(t), t("billing.deposits-held"), t("account.unallocated")].filter(isUsed);
+  const labels = [...ageLabels(t), t("account.in-credit"), t("billing.deposits-held"), t("account.unallocated")].filter(
+    isUsed,
+  );
   const cells = (balance: CustomerBalance, due: string | null) => (
     <>
       <td>{due && f.date(due)}</td>

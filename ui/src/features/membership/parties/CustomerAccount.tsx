@@ -32,7 +32,7 @@ function Balances({
   const { t, f } = useLocale();
   const credit = ({ currency }: CustomerBalance) => credits?.[currency] ?? 0;
   const row = (label: string, amountOf: (balance: CustomerBalance) => number, className?: string) =>
-    balances.some(amountOf) && (
+    (amountOf === netBalance || balances.some(amountOf)) && (
       <tr key={label}>
         <th scope="row">{label}</th>
         {balances.map((balance) => (

@@ -22,7 +22,9 @@ const dayOf = (text: string) => parseDate(text)?.day ?? text;
 function StatementDialog({ customer, side, onClose }: { customer: string; side?: AccountSide; onClose(): void }) {
   const { t } = useLocale();
   const today = dayOf(dateInputInDays(0).text);
-  const [from, setFrom] = useState(localiseDateInput(`${today.slice(0, 4)}-01-01`));
+  // Early in a year, the last one is what is compared.
+  const year = dayOf(dateInputInDays(-90).text).slice(0, 4);
+  const [from, setFrom] = useState(localiseDateInput(`${year}-01-01`));
   const [to, setTo] = useState(localiseDateInput(today));
   const [language, setLanguage] = useState("en");
   const save = useCallMutation<"statement-export">((file) => {

@@ -230,7 +230,11 @@ export function PaymentForm(props: PaymentFormProps) {
     return (
       <>
         <BankWarning notice={bank} isSeller={false} />
-        <ReviewScreen {...shown} onBack={() => setReview(null)} />
+        <ReviewScreen
+          {...shown}
+          summary={props.supplier && <Hint>{props.subtitle}</Hint>}
+          onBack={() => setReview(null)}
+        />
       </>
     );
   }
