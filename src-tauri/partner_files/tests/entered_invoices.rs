@@ -126,3 +126,42 @@ fn postings_change_what_is_open() {
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "R-1", "paid": true }));
     assert_eq!(refusal(post("credit-note", 1)), "supplier-invoice.marked");
 }
+
+#[test]
+fn an_invoice_gets_its_right_supplier_purchase_and_credit_note() {
+    let buyer = &firm("Rhein Import", "DE");
+    let wrong = &partner(buyer, "W", "Anxi Tea", "CN");
+    let supplier = &partner(buyer, "S", "Wuyi Tea", "CN");
+    product(buyer, "POT", "Teapot");
+    let purchase = &order(buyer, "purchase", supplier, "POT");
+    let only_row = || {
+        let mut page = buyer.call(json!({ "call": "payables", "unpaid": false, "text": "", "offset": 0, "limit": 9 }));
+        assert_eq!(page["total"], 1);
+        page["rows"][0].take()
+    };
+    let reassign = |from: &Value, to: &Value| {
+        let invoice = entry(to, "R-1", 900)["invoice"].take();
+        buyer.app().call(
+            json!({ "call": "supplier-invoice-move", "order": from, "number": "R-1", "to": to, "invoice": invoice }),
+        )
+    };
+    let credit = |amount: i64, replaces: &Value| {
+        buyer.call(
+            json!({ "call": "supplier-posting-add", "order": supplier, "number": "R-1", "replaces": replaces,
+            "posting": { "kind": "credit-note", "day": "2020-01-05", "amount": amount } }),
+        );
+    };
+    buyer.call(entry(wrong, "R-1", 900));
+    reassign(wrong, supplier).unwrap();
+    assert_eq!(only_row()["supplier"], *supplier);
+    credit(800, &Value::Null);
+    credit(200, &only_row()["lines"][0]["id"]);
+    assert_eq!(
+        reassign(supplier, wrong).unwrap_err()["code"],
+        "supplier-invoice.has-postings"
+    );
+    reassign(supplier, purchase).unwrap();
+    assert_eq!(only_row()["subject"], *purchase);
+    assert_eq!(only_row()["open"], 700);
+    crate::testing::read_model::assert_equals_rebuilt(buyer.app());
+}

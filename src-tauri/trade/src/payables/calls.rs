@@ -122,6 +122,23 @@ calls!(
         )
     }
 
+    /// Correct an entered invoice that belongs to another purchase or supplier; signs at once.
+    fn supplier_invoice_move(
+        workspace: &Workspace,
+        /// Its present `subject` in `payables`.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+        /// Its present number.
+        number: String,
+        /// The right purchase, or else the supplier.
+        #[ts(type = "string")]
+        to: ledger::Subject,
+        /// The invoice as it is to be.
+        invoice: SupplierInvoiceInput,
+    ) -> Result<SignResult> {
+        super::reassigning::reassign(workspace, &order, &number, &to, invoice)
+    }
+
     /// Add a payment, credit note or refund to a supplier's invoice; signs at once.
     fn supplier_posting_add(
         workspace: &Workspace,
@@ -135,8 +152,18 @@ calls!(
         /// Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
         #[ts(optional)]
         confirmed: Option<bool>,
+        /// The `id` of a credit note that it corrects.
+        #[ts(optional)]
+        replaces: Option<String>,
     ) -> Result<SignResult> {
-        super::postings::add(workspace, &order, &number, posting, confirmed == Some(true))
+        super::postings::add(
+            workspace,
+            &order,
+            &number,
+            posting,
+            confirmed == Some(true),
+            replaces.as_deref(),
+        )
     }
 
     /// Remove a payment, credit note or refund from a supplier's invoice; signs at once.

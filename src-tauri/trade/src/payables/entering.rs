@@ -58,7 +58,7 @@ impl SupplierInvoiceInput {
         }
     }
 
-    fn checked(self, holder: &Subject) -> Result<Self> {
+    pub(super) fn checked(self, holder: &Subject) -> Result<Self> {
         let number = check_text(&self.number, 1, MAX_NUMBER_CHARS, "number")?;
         let day = days::parse_day(&self.day, "day")?;
         let due = days::parse_day(&self.due, "due")?;
@@ -192,7 +192,11 @@ fn checked_lines(lines: &[OwnLine]) -> Fact {
 }
 
 /// The next version of each entry of an invoice; without `input`, their removal.
-fn revise(workspace: &Workspace, known: &Invoice, input: Option<&SupplierInvoiceInput>) -> Result<Vec<Change>> {
+pub(super) fn revise(
+    workspace: &Workspace,
+    known: &Invoice,
+    input: Option<&SupplierInvoiceInput>,
+) -> Result<Vec<Change>> {
     let mut changes = Vec::new();
     for (holder, entered) in &known.entered {
         let old = &entered.invoice.number;
@@ -219,7 +223,7 @@ fn revise(workspace: &Workspace, known: &Invoice, input: Option<&SupplierInvoice
 }
 
 /// A member issues the invoices of its orders itself.
-fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<bool> {
+pub(super) fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<bool> {
     if holder.type_name() != "order" {
         return Ok(holder.type_name() != "invoice");
     }

@@ -18,6 +18,7 @@ mod place;
 mod postings;
 mod query;
 mod reader;
+mod reassigning;
 mod reconcile;
 mod released;
 mod statement;

@@ -3,6 +3,7 @@
 use super::balance::Balance;
 use super::bookings::{Booking, BookingKind};
 use super::entering::{MAX_NUMBER_CHARS, edit};
+use super::journal::Fact;
 use super::paying::{add_to_invoice, remove_line};
 use super::query::{self, sum_by_currency};
 use super::reader::Reader;
@@ -162,6 +163,7 @@ pub(super) fn add(
     number: &str,
     mut posting: Posting,
     confirmed: bool,
+    replaces: Option<&str>,
 ) -> Result<SignResult> {
     let day = days::parse_day(&posting.day, "day")?;
     if day > days::today(workspace) {
@@ -173,7 +175,16 @@ pub(super) fn add(
     }
     edit(workspace, holder, |reader| {
         let gone = || ErrorCode::SupplierInvoiceGone.with("value", number);
-        let invoice = reader.invoice(holder, number)?.ok_or_else(gone)?;
+        let mut invoice = reader.invoice(holder, number)?.ok_or_else(gone)?;
+        let mut changes = Vec::new();
+        if let Some(id) = replaces {
+            let position = invoice
+                .lines
+                .iter()
+                .position(|own| own.line.id == id && own.line.is_credit());
+            let old = invoice.lines.remove(position.ok_or_else(gone)?);
+            changes.push(Fact::Removed(old.line.id).store_under(workspace, &invoice.holder, &old.invoice.number)?);
+        }
         let Balance { payable, adopted, .. } = reader.balance(&invoice)?;
         if payable.is_marked_paid {
             return Err(ErrorCode::SupplierInvoiceMarked.into());
@@ -182,7 +193,12 @@ pub(super) fn add(
         if !confirmed {
             posting.check_plausible(&payable)?;
         }
-        add_to_invoice(reader, &invoice, posting.to_line("", &payable.currency))
+        changes.extend(add_to_invoice(
+            reader,
+            &invoice,
+            posting.to_line("", &payable.currency),
+        )?);
+        Ok(changes)
     })
 }
 

@@ -18,7 +18,7 @@ interface Props {
   title: string;
   /** The button's text, if it is not the title. */
   label?: string;
-  size?: "xs" | "sm";
+  size?: "compact-xs" | "xs" | "sm";
   children(events: EntryEvents): ReactNode;
 }
 
@@ -53,19 +53,14 @@ export function EarlierYearWarning({ days }: { days: string[] }) {
 }
 
 /** Asks once more, with `confirmation` as its text. */
-export function RemoveButton(props: { confirmation: string; size?: "compact-xs"; onAsk?(): void; onRemove(): void }) {
+export function RemoveButton(props: { confirmation: string; onRemove(): void }) {
   const { t } = useTranslation();
   const [isConfirming, setConfirming] = useState(false);
-  const ask = () => {
-    setConfirming(true);
-    props.onAsk?.();
-  };
   return (
     <Button
       color="red"
-      size={props.size}
       variant={isConfirming ? "filled" : "default"}
-      onClick={isConfirming ? props.onRemove : ask}
+      onClick={isConfirming ? props.onRemove : () => setConfirming(true)}
     >
       {isConfirming ? props.confirmation : t("forms.remove")}
     </Button>

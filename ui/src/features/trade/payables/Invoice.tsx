@@ -23,8 +23,8 @@ import { useLocale } from "../../../shared/format";
 import { replaceRoute, subjectUrl } from "../../../shared/route";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { CreditNoteButton } from "./CreditNoteForm";
-import { SupplierInvoiceButton } from "./InvoiceForm";
 import { OwnLines } from "./Lines";
+import { CorrectInvoiceButton } from "./SupplierChoice";
 
 function MoneyActions({ invoice }: { invoice: Payable }) {
   const { t } = useLocale();
@@ -96,9 +96,7 @@ export function SupplierInvoicePage({ subject, number }: { subject: string; numb
   return invoices.map((invoice) => (
     <PageFrame key={invoice.id} layout="narrow" data-testid="supplier-invoice">
       <PageHead title={t("payables.title", { number })} subtitle={f.local(invoice.supplier_name)}>
-        {invoice.source === "entered" && (
-          <SupplierInvoiceButton holder={invoice.subject} currency={invoice.currency} replaces={invoice} size="sm" />
-        )}
+        {invoice.source === "entered" && <CorrectInvoiceButton invoice={invoice} />}
       </PageHead>
       <StateRow>
         <PayableState invoice={invoice} />

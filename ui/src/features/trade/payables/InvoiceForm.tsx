@@ -134,8 +134,14 @@ export function InvoiceForm(props: Props & EntryEvents) {
   const due = useProposedDue(order, values.day);
   const typed = replaces || "due" in edits ? values : { ...values, due };
   const [unparsed, setUnparsed] = useState<UserError[]>([]);
-  const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save">(props.onSaved);
-  const request = { call: "supplier-invoice-save", order: holder, replaces: replaces?.number } as const;
+  const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save" | "supplier-invoice-move">(
+    props.onSaved,
+  );
+  const request = {
+    call: "supplier-invoice-save",
+    order: replaces?.subject ?? holder,
+    replaces: replaces?.number,
+  } as const;
   const set = (change: Record<string, string>) => {
     edit(change);
     props.onEdited();
@@ -146,7 +152,10 @@ export function InvoiceForm(props: Props & EntryEvents) {
     const { invoice, problems } = parse(typed);
     if (replaces && !problems.length) problems.push(...takeConflicts());
     setUnparsed(problems);
-    if (!problems.length && !isPending) mutate({ ...request, invoice, allow_repeat: allowRepeat });
+    if (problems.length || isPending) return;
+    if (replaces && replaces.subject !== holder)
+      mutate({ call: "supplier-invoice-move", order: replaces.subject, number: replaces.number, to: holder, invoice });
+    else mutate({ ...request, invoice, allow_repeat: allowRepeat });
   };
   return (
     <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">
@@ -173,16 +182,10 @@ export function InvoiceForm(props: Props & EntryEvents) {
   );
 }
 
-export function SupplierInvoiceButton({ size, ...props }: Props & { size?: "sm" }) {
+export function SupplierInvoiceButton(props: Omit<Props, "replaces">) {
   const { t } = useTranslation();
-  const action = props.replaces ? "correct" : "enter";
   return (
-    <EntryDialog
-      id={`supplier-invoice-${action}`}
-      title={t(`supplier-invoice.${action}`)}
-      label={props.replaces && t("correct.action")}
-      size={size}
-    >
+    <EntryDialog id="supplier-invoice-enter" title={t("supplier-invoice.enter")}>
       {(events) => <InvoiceForm {...props} {...events} />}
     </EntryDialog>
   );

@@ -1,37 +1,22 @@
 // What we have recorded on a supplier's invoice or as a deposit: payments, refunds and credit notes.
 
-import { useState } from "react";
 import type { Payable, SupplierAdvance, SupplierLine } from "../../../api/generated";
-import { useRefreshingMutation } from "../../../api/hooks";
 import { TableHead } from "../../../components/Blocks";
 import { CorrectPaymentButton, PaymentNotes } from "../../../shared/billing/Money";
 import { ConflictNotice } from "../../../shared/billing/Payables";
 import { BillTable } from "../../../shared/billing/Tables";
-import { ErrorBanner } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
-import { WhenUnlocked } from "../../../shared/Unlock";
-import { EarlierYearWarning, RemoveButton } from "./EntryDialog";
+import { CreditNoteButton } from "./CreditNoteForm";
 
 export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; label: string }) {
   const { t, f } = useLocale();
-  const { mutate, isPending, error } = useRefreshingMutation<"supplier-posting-remove">();
-  const [removing, setRemoving] = useState<string>();
   const lines = [...item.lines].sort((a, b) => a.transfer.day.localeCompare(b.transfer.day));
-  const correction = ({ id, kind, transfer }: SupplierLine) => {
-    if (kind !== "credit-note" || !("subject" in item))
-      return <CorrectPaymentButton payment={transfer.receipt ?? id} supplier={item.supplier} />;
-    const request = { call: "supplier-posting-remove", order: item.subject, number: item.number, id } as const;
-    return (
-      <WhenUnlocked>
-        <RemoveButton
-          size="compact-xs"
-          confirmation={t("supplier-invoice.remove-posting")}
-          onAsk={() => setRemoving(id)}
-          onRemove={() => isPending || mutate(request)}
-        />
-      </WhenUnlocked>
+  const correction = (line: SupplierLine) =>
+    line.kind === "credit-note" && "subject" in item ? (
+      <CreditNoteButton invoice={item} replaces={line} />
+    ) : (
+      <CorrectPaymentButton payment={line.transfer.receipt ?? line.id} supplier={item.supplier} />
     );
-  };
   return (
     <>
       <ConflictNotice item={item} />
@@ -48,7 +33,6 @@ export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; lab
                     line.transfer.reference,
                   )}
                   <PaymentNotes line={line} currency={line.currency} />
-                  {removing === line.id && <EarlierYearWarning days={[line.transfer.day]} />}
                 </th>
                 <td>{f.money({ amount: line.amount + line.transfer.charges, currency: line.currency })}</td>
                 <td>{correction(line)}</td>
@@ -57,7 +41,6 @@ export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; lab
           </tbody>
         </BillTable>
       )}
-      <ErrorBanner error={error} />
     </>
   );
 }

@@ -1,11 +1,13 @@
-// Enters an invoice from the list: first its supplier, and its purchase if it has one.
+// Enters or corrects an invoice together with its supplier, and its purchase if it has one.
 
 import { useState } from "react";
+import type { Payable } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
-import { QueryStatus } from "../../../shared/CallStatus";
+import { numberOf } from "../../../shared/billing/Tables";
+import { ErrorBanner } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { nationalCurrency } from "../../../shared/money";
 import { useSession } from "../../../shared/session";
@@ -15,49 +17,70 @@ import { InvoiceForm } from "./InvoiceForm";
 /** Purchases to choose from. An older one takes its invoice on its own page. */
 const PURCHASES_OFFERED = 50;
 
-function PurchaseChoice({ supplier, ...events }: EntryEvents & { supplier: string }) {
+interface Props extends EntryEvents {
+  supplier?: string;
+  replaces?: Payable;
+}
+
+function SupplierChoice({ supplier: proposed, replaces, ...events }: Props) {
   const { t, f } = useLocale();
-  const [purchase, setPurchase] = useState<string | null>(null);
-  const account = useCall({ call: "customer-account", subject: supplier, side: "supplier", limit: PURCHASES_OFFERED });
-  const latest = useCall({ call: "payables", supplier, unpaid: false, text: "", offset: 0, limit: 1 });
+  const [supplier, setSupplier] = useState(proposed ?? "");
+  const [holder, setHolder] = useState(replaces?.subject ?? supplier);
+  const options = { enabled: supplier !== "" };
+  const account = useCall(
+    { call: "customer-account", subject: supplier, side: "supplier", limit: PURCHASES_OFFERED },
+    options,
+  );
+  const latest = useCall({ call: "payables", supplier, unpaid: false, text: "", offset: 0, limit: 1 }, options);
   const country = useSession().party_view?.profile.country;
-  if (!latest.data) return <QueryStatus query={latest} />;
-  if (!account.data) return <QueryStatus query={account} />;
-  const { orders, totals } = account.data;
+  const orders = account.data?.orders ?? [];
   const isMember = supplier.startsWith("party:");
+  const purchase = holder.startsWith("order:") ? holder : null;
   const chosen = orders.find(({ row }) => row.subject === purchase);
-  const currency =
-    (chosen?.balance ?? latest.data.rows[0] ?? orders[0]?.balance)?.currency ?? nationalCurrency(country) ?? "";
+  const model = replaces ?? chosen?.balance ?? latest.data?.rows[0] ?? orders[0]?.balance;
+  const isLoading = account.isLoading || latest.isLoading;
+  const currency = model?.currency ?? (isLoading ? "" : (nationalCurrency(country) ?? ""));
   const choices = orders.map(({ row, balance }) => ({
     value: row.subject,
     label: joinParts(row.number, balance && f.money({ amount: balance.total, currency: balance.currency })),
   }));
+  if (purchase && !chosen) choices.push({ value: purchase, label: numberOf(purchase) });
+  const chooseSupplier = (next = "") => {
+    setSupplier(next);
+    if (next !== supplier) setHolder(next);
+  };
   return (
-    <>
+    <div className="sr-bill-stack">
+      <CustomerSelect side="supplier" value={supplier || undefined} onChange={chooseSupplier} />
+      <ErrorBanner error={account.error ?? latest.error} />
       {isMember && <Hint>{t("payables.member-invoices")}</Hint>}
       {!isMember && choices.length > 0 && (
         <Select
           label={t("payables.purchase")}
-          description={totals.orders > PURCHASES_OFFERED && t("payables.older-purchases")}
+          description={(account.data?.totals.orders ?? 0) > PURCHASES_OFFERED && t("payables.older-purchases")}
           placeholder={t("payables.no-purchase")}
           data={choices}
           value={purchase}
-          onChange={setPurchase}
+          onChange={(next) => setHolder(next ?? supplier)}
           clearable
         />
       )}
-      <InvoiceForm holder={purchase ?? supplier} currency={currency} {...events} />
-    </>
+      {holder && <InvoiceForm {...{ holder, currency, replaces }} {...events} />}
+    </div>
   );
 }
 
-function SupplierChoice({ supplier: proposed, ...events }: EntryEvents & { supplier?: string }) {
-  const [supplier, setSupplier] = useState(proposed);
+export function CorrectInvoiceButton({ invoice }: { invoice: Payable }) {
+  const { t } = useLocale();
   return (
-    <div className="sr-bill-stack">
-      <CustomerSelect side="supplier" value={supplier} onChange={setSupplier} />
-      {supplier && <PurchaseChoice key={supplier} supplier={supplier} {...events} />}
-    </div>
+    <EntryDialog
+      id="supplier-invoice-correct"
+      title={t("supplier-invoice.correct")}
+      label={t("correct.action")}
+      size="sm"
+    >
+      {(events) => <SupplierChoice supplier={invoice.supplier} replaces={invoice} {...events} />}
+    </EntryDialog>
   );
 }
 

@@ -89,14 +89,11 @@ it("shows a purchase as paid once all of it is invoiced and paid", async () => {
   expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("done");
 });
 
-it("enters a credit note and removes an earlier one", async () => {
+it("corrects a credit note", async () => {
   const transfer = { day: "2020-01-05", reference: "G-1", charges: 0 };
   const lines = [{ id: "a1", kind: "credit-note", currency: "EUR", amount: 100, transfer }];
   const transport = render(INVOICE_URL, { total: 900, credited: 100, open: 800, lines });
-  fireEvent.click(await screen.findByText("Remove"));
-  fireEvent.click(screen.getByText("Yes, remove"));
-  await waitFor(() => expect(requestsOf(transport, "supplier-posting-remove")).toMatchObject([{ id: "a1" }]));
-  fireEvent.click(screen.getByText("Enter credit note"));
+  fireEvent.click(await screen.findByTestId("correct-a1"));
   await fill({ reference: "G-2", amount: "1.6" });
   fireEvent.click(screen.getByTestId("supplier-credit-save"));
   fireEvent.click(await screen.findByText("Save anyway"));
@@ -104,7 +101,7 @@ it("enters a credit note and removes an earlier one", async () => {
   await waitFor(() =>
     expect(requestsOf(transport, "supplier-posting-add")).toMatchObject([
       { confirmed: false },
-      { posting, confirmed: true },
+      { posting, confirmed: true, replaces: "a1" },
     ]),
   );
 });
