@@ -196,10 +196,12 @@ fn one_refund_returns_a_credit_and_the_rest_of_the_deposit() {
         buyer,
         &buyer.call(json!({ "call": "receipt-review", "input": deposit })),
     );
-    let mut invoice = entry(purchase, "I-1", 100_000);
+    let mut invoice = entry(purchase, "I-1", TOTAL);
     invoice["invoice"]["deposit"] = json!(29_760);
     buyer.call(invoice);
-    for (kind, amount) in [("payment", 70_240), ("credit-note", 200), ("refund", 440)] {
+    let home = buyer.call(json!({ "call": "home" })).to_string();
+    assert!(home.contains("supplier-deposit-held"), "{home}");
+    for (kind, amount) in [("payment", 96_490), ("credit-note", 200), ("refund", 440)] {
         firms.post(purchase, "I-1", kind, amount);
     }
     assert_eq!(firms.owed(), json!({}));

@@ -363,7 +363,9 @@ impl Account<'_> {
             let entry = self.reminder("money-used-twice", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Now, entry);
         }
-        if is_purchase && !sources.takes_deposit && advance.free > 0 && !self.derivation.is_dormant() {
+        let is_left_over = !deposit.uses.is_empty() && (advance.free >= deposit.uninvoiced || !sources.awaits_goods);
+        if is_purchase && (is_left_over || !sources.takes_deposit) && advance.free > 0 && !self.derivation.is_dormant()
+        {
             let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Waiting, entry);
         }
