@@ -83,7 +83,7 @@ function PayableRow({ invoice, isWide, actions }: Omit<TableProps, "invoices"> &
       </th>
       {isWide && (
         <>
-          <td>
+          <td className="sr-bill-supplier">
             <Link href={subjectUrl(invoice.supplier)}>{f.local(invoice.supplier_name)}</Link>
           </td>
           <td>

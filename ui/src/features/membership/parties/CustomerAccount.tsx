@@ -68,10 +68,10 @@ function Balances({
           ),
         )}
         {row(t("states.invoice.in-credit"), (balance) => 0 - credit(balance))}
-        {row(t("billing.deposits-held"), (balance) => balance.deposits)}
+        {row(t("billing.deposits-held"), (balance) => 0 - balance.deposits)}
         {row(
           t(isSupplier ? "account.supplier.on-account" : "account.on-account"),
-          (balance) => balance.on_account ?? 0,
+          (balance) => 0 - (balance.on_account ?? 0),
         )}
         {balances.some((balance) => netBalance(balance) !== balance.open) && row(t("account.balance"), netBalance)}
         {row(t("billing.uninvoiced"), (balance) => balance.uninvoiced)}

@@ -3,6 +3,7 @@
 import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
+import type { CustomerBalance, Money } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import {
   ButtonRow,
@@ -15,6 +16,7 @@ import {
   SecondaryButton,
 } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
+import { netBalance } from "../../../shared/billing/Money";
 import { PAYABLES_PAGE_SIZE, PayableTable, PayButton } from "../../../shared/billing/Payables";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { OpenFormButton } from "../../../shared/CreateButton";
@@ -36,8 +38,33 @@ interface Filter {
   text: string;
 }
 
-function Rows(filter: Filter) {
+/** Leads from the invoices to pay to the balance. A step that changes nothing is left out. */
+function Sums({ supplier, text, toPay }: Filter & { toPay: Money[] }) {
   const { t, f } = useLocale();
+  const request = { side: "supplier", limit: 1 } as const;
+  const all = useCall({ call: "account-balances", ...request }, { enabled: !supplier });
+  const one = useCall({ call: "customer-account", subject: supplier ?? "", ...request }, { enabled: !!supplier });
+  const balances = supplier ? one.data?.balances : all.data?.totals;
+  const lines = (sums: Money[]) => sums.length > 0 && sums.map((one) => <div key={one.currency}>{f.money(one)}</div>);
+  const sum = (amountOf: (balance: CustomerBalance) => number) =>
+    !text && balances && lines(balances.map((balance) => ({ amount: amountOf(balance), currency: balance.currency })));
+  const hasCredits = balances?.some(
+    ({ currency, open }) => open !== (toPay.find((due) => due.currency === currency)?.amount ?? 0),
+  );
+  const hasAdvances = balances?.some((balance) => netBalance(balance) !== balance.open);
+  return (
+    <Facts
+      items={[
+        [t("payables.to-pay"), lines(toPay)],
+        [t("payables.after-credits"), hasCredits && sum((balance) => balance.open)],
+        [t("payables.after-advances"), hasAdvances && sum(netBalance)],
+      ]}
+    />
+  );
+}
+
+function Rows(filter: Filter) {
+  const { t } = useLocale();
   const [offset, setOffset] = useState(0);
   const asked = useCall({ call: "payables", ...filter, offset, limit: PAYABLES_PAGE_SIZE }, { keepPrevious: true });
   if (!asked.isSuccess) return <QueryStatus query={asked} />;
@@ -47,7 +74,7 @@ function Rows(filter: Filter) {
   if (total === 0) return <EmptyState>{t(filter.text ? "lists.nothing" : "payables.empty")}</EmptyState>;
   return (
     <>
-      <Facts items={[[t("payables.to-pay"), open.length > 0 && f.list(open.map(f.money))]]} />
+      <Sums {...filter} toPay={open} />
       <PayableTable invoices={rows} isWide actions={(invoice) => invoice.open > 0 && <PayButton invoice={invoice} />} />
       <Pager offset={offset} size={PAYABLES_PAGE_SIZE} total={total} onTurn={setOffset} />
       <Hint>
