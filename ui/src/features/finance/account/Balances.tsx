@@ -66,8 +66,10 @@ function BalanceTable({ balances: { rows, totals }, side }: { balances: AccountB
       </tbody>
       <tfoot>
         {totals.map((total) => (
-          <tr key={total.currency}>
-            <th scope="row">{t("account.sales.total")}</th>
+          <tr key={total.currency} className="sr-bill-total">
+            <th scope="row">
+              {t("account.sales.total")} {total.currency}
+            </th>
             {cells(total, null)}
           </tr>
         ))}

@@ -33,6 +33,7 @@ function AllocationOptions(props: {
   allocation: Allocation;
   waives: boolean;
   isSent: boolean;
+  lacksRate: boolean;
   edit(change: Partial<TypedAllocation>): void;
 }) {
   const { t, f } = useLocale();
@@ -46,7 +47,7 @@ function AllocationOptions(props: {
     }));
   return (
     <>
-      {item.due && amount < item.open && (
+      {item.due && amount < item.open && !props.lacksRate && (
         <Checkbox
           size="xs"
           mt={8}
@@ -99,7 +100,13 @@ function ItemRow({
           data-testid={`pay-${item.number}`}
         />
         {own && allocation && (
-          <AllocationOptions allocation={allocation} waives={!!own.write_off} isSent={isSent(draft)} edit={edit} />
+          <AllocationOptions
+            allocation={allocation}
+            waives={!!own.write_off}
+            isSent={isSent(draft)}
+            lacksRate={draft.worth?.amount === 0}
+            edit={edit}
+          />
         )}
       </th>
       <td>{item.due && f.date(item.due)}</td>
