@@ -5541,6 +5541,10 @@ allocations: Array<Allocation>,
  */
 documents?: Array<string>, 
 /**
+ * Of a new payment to a supplier: its credits. The items of the allocations are net of the chosen ones.
+ */
+credits?: Array<SupplierCredit>, 
+/**
  * What stays on account, in `currency`.
  */
 rest: number, 
@@ -5570,6 +5574,10 @@ side?: AccountSide,
  * The customer's party or partner, or the invoice or order that is paid first. A correction ignores it.
  */
 about: string, 
+/**
+ * If `about` is a purchase: proposes its open invoices, and not a deposit.
+ */
+pays_invoices?: boolean, 
 /**
  * The subject of the customer, if that is another one.
  */
@@ -5614,6 +5622,10 @@ reference?: string,
  * Invoices and orders in one currency, at most 400. The rest stays on account.
  */
 allocations?: Array<AllocationInput>, 
+/**
+ * Of a new payment to a supplier: the ids of the credits to deduct. Without `allocations` they are proposed.
+ */
+credits?: Array<string>, 
 /**
  * Of a draft: lists only the further open items whose number contains this.
  */
@@ -24344,6 +24356,20 @@ gaps: Array<SupplierClaimGap>,
 customers: Array<ClaimRecipient>, };
 
 export type SupplierClaimsFormat = "xlsx" | "geojson";
+
+export type SupplierCredit = { 
+/**
+ * Its `open` is the amount in our favour.
+ */
+item: PayableItem, 
+/**
+ * Whether it is deducted.
+ */
+is_chosen: boolean, 
+/**
+ * The items from which it is deducted, with the amounts.
+ */
+uses: Array<[string, number]>, };
 
 export type SupplierFigures = { "kind": "plots", 
 /**
