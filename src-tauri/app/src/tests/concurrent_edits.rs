@@ -276,6 +276,49 @@ fn customs_details_of_parcels_keep_the_entries_of_both_clerks() {
 }
 
 #[test]
+fn different_numbers_and_expiry_dates_of_a_lot_are_named() {
+    let mut office = Office::new();
+    let first = &office.first;
+    let product = json!({ "number": "P", "name": { "en": "Peas" }, "unit": "H87" });
+    first.sign("supply-chain.product-defined.1", product, json!({}));
+    let now = first.app().workspace().unwrap().clock.now();
+    let made = json!({ "number": "L", "product": first.subject("product", "P"), "quantity": pieces(10),
+        "place": place("Xi'an", "CNXIA"), "at": { "time": now, "zone": "+08:00" }, "origin": "CN" });
+    first.sign("supply-chain.lot-made.1", made, json!({}));
+    first.wait_until_sent();
+    let lot = first.subject("lot", "L");
+    let correction = |number: &str, expires: &str| json!({ "call": "review-lot-correction", "lot": lot, "details": { "number": number, "expires": expires } });
+    let correct = |clerk: &Machine, call: Value| {
+        let review = clerk.call(call);
+        clerk.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    };
+    office.second.wait_until(&open(&lot), "the lot", |_| true);
+    office
+        .second
+        .wait_until(&correction("B", "2090-02-02"), "its product", |review| {
+            review["problems"] == json!([])
+        });
+    office.work_apart(
+        |clerk| correct(clerk, correction("B", "2090-02-02")),
+        |clerk| correct(clerk, correction("A", "2090-01-01")),
+    );
+    let late = &office.second;
+    wait_until_merged(late);
+    let home = late.call(json!({ "call": "home" }));
+    let mut conflicts = Vec::new();
+    for entry in entries(&home, "edit-conflict") {
+        let fields: Value = serde_json::from_str(entry["values"]["fields"].as_str().unwrap()).unwrap();
+        conflicts.push(["name", "kept", "dropped"].map(|name| fields[0][name].as_str().unwrap().to_owned()));
+    }
+    conflicts.sort();
+    assert_eq!(
+        conflicts,
+        [["expiry", "2090-01-01", "2090-02-02"], ["number", "A", "B"]]
+    );
+    assert_eq!(late.call(open(&lot))["expires"], "2090-01-01");
+}
+
+#[test]
 fn voided_version_is_not_merged_into_the_next() {
     let network = TestNetwork::new(1);
     let clerk = &network.validators[0];

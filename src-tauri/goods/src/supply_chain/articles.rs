@@ -23,13 +23,15 @@ use workspace::records::shape::Shape;
 /// have left. Each product has details of its own, so that two computers keep each other's entries.
 #[derive(Serialize, Deserialize)]
 pub(super) struct OurArticle {
+    /// Names the member's product in the notice of a conflict.
+    product: Option<Subject>,
     number: Option<String>,
 }
 
 impl Details for OurArticle {
     const NAME: &'static str = "our_article";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
-    const MERGE: Merge = Merge::Latest;
+    const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 
 /// The product that we last ordered from one member for one of ours.
@@ -125,6 +127,7 @@ pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> R
 /// The records that tie a product which a member supplies to our article number, or untie it.
 pub fn tie(workspace: &Workspace, member: &Party, theirs: &Subject, ours: Option<&str>) -> Result<Vec<Change>> {
     let article = OurArticle {
+        product: Some(theirs.clone()),
         number: ours.map(str::to_owned),
     };
     let mut changes = vec![details::change(workspace, &article_key(workspace, theirs)?, &article)?];

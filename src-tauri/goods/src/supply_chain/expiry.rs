@@ -21,7 +21,8 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
 use workspace::reads::if_here;
-use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge, MergeRules};
+use workspace::records::shape::Shape;
 use workspace::signing::types::SigningEffect;
 
 /// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
@@ -36,7 +37,10 @@ pub struct Expiry {
 
 impl Publication for Expiry {
     const TOPIC: &'static str = "expiry";
-    const MERGE: Merge = Merge::Latest;
+    const MERGE: Merge = Merge::Custom(&MergeRules {
+        readable: |_, value| value["day"].clone(),
+        ..MergeRules::of(Shape::Atomic)
+    });
 }
 
 /// The record that gives one of our lots its expiry date, or with `None` removes it.
@@ -48,13 +52,15 @@ pub fn change(lot: &Subject, day: Option<NaiveDate>) -> Change {
 /// The date that we have read on the cartons of another firm's lot. It counts while that firm publishes none.
 #[derive(Serialize, Deserialize)]
 pub(super) struct CartonExpiry {
+    /// Names the lot in the notice of a conflict.
+    lot: Option<Subject>,
     day: Option<String>,
 }
 
 impl Details for CartonExpiry {
     const NAME: &'static str = "carton_expiry";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
-    const MERGE: Merge = Merge::Latest;
+    const MERGE: Merge = Merge::Fields(&Shape::Atomic);
 }
 
 fn carton_key(workspace: &Workspace, lot: &Subject) -> Result<Subject> {
@@ -70,8 +76,11 @@ pub fn from_cartons(pending: &PendingView<'_>, lot: &Subject, day: Option<NaiveD
     if published(pending, lot)?.is_some() {
         return Ok(None);
     }
-    let day = day.map(|day| day.to_string());
-    details::change(workspace, &carton_key(workspace, lot)?, &CartonExpiry { day }).map(Some)
+    let noted = CartonExpiry {
+        lot: Some(lot.clone()),
+        day: day.map(|day| day.to_string()),
+    };
+    details::change(workspace, &carton_key(workspace, lot)?, &noted).map(Some)
 }
 
 fn published_or_noted(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {

@@ -16,6 +16,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{Change, Merge};
+use workspace::records::shape::Shape;
 
 /// Code points of a lot number.
 const MAX_NUMBER_CHARS: usize = 60;
@@ -39,7 +40,7 @@ impl LotNumber {
 
 impl Publication for LotNumber {
     const TOPIC: &'static str = "lot-number";
-    const MERGE: Merge = Merge::Latest;
+    const MERGE: Merge = Merge::Fields(&Shape::Group(&[("former", Shape::Set)]));
 }
 
 fn is_valid(number: &str) -> bool {
