@@ -177,7 +177,8 @@ fn replacement(workspace: &Workspace, correction: &Correction, part: &Part, void
 
 /// Adds the payments that were set aside, the oldest first.
 pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-    let (mut parts, mut net) = (Vec::new(), BTreeMap::<String, i64>::new());
+    let mut parts = Vec::new();
+    let mut net = BTreeMap::<String, i64>::new();
     for record in std::mem::take(&mut correction.displaced_payments).iter().rev() {
         let mut part = Correction::before(|| Part::read(workspace, &Step::read(workspace, record)?))?;
         // If it is split, its halves stay one receipt.

@@ -44,7 +44,8 @@ impl Basis {
         let priced = book.view.prices.as_ref().and_then(|record| record.parse::<Hash>().ok());
         let (prices, terms) =
             prices_and_terms(request.workspace, &priced.ok_or_else(no_prices)?, book.view.lines.len())?;
-        let (earlier, mut invoiced) = (book.settled_parts(), Goods::new());
+        let earlier = book.settled_parts();
+        let mut invoiced = Goods::new();
         for (sign, part) in &earlier {
             add_goods(&mut invoiced, *sign, part.goods());
         }

@@ -82,7 +82,9 @@ fn value_left(whole: &Calculation, parts: &[(i64, BilledPart)]) -> Result<i64> {
 
 /// What is left to invoice if no further goods leave: those that have, and the rest of the fees if any have.
 pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calculation) -> Result<Calculation> {
-    let (view, parts, mut left) = (&book.view, book.settled_parts(), Goods::new());
+    let view = &book.view;
+    let parts = book.settled_parts();
+    let mut left = Goods::new();
     let is_counted = view.shipments.iter().all(|shipment| shipment.counted);
     for (line, packed) in view.lines.iter().zip(shipped_of(workspace, view)?.lines) {
         let delivered = match is_counted {
