@@ -170,6 +170,7 @@ fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
     let duplicate = open(buyer, purchase)["view"]["seller"]["partner"].take();
     let survivor = partner(buyer, "S", "Ningbo Lighting", "CN");
     buyer.call(entry(&duplicate, "OLD-9", 500));
+    buyer.call(entry(&survivor, "OLD-9", 500));
     buyer.sign(
         "parties.partner-merged.1",
         json!({ "partner": duplicate, "into": survivor }),
@@ -184,6 +185,12 @@ fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
     buyer.call(entry(purchase, "2026-R7", 7));
     buyer.call(entry(purchase, "2026-R8", 8));
     assert_eq!(firms.owed()["2026-R7"], 7, "a series is no revision");
+
+    buyer.call(json!({ "call": "supplier-invoice-mark", "order": purchase, "number": "I-1-R2", "paid": true }));
+    buyer.call(entry(purchase, "I-1-R3", 90_400));
+    assert_eq!(firms.owed()["I-1-R3"], 400);
+    let outdated = buyer.app().call(entry(purchase, "I-1", 100_000)).unwrap_err();
+    assert_eq!(outdated["code"], "supplier-invoice.twice");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::bookings::{Booking, BookingKind};
 use super::documents::Document;
 use super::journal::{Entered, InvoiceRef, Mark, OwnLine};
-use super::numbers::is_same;
+use super::numbers::{is_same, split_revision};
 use super::reader::Reader;
 use super::reconcile;
 use super::tally::{self, Tally, is_near};
@@ -221,7 +221,13 @@ impl Invoice {
         let mut added = 0;
         for mark in self.paid_marks() {
             if self.documents.is_empty() {
-                return open;
+                // A corrected typing error stays paid, but not what a revision adds.
+                let is_revised = split_revision(&self.heading.number).1 > split_revision(&mark.invoice.number).1;
+                let raised = mark
+                    .total
+                    .filter(|_| is_revised)
+                    .map_or(0, |total| self.total() - total);
+                return open - raised.min(open).max(0);
             }
             let id = &mark.invoice.entered;
             if let Some((_, entered)) = self

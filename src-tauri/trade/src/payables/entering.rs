@@ -84,12 +84,9 @@ impl SupplierInvoiceInput {
     }
 }
 
-/// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it.
+/// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it. The reverse is refused.
 fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoiceInput) -> Result<Option<Invoice>> {
     let (stem, revision) = split_revision(&new.number);
-    if revision == 1 {
-        return Ok(None);
-    }
     let Some(mut reader) = Reader::find(&PendingView::new(workspace), holder)? else {
         return Ok(None);
     };
@@ -98,7 +95,21 @@ fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoi
     let had_stem = entries.iter().any(|entry| {
         entry.holder == *holder && matches!(&entry.fact, Fact::Invoice(first) if is_same(&first.invoice.number, stem))
     });
-    Ok(reader.connected(holder, &new.number)?.into_iter().find(|known| {
+    let connected = reader.connected(holder, &new.number)?;
+    let later = connected.iter().find(|known| {
+        let (known_stem, known_revision) = split_revision(&known.heading.number);
+        had_stem
+            && known.holder == *holder
+            && !known.is_cancelled
+            && is_same(known_stem, stem)
+            && known_revision > revision
+    });
+    if let Some(later) = later {
+        return Err(ErrorCode::SupplierInvoiceTwice
+            .at("number")
+            .with("value", &later.heading.number));
+    }
+    Ok(connected.into_iter().find(|known| {
         known.holder == *holder
             && (had_stem || is_same(&known.heading.number, stem))
             && known.documents.is_empty()
@@ -245,6 +256,15 @@ pub(super) fn save(
         let Some(number) = replaces else {
             let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
             check_new_number(reader, holder, &input.number, allow_repeat)?;
+            if input.total.amount < 0 && !allow_repeat {
+                let (lines, _) = super::lines(workspace, Some(holder), 0, u32::MAX)?;
+                let mut credits = lines.iter().filter(|placed| placed.line.is_credit());
+                if credits.any(|placed| is_same(&placed.line.transfer.reference, &input.number)) {
+                    return Err(ErrorCode::SupplierInvoiceTwice
+                        .at("number")
+                        .with("value", &input.number));
+                }
+            }
             return invoice_changes(workspace, holder, input, None);
         };
         let known = reader

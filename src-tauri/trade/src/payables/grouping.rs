@@ -172,6 +172,19 @@ impl Groups {
         })
     }
 
+    /// The same invoice without a purchase, entered under another of the supplier's merged partners.
+    fn of_duplicate(&self, holder: &Subject, heading: &StatedInvoice) -> Option<usize> {
+        let is_firm = |subject: &Subject| matches!(subject.type_name(), "partner" | "party");
+        self.invoices.iter().position(|known| {
+            is_firm(holder)
+                && is_firm(&known.holder)
+                && is_same(&known.heading.number, &heading.number)
+                && known.heading.total == heading.total
+                && known.heading.currency == heading.currency
+                && (day_number(&known.heading.day) - day_number(&heading.day)).abs() <= SAME_SERIES_DAYS
+        })
+    }
+
     fn position(&self, holder: &Subject, invoice: &InvoiceRef) -> Option<usize> {
         let entered = invoice.entered.as_ref().and_then(|id| self.entered.get(id).copied());
         entered
@@ -201,7 +214,9 @@ impl Groups {
                 || known.heading.total == heading.total
                 || days_apart <= SAME_SERIES_DAYS
         });
-        let known = stated.or_else(|| self.unstated(holder, number));
+        let known = stated
+            .or_else(|| self.unstated(holder, number))
+            .or_else(|| self.of_duplicate(holder, &heading));
         let position =
             known.unwrap_or_else(|| self.push(Invoice::new(holder, PayableSource::Entered, heading.clone())));
         self.entered.insert(entered.id.clone(), position);

@@ -192,6 +192,16 @@ pub(super) fn add(
         posting.check_amount(&payable, &adopted)?;
         if !confirmed {
             posting.check_plausible(&payable)?;
+            if let Some(note) = posting
+                .reference
+                .as_ref()
+                .filter(|_| posting.kind == PostingKind::CreditNote)
+                && query::find(workspace, &names::subject_of(&reader.supplier), note)?
+                    .iter()
+                    .any(|known| known.total < 0)
+            {
+                return Err(ErrorCode::SupplierPostingRepeated.into());
+            }
         }
         changes.extend(add_to_invoice(
             reader,

@@ -97,6 +97,7 @@ impl EnteredInvoice {
             facts.push(Fact::Mark(Mark {
                 invoice,
                 is_paid: true,
+                total: Some(stated.total),
                 ..Mark::default()
             }));
         }
