@@ -105,6 +105,7 @@ pub(super) fn group_rows<'a>(
     note_namesakes(context, &rows);
     if sheet == SheetKind::SupplierInvoices {
         supplier_invoice::ask_about_signs(&mut rows);
+        supplier_invoice::refuse_superseded(&mut rows);
     }
     for mut row in rows {
         row.remove_unreadable();

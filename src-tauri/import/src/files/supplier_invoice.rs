@@ -7,11 +7,14 @@ use super::invoice::{self, InvoiceRow, StoredInvoice};
 use super::order_sides::OtherSide;
 use super::rows::RowParser;
 use base::error::Result;
+use chrono::NaiveDate;
 use formats::cell_value::ImportValue;
 use formats::spelling::spelling_key;
 use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use trade::billing::entries::EntryKind;
 use trade::payables;
 use trade::payables::types::{Payable, SupplierInvoiceInput};
 use trade::purchases::invoice_match;
@@ -43,6 +46,60 @@ pub(super) fn ask_about_signs(rows: &mut [RowParser<'_>]) {
     }
 }
 
+/// Of `INV-2` and `INV-2-R2` only the last counts. Without the first, `-R2` and `-R3` may be a series.
+pub(super) fn refuse_superseded(rows: &mut [RowParser<'_>]) {
+    let identify = |row: &RowParser<'_>| {
+        let number = row.text("number").unwrap_or_default();
+        let (stem, revision) = payables::split_revision(&number);
+        let owner = ["supplier", "supplier_number", "order"].map(|field| row.text(field).unwrap_or_default());
+        ((spelling_key(&owner.concat()), spelling_key(stem)), revision)
+    };
+    let mut revisions = BTreeMap::<(String, String), BTreeSet<u32>>::new();
+    for (invoice, revision) in rows.iter().map(identify) {
+        revisions.entry(invoice).or_default().insert(revision);
+    }
+    for row in rows {
+        let (invoice, revision) = identify(row);
+        if revisions
+            .get(&invoice)
+            .is_some_and(|all| all.contains(&1) && all.last() != Some(&revision))
+        {
+            let number = row.text("number").unwrap_or_default();
+            row.add_error("number", &number, "import.invoice-superseded");
+        }
+    }
+}
+
+/// Why a row is neither new nor one of the `known` invoices with its number.
+fn clash(
+    context: &Context<'_>,
+    supplier: &Firm,
+    known: &[Payable],
+    purchase: Option<&Subject>,
+    read: &InvoiceRow,
+) -> Result<Option<&'static str>> {
+    if known.is_empty() {
+        if read.total >= 0 || supplier.new.is_some() {
+            return Ok(None);
+        }
+        let number = spelling_key(&read.number);
+        let entries = payables::entries(context.workspace, &names::subject_of(&supplier.who))?;
+        let mut notes = entries
+            .iter()
+            .filter(|entry| entry.kind == EntryKind::CreditNote.name());
+        return Ok(notes
+            .any(|note| spelling_key(&note.reference) == number)
+            .then_some("import.credit-entered"));
+    }
+    let mut days = known.iter().filter_map(|invoice| invoice.day.parse::<NaiveDate>().ok());
+    if days.all(|day| (day - read.day).num_days().abs() > payables::SAME_SERIES_DAYS) {
+        return Ok(Some("import.number-reused"));
+    }
+    let shares = Vec::from_iter(known.iter().flat_map(|invoice| &invoice.shares));
+    let is_elsewhere = purchase.is_some_and(|purchase| shares.iter().all(|share| share.order != purchase.as_str()));
+    Ok((is_elsewhere && !shares.is_empty()).then_some("import.invoice-elsewhere"))
+}
+
 /// A new invoice. One that we have, from whichever source, is only compared.
 pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let Some(is_credit) = invoice::read_kind(context, group, OtherSide::Supplier) else {
@@ -66,6 +123,10 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     let Some(read) = invoice::read_figures(context, group, &supplier, currency, is_credit)? else {
         return Ok(None);
     };
+    if let Some(code) = clash(context, &supplier, &known, purchase.as_ref(), &read)? {
+        group.first().add_error("number", &read.number, code);
+        return Ok(None);
+    }
     if let Some(stored) = stored_invoice(known, purchase.as_ref(), &read) {
         return Ok(invoice::compare(context, group, &stored, &read, Vec::new()));
     }

@@ -1,6 +1,6 @@
 //! Tests the import of suppliers' open invoices.
 
-use super::documents::{assert_accepted, assert_repeat_changes_nothing, look, problems, run};
+use super::documents::{assert_accepted, assert_repeat_changes_nothing, look, own, problems, run, with_products};
 use super::undo::{undo, undo_keeping};
 use crate::lifecycle::app::App;
 use crate::testing::read_model::assert_equals_rebuilt;
@@ -100,6 +100,35 @@ fn the_side_of_the_account_tells_a_credit_note() {
             amounts
         );
     }
+}
+
+#[test]
+fn rows_that_would_count_twice_or_get_lost_are_refused() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let purchases = "PO No.,Supplier,Item No.,Qty,Unit Price (USD)\nP1,Fox Ltd,L-2,9,10\nP2,Fox Ltd,L-2,9,10\n";
+    assert_accepted(&run(&app, "orders", purchases, json!({})), 2);
+    let import = |rows: &str| {
+        let text = format!("Invoice No.,Date,Supplier,Amount (USD),Order\n{rows}");
+        run(&app, "supplier-invoices", &text, json!({}))
+    };
+    assert_accepted(&import("A,2024-01-05,Fox Ltd,50,P1\nB,2024-01-06,Fox Ltd,5,\n"), 2);
+    let credit = json!({ "call": "supplier-posting-add", "order": own(&app, "order", "P1"), "number": "A",
+        "posting": { "kind": "credit-note", "day": "2024-02-01", "amount": 100, "reference": "G1" } });
+    call_ok(&app, credit);
+    let rows = "G1,2024-02-01,Fox Ltd,-1,\nA,2024-01-05,Fox Ltd,50,P2\nB,2025-01-06,Fox Ltd,5,\n\
+        X1,2025-01-07,Fox Ltd,30,\nX1-R2,2025-01-08,Fox Ltd,35,\n";
+    let refused = [
+        "2 number import.credit-entered G1",
+        "3 number import.invoice-elsewhere A",
+        "4 number import.number-reused B",
+        "5 number import.invoice-superseded X1",
+    ];
+    assert_eq!(problems(&import(rows)["refused"]), refused);
+    assert_eq!(
+        listed(&app),
+        json!([["X1-R2", 3_500, 3_500], ["B", 500, 500], ["A", 5_000, 4_900]])
+    );
 }
 
 #[test]

@@ -12,7 +12,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Equal numbers on different purchases that are further apart belong to a series that has begun again.
-const SAME_SERIES_DAYS: i64 = 300;
+pub const SAME_SERIES_DAYS: i64 = 300;
 
 #[derive(Default)]
 struct Groups {

@@ -3,7 +3,7 @@
 use formats::spelling::spelling_key;
 
 /// `INV-7` and 2 of `INV-7-R2`; any other number is its own first revision.
-pub(super) fn split_revision(number: &str) -> (&str, u32) {
+pub fn split_revision(number: &str) -> (&str, u32) {
     let revised = number.rsplit_once(['-', ' ', '/']).and_then(|(stem, suffix)| {
         let counter = suffix.strip_prefix(['R', 'r'])?;
         let revision = counter.parse::<u32>().ok()?;
