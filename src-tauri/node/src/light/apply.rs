@@ -189,6 +189,12 @@ impl LightClient {
                 &records,
             )?;
             self.follow_granted(&chain.store, &taken.subject, &row.entry.state, &records)?;
+            // An order that names us only through a partner would lack its new invoice until the next full scan.
+            for order in billed_orders(&taken.subject, &records) {
+                if chain.store.synced_height(order)?.is_some_and(|synced| synced < height) {
+                    self.wanted.insert(order.clone());
+                }
+            }
             let waiting = self.undecided.remove(&taken.subject).unwrap_or_default();
             self.undecided_count -= waiting.len();
             self.hinted.extend(waiting);
