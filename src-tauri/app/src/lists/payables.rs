@@ -72,11 +72,11 @@ pub(super) fn export(
     language: Language,
 ) -> Result<GeneratedFile> {
     let word = |key: &str| translate(language, key, &[]);
-    let invoices = trade::payables::page(workspace, filter, 0, u32::MAX)?.rows;
+    let page = trade::payables::page(workspace, filter, 0, u32::MAX)?;
     let today = days::today(workspace);
     let mut lines = Vec::new();
     let mut totals = BTreeMap::<&str, Amounts>::new();
-    for invoice in &invoices {
+    for invoice in &page.rows {
         let mut line = heading_cells(invoice, today, language);
         if invoice.is_incomplete {
             line.insert("balance", Cell::Text(word("states.unreadable")));
@@ -94,6 +94,9 @@ pub(super) fn export(
         let mut line = money_cells(&total, currency);
         line.insert("number", Cell::Text(word("account.sales.total")));
         lines.push(line);
+    }
+    if page.is_incomplete {
+        lines.push(Line::from([("number", Cell::Text(word("billing.incomplete")))]));
     }
     let (fields, headers): (Vec<&str>, Vec<String>) = listed_columns("supplier-invoices", language).into_iter().unzip();
     let cells = |mut line: Line| Vec::from_iter(fields.iter().map(|field| line.remove(*field).unwrap_or(Cell::Empty)));

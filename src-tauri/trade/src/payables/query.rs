@@ -3,7 +3,8 @@
 use super::balance::Invoice;
 use super::bookings::BookingKind;
 use super::derive::{
-    CREDIT_WITH, ENTRIES, INVOICE, LINES, LISTED, MEMBERS, NUMBERED, PAYABLE, PAYABLE_TO, WITHOUT_MEMBERS, list_name,
+    CREDIT_WITH, ENTRIES, INCOMPLETE_PURCHASE, INVOICE, LINES, LISTED, MEMBERS, NUMBERED, PAYABLE, PAYABLE_TO,
+    WITHOUT_MEMBERS, list_name,
 };
 use super::reader::{Reader, supplier_of};
 use super::reconcile::current;
@@ -278,7 +279,9 @@ pub fn page(workspace: &Workspace, filter: PayableFilter<'_>, offset: u32, limit
     for row in listed {
         rows.extend(read_all::<Payable>(model, INVOICE, &row.id)?);
     }
+    let incomplete = model.targets(INCOMPLETE_PURCHASE.name, "")?;
     Ok(PayablePage {
+        is_incomplete: incomplete.iter().any(|(firm, _)| supplier.is_none() || firm == scope),
         rows,
         total,
         open: sum_by_currency(open),

@@ -192,6 +192,10 @@ pub struct PayablePage {
     pub total: u32,
     /// What is to be paid of all those, by currency.
     pub open: Vec<Money>,
+    /// This device lacks amounts, so invoices may be missing.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_incomplete: bool,
 }
 
 /// Which invoices to list.

@@ -14,6 +14,7 @@ import {
   PageFrame,
   PageHead,
   SecondaryButton,
+  Warning,
 } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
 import { netBalance } from "../../../shared/billing/Money";
@@ -71,9 +72,11 @@ function Rows(filter: Filter) {
   const { rows, total, open } = asked.data;
   // The list shrinks as invoices are paid.
   if (offset > 0 && offset >= total) setOffset(0);
-  if (total === 0) return <EmptyState>{t(filter.text ? "lists.nothing" : "payables.empty")}</EmptyState>;
+  const warning = asked.data.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>;
+  if (total === 0) return warning || <EmptyState>{t(filter.text ? "lists.nothing" : "payables.empty")}</EmptyState>;
   return (
     <>
+      {warning}
       <Sums {...filter} toPay={open} />
       <PayableTable invoices={rows} isWide actions={(invoice) => invoice.open > 0 && <PayButton invoice={invoice} />} />
       <Pager offset={offset} size={PAYABLES_PAGE_SIZE} total={total} onTurn={setOffset} />
