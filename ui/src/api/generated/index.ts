@@ -3453,6 +3453,23 @@ replaces?: string,
  * Accept a number that another purchase from this supplier has.
  */
 allow_repeat?: boolean, }
+| { "call": "supplier-invoice-move", 
+/**
+ * Its present `subject` in `payables`.
+ */
+order: string, 
+/**
+ * Its present number.
+ */
+number: string, 
+/**
+ * The right purchase, or else the supplier.
+ */
+to: string, 
+/**
+ * The invoice as it is to be.
+ */
+invoice: SupplierInvoiceInput, }
 | { "call": "supplier-posting-add", 
 /**
  * Its purchase, or else its `subject` in `payables`.
@@ -3469,7 +3486,11 @@ posting: Posting,
 /**
  * Accept it after a refusal with a code `supplier-posting.*`: it repeats another, overpays or is very early.
  */
-confirmed?: boolean, }
+confirmed?: boolean, 
+/**
+ * The `id` of a credit note that it corrects.
+ */
+replaces?: string, }
 | { "call": "supplier-posting-remove", 
 /**
  * Its purchase, or else its `subject` in `payables`.
@@ -7941,6 +7962,10 @@ open: number,
  * The same by age: not due, and 1–30, 31–60, 61–90 and more days late.
  */
 ageing: [number, number, number, number, number], 
+/**
+ * In the list of all firms: what invoices hold in the buyer's favour, if anything. The first age is net of it.
+ */
+in_credit?: number, 
 /**
  * Deposits that no invoice has set off.
  */
@@ -18604,7 +18629,11 @@ total: number,
 /**
  * What is to be paid of all those, by currency.
  */
-open: Array<Money>, };
+open: Array<Money>, 
+/**
+ * This device lacks amounts, so invoices may be missing.
+ */
+is_incomplete?: boolean, };
 
 export type PayableShare = { 
 /**
@@ -20902,6 +20931,7 @@ export type Replies = {
 "supplier-invoices": SupplierInvoicePage,
 "supplier-invoice-mark": SignResult,
 "supplier-invoice-save": SignResult,
+"supplier-invoice-move": SignResult,
 "supplier-posting-add": SignResult,
 "supplier-posting-remove": SignResult,
 "goods-receipt-draft": GoodsReceiptDraft,
