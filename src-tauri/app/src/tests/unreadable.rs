@@ -226,6 +226,8 @@ fn a_damaged_order_does_not_drop_out_of_the_balance() {
     );
     damage_state(&firm, &firm.subject("order", "R1"));
     damage_fields(&firm, &unreadable_invoice);
+    // Numbering has put the invoices into the read model, which does not notice such damage until it is rebuilt.
+    change_row(&firm, "views.db", "UPDATE model_progress SET context = ?1", "outdated");
     let account = firm.call(account_call(&firm));
     assert_eq!(
         json!([account["incomplete"], account["balances"][0]["open"]]),
