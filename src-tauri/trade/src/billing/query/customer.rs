@@ -133,7 +133,9 @@ impl Firm<'_> {
             }
         }
         for sum in self.model.balances(&self.subjects, today)? {
-            if sum.amount != 0 && !AccountSide::Supplier.accounts().contains(&sum.account.as_str()) {
+            let is_of_sales =
+                sum.account == UNINVOICED || AccountSide::Customer.accounts().contains(&sum.account.as_str());
+            if sum.amount != 0 && is_of_sales {
                 balances.entry(sum.currency.clone()).or_default().include(&sum);
             }
         }
