@@ -99,6 +99,7 @@ function EnclosedRecords(props: { enclosed: object }) {
 const labelKeys = (kind: string, name: string): string[] => [
   `fields.${kind}.${name}`,
   ...(isShipmentPlan(kind) ? [`fields.imported.${name}`] : []),
+  ...(name === "payable_entry" ? ["account.supplier.title"] : []),
   `fields.${name}`,
 ];
 

@@ -161,6 +161,9 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
   const adopted = useAdoptedFields({ payload: record.payload, written: record.subjects, names });
   const previous = props.previous?.kind === record.payload.kind ? props.previous : undefined;
   const shown = Object.keys({ ...adopted?.fields });
+  // What is on a supplier's account can be corrected, which the kind of its record does not tell.
+  const isCorrectable = record.private?.fields.payable_entry !== undefined;
+  const consequences = record.consequences.filter(({ code }) => !isCorrectable || code !== "consequence.final");
   const repeated = membersShownPrivately(record.payload, record.private?.fields);
   return (
     <article className="sr-card" data-testid="review-record">
@@ -180,10 +183,10 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
         </Section>
       )}
       <ReferencedRecords payload={record.payload} names={names} shown={shown} />
-      {record.consequences.length > 0 && (
+      {consequences.length > 0 && (
         <Section title={t("review.follows")}>
           <SigningEffects
-            effects={record.consequences.filter((effect) => !isConcernWarning(effect) && !isInvoiceDifference(effect))}
+            effects={consequences.filter((effect) => !isConcernWarning(effect) && !isInvoiceDifference(effect))}
           />
         </Section>
       )}

@@ -10,6 +10,7 @@ import type {
   BilledPart,
   Money,
   PricedLine,
+  SupplierLine,
   TaxGroup,
 } from "../../api/generated";
 import { joinParts, useLocale } from "../format";
@@ -96,9 +97,33 @@ function Transfer({ transfer, currency }: { transfer: BankTransfer; currency: st
   return joinParts(f.date(transfer.day), transfer.reference, charges);
 }
 
+/** Of the facts on a supplier's account, those that a payment signs. */
+interface PayableFact {
+  line?: { invoice?: { number?: unknown }; line?: Partial<SupplierLine> };
+  number?: unknown;
+  removed?: unknown;
+}
+
+function PaidLine({ number, money, transfer }: { number: unknown; money: Money; transfer: BankTransfer }) {
+  const { f } = useLocale();
+  return joinParts(isText(number) && number, f.money(money), f.date(transfer.day), transfer.reference);
+}
+
+const RemovedLine = () => useLocale().t("kinds.marketplace.voided");
+
+function payableValue(value: unknown): ReactNode {
+  const fact = (value as { fact?: PayableFact } | null)?.fact ?? {};
+  if (isText(fact.number)) return fact.number;
+  if (isText(fact.removed)) return <RemovedLine />;
+  const { amount = Number.NaN, currency = "", transfer } = fact.line?.line ?? {};
+  if (!Number.isSafeInteger(amount) || !isCurrency(currency) || !isTransfer(transfer)) return undefined;
+  return <PaidLine number={fact.line?.invoice?.number} money={{ amount, currency }} transfer={transfer} />;
+}
+
 /** The display of one of a record's private `fields`; undefined if it is none of these. */
 export function billingValue(name: string, fields: Record<string, unknown>, names: SubjectNames): ReactNode {
   const value = fields[name];
+  if (name === "payable_entry") return payableValue(value);
   if ((name === "billed" || name === "credited") && isBilled(value))
     return <BilledTable billed={value} names={names} isCredit={name === "credited"} />;
   const account = name === "bank" ? (value as { account?: unknown } | null)?.account : name === "account" && value;

@@ -33,7 +33,7 @@ function AllocationOptions(props: {
   allocation: Allocation;
   waives: boolean;
   isSent: boolean;
-  lacksRate: boolean;
+  mayWaive: boolean;
   edit(change: Partial<TypedAllocation>): void;
 }) {
   const { t, f } = useLocale();
@@ -47,7 +47,7 @@ function AllocationOptions(props: {
     }));
   return (
     <>
-      {item.due && amount < item.open && !props.lacksRate && (
+      {item.due && amount < item.open && (props.mayWaive || props.waives) && (
         <Checkbox
           size="xs"
           mt={8}
@@ -104,7 +104,7 @@ function ItemRow({
             allocation={allocation}
             waives={!!own.write_off}
             isSent={isSent(draft)}
-            lacksRate={draft.worth?.amount === 0}
+            mayWaive={draft.worth?.amount !== 0 && !(isSent(draft) && draft.source)}
             edit={edit}
           />
         )}

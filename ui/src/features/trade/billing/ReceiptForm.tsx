@@ -3,7 +3,7 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { CashReceiptDraft, Review, UserError } from "../../../api/generated";
-import { useCall, useHasLoaded } from "../../../api/hooks";
+import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
@@ -175,10 +175,12 @@ function warningsOf(review: Review): string[] {
 
 /** The sentences above stand for the records, so their warnings are repeated here. */
 function RecordWarnings({ review, draft }: { review: Review; draft?: CashReceiptDraft }) {
-  const { t } = useLocale();
+  const { t, f } = useLocale();
   const warnings = warningsOf({ ...review, correction: [] });
+  const supplier = useSubject(draft && isSent(draft) ? draft.customer : null).data?.row;
   return (
     <>
+      {supplier && <Hint>{f.pair(t("account.supplier.name"), f.local(supplier.name))}</Hint>}
       {warnings.map((warning) => (
         <Banner key={warning} tone="late" title={t(`consequences.${warning}`)} />
       ))}
