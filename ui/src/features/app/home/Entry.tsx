@@ -172,7 +172,7 @@ export function EntryItem({ entry }: { entry: HomeEntry }) {
       <span className="sr-todo-text">{sentence(entry)}</span>
       {entry.values.hazard && <strong className="sr-todo-text">{t(`values.hazard.${entry.values.hazard}`)}</strong>}
       <span className="sr-soft sr-todo-under">
-        {entry.row && <span>{entry.row.number}</span>}
+        {entry.row && !entry.row.generated_number && <span>{entry.row.number}</span>}
         {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
         {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
         {entry.code === "rolled" && entry.values.vessel && <span>→ {entry.values.vessel}</span>}
