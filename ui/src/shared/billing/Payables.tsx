@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from "react";
 import type { Payable, SupplierAdvance } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
-import { Banner, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
+import { Banner, Hint, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
 import { ErrorBanner } from "../CallStatus";
 import { daysFromToday, useLocale } from "../format";
 import { Pager } from "../Pager";
@@ -97,7 +97,12 @@ function PayableRow({ invoice, isWide, actions }: Omit<TableProps, "invoices"> &
         {money(invoice.total)}
         {invoice.credited !== 0 && <Subline>{f.pair(t("billing.credited"), money(invoice.credited) || "")}</Subline>}
       </td>
-      <td>{money(invoice.open)}</td>
+      <td>
+        {money(invoice.open)}
+        {invoice.unrecorded > 0 && !invoice.is_incomplete && (
+          <Subline>{f.pair(t("payables.only-supplier"), money(invoice.unrecorded) || "")}</Subline>
+        )}
+      </td>
       {actions && <td>{actions(invoice)}</td>}
     </tr>
   );
@@ -109,14 +114,17 @@ export function PayableTable({ invoices, ...row }: TableProps) {
   const wide = row.isWide ? ["account.supplier.name", "payables.purchase", "columns.date"] : [];
   const columns = ["types.invoice", ...wide, "billing.due", "billing.total", "billing.open"].map((key) => t(key));
   return (
-    <BillTable label={t("tables.supplier-invoices")} id="supplier-invoices">
-      <TableHead columns={row.actions ? [...columns, null] : columns} />
-      <tbody>
-        {invoices.map((invoice) => (
-          <PayableRow key={invoice.id} invoice={invoice} {...row} />
-        ))}
-      </tbody>
-    </BillTable>
+    <>
+      <BillTable label={t("tables.supplier-invoices")} id="supplier-invoices">
+        <TableHead columns={row.actions ? [...columns, null] : columns} />
+        <tbody>
+          {invoices.map((invoice) => (
+            <PayableRow key={invoice.id} invoice={invoice} {...row} />
+          ))}
+        </tbody>
+      </BillTable>
+      {invoices.some(({ unrecorded }) => unrecorded > 0) && <Hint>{t("payables.unrecorded-advice")}</Hint>}
+    </>
   );
 }
 

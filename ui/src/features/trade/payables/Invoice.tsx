@@ -74,7 +74,11 @@ export function PayableMoney({ invoice }: { invoice: Payable }) {
           ]}
         />
         {stated !== null && stated !== open && <Hint>{t("payables.stated-open", { amount: money(stated) })}</Hint>}
-        {unrecorded > 0 && <Hint>{t("payables.unrecorded", { amount: money(unrecorded) })}</Hint>}
+        {unrecorded > 0 && (
+          <Hint>
+            {f.text([t("payables.unrecorded", { amount: money(unrecorded) }), t("payables.unrecorded-advice")])}
+          </Hint>
+        )}
         <MoneyActions invoice={invoice} />
         <OwnLines item={invoice} label={t("columns.date")} />
       </div>

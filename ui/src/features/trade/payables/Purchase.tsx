@@ -51,7 +51,9 @@ function Deposit({ advance }: { advance: SupplierAdvance }) {
   const amount = f.money({ amount: advance.unrecorded, currency: advance.currency });
   return (
     <>
-      {advance.unrecorded > 0 && <Hint>{t("payables.unrecorded", { amount })}</Hint>}
+      {advance.unrecorded > 0 && (
+        <Hint>{f.text([t("payables.unrecorded", { amount }), t("payables.unrecorded-advice")])}</Hint>
+      )}
       <OwnLines item={advance} label={t("billing.deposits")} />
     </>
   );

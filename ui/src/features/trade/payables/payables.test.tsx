@@ -64,6 +64,12 @@ async function fill(values: Record<string, string>) {
     fireEvent.change(await screen.findByTestId(`field-${name}`), { target: { value } });
 }
 
+it.each([subjectUrl(M.ORDER), INVOICE_URL])("%s names what only the supplier has booked", async (url) => {
+  render(url, { total: 300, paid: 123, unrecorded: 123, open: 177 });
+  expect(await screen.findByText(/it counts twice/)).toBeVisible();
+  expect(screen.getByText(/booked.*EUR.1\.23/i)).toBeVisible();
+});
+
 it("compares an invoice while it is typed, and repeats a number only when told to", async () => {
   const transport = render(subjectUrl(M.ORDER), { total: 300 });
   const section = await screen.findByTestId("order-invoices");
