@@ -115,7 +115,7 @@ impl Link<'_> {
                 "total": { "amount": invoice.total(), "currency": invoice.currency() }, "deposit": invoice.set_off() });
             self.office.call(
                 json!({ "call": "supplier-invoice-save", "order": self.purchases[invoice.purchase],
-                "invoice": input, "replaces": replaces }),
+                "invoice": input, "replaces": replaces, "as_printed": true }),
             )?;
         }
         self.issue_invoice(at, replaces.as_deref(), book)?;

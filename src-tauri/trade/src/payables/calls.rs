@@ -112,6 +112,10 @@ calls!(
         /// Accept a number that another purchase from this supplier has.
         #[ts(optional)]
         allow_repeat: Option<bool>,
+        /// Of a new invoice: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Otherwise it sets off only
+        /// the `deposit` that it names, and replaces no entered invoice.
+        #[ts(optional)]
+        as_printed: Option<bool>,
     ) -> Result<SignResult> {
         super::entering::save(
             workspace,
@@ -119,6 +123,7 @@ calls!(
             invoice,
             replaces.as_deref(),
             allow_repeat == Some(true),
+            as_printed == Some(true),
         )
     }
 

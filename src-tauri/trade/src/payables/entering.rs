@@ -125,9 +125,21 @@ pub fn invoice_changes(
     workspace: &Workspace,
     holder: &Subject,
     input: SupplierInvoiceInput,
-    mut paid: Option<(String, i64)>,
+    paid: Option<(String, i64)>,
 ) -> Result<Vec<Change>> {
     let invoice = input.checked(holder)?;
+    let earlier = earlier_revision(workspace, holder, &invoice)?;
+    entry_changes(workspace, holder, invoice, earlier, paid)
+}
+
+/// The same for a checked invoice, which replaces `earlier`.
+fn entry_changes(
+    workspace: &Workspace,
+    holder: &Subject,
+    invoice: SupplierInvoiceInput,
+    earlier: Option<Invoice>,
+    mut paid: Option<(String, i64)>,
+) -> Result<Vec<Change>> {
     let number = invoice.number.clone();
     let currency = invoice.total.currency.clone();
     let mut changes = Vec::new();
@@ -138,7 +150,7 @@ pub fn invoice_changes(
         is_removed: false,
     };
     let mut lines = Vec::new();
-    if let Some(earlier) = earlier_revision(workspace, holder, &entered.invoice)? {
+    if let Some(earlier) = earlier {
         changes = revise(workspace, &earlier, Some(&entered.invoice))?;
         entered.id = earlier.reference().entered.unwrap_or_default();
         paid = paid.map(|(day, amount)| (day, amount.saturating_sub(earlier.payments().own).max(0)));
@@ -247,6 +259,7 @@ pub(super) fn save(
     input: Option<SupplierInvoiceInput>,
     replaces: Option<&str>,
     allow_repeat: bool,
+    as_printed: bool,
 ) -> Result<SignResult> {
     edit(workspace, holder, |reader| {
         if input.is_some() && !takes_invoices(workspace, holder)? {
@@ -254,7 +267,7 @@ pub(super) fn save(
         }
         let input = input.map(|input| input.checked(holder)).transpose()?;
         let Some(number) = replaces else {
-            let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
+            let mut input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
             check_new_number(reader, holder, &input.number, allow_repeat)?;
             if input.total.amount < 0 && !allow_repeat {
                 let (lines, _) = super::lines(workspace, Some(holder), 0, u32::MAX)?;
@@ -265,7 +278,14 @@ pub(super) fn save(
                         .with("value", &input.number));
                 }
             }
-            return invoice_changes(workspace, holder, input, None);
+            if as_printed {
+                return invoice_changes(workspace, holder, input, None);
+            }
+            // To scripts of release 0.2.0 a total is after the deposit, and every number is another invoice.
+            if holder.type_name() == "order" {
+                input.deposit = input.deposit.or(Some(0));
+            }
+            return entry_changes(workspace, holder, input, None, None);
         };
         let known = reader
             .invoice(holder, number)?
