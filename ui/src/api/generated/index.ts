@@ -3452,7 +3452,12 @@ replaces?: string,
 /**
  * Accept a number that another purchase from this supplier has.
  */
-allow_repeat?: boolean, }
+allow_repeat?: boolean, 
+/**
+ * Of a new invoice: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Otherwise it sets off only
+ * the `deposit` that it names, and replaces no entered invoice.
+ */
+as_printed?: boolean, }
 | { "call": "supplier-invoice-move", 
 /**
  * Its present `subject` in `payables`.
@@ -24487,11 +24492,11 @@ day: string,
  */
 due: string, 
 /**
- * What it bills for this purchase, before any recorded deposit. Without a purchase, negative for a credit note.
+ * What it bills for this purchase, before `deposit`. Without a purchase, negative for a credit note.
  */
 total: Money, 
 /**
- * What it sets off of the purchase's recorded deposit; by default as much as it can.
+ * What it sets off of the purchase's recorded deposit; by default as much as it can if it was entered `as_printed`.
  */
 deposit?: number, };
 
