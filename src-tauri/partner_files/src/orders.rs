@@ -16,7 +16,7 @@ use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
 use trade::pricing::{CommercialLine, Pricing};
 use trade::sales::change::{add_changes, add_step};
-use trade::sales::order::{next_number, order_changes};
+use trade::sales::order::{default_number, order_changes};
 use trade::sales::query::order_sheet;
 use trade::sales::types::{LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
 use workspace::query::names;
@@ -71,6 +71,7 @@ fn input(purpose: OrderPurpose, pricing: Pricing, terms: OrderTerms) -> OrderInp
         purpose,
         order: None,
         number: None,
+        learn_series: None,
         party: None,
         lines: pricing.lines.into_iter().map(line).collect(),
         currency: Some(pricing.currency).filter(|currency| !currency.is_empty()),
@@ -131,7 +132,7 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
     };
     let stated = head.terms.clone().unwrap_or_default();
     let number = if numbers::is_only_computer(workspace)? {
-        next_number(workspace, purpose, stated.ordered)?
+        default_number(workspace, purpose, stated.ordered)?
     } else {
         numbers::document(workspace, "order", prefix, order.ids.id.as_str())?
     };

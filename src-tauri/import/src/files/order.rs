@@ -276,6 +276,7 @@ impl NewOrder {
             },
             order: None,
             number: Some(self.number.clone()),
+            learn_series: None,
             party: Some(self.firm.who.clone()),
             lines: pricing.lines.into_iter().map(line).collect(),
             currency: stated.currency,

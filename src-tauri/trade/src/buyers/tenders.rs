@@ -170,6 +170,7 @@ fn quotations(
             purpose: OrderPurpose::Quotation,
             order: Some(parse_subject(&pledge.subject)?),
             number: None,
+            learn_series: None,
             party: None,
             lines: vec![OrderLineInput {
                 product: LineProduct::Known(line.product.clone()),

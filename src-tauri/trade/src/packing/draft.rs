@@ -296,9 +296,9 @@ fn fill_from_shipment(
     Ok(())
 }
 
-/// The number that is proposed for a new shipment.
+/// The number of a new shipment for which no form proposes one.
 pub fn next_number(workspace: &Workspace) -> Result<String> {
-    series::next_number(workspace, SeriesKind::Shipment, days::today(workspace))
+    series::default_number(workspace, SeriesKind::Shipment, days::today(workspace))
 }
 
 pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<PackingDraft> {
@@ -332,7 +332,7 @@ pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&
     };
     match &target.existing {
         Some(existing) => fill_from_shipment(workspace, &target, existing, &mut draft)?,
-        None => draft.input.number = next_number(workspace)?,
+        None => draft.input.number = series::next_number(workspace, SeriesKind::Shipment, days::today(workspace))?,
     }
     if target.packages().is_empty() && target.cargo().is_none() {
         draft.input.rows = rows_by_order(workspace, &target, &draft.goods)?;

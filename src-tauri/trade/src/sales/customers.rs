@@ -2,13 +2,14 @@
 
 use super::derive::OWN_SALE;
 use super::met;
-use super::order::{load_order, next_number, order_changes, other_side};
+use super::order::{load_order, order_changes, other_side, series_of};
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
 use super::types::{
     CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
 };
 use crate::purchases::articles::{self, ChosenArticles};
+use crate::series;
 use base::error::{ErrorCode, Result};
 use formats::incoterms::names_origin;
 use ledger::Subject;
@@ -17,7 +18,7 @@ use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
-use workspace::query::names;
+use workspace::query::{days, names};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
@@ -65,7 +66,7 @@ pub(crate) fn order_draft(
         is_domestic_supplier: supplier.map(|firm| is_domestic(workspace, firm)).transpose()?,
         is_new_customer: is_new_customer.then_some(true),
         survivor: survivor.filter(|survivor| Some(survivor) != party),
-        number: next_number(workspace, purpose, None)?,
+        number: series::next_number(workspace, series_of(purpose), days::today(workspace))?,
         price_list,
         standard_lists: Some(lists).filter(|lists| !lists.is_empty()),
         usual,

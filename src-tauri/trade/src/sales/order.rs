@@ -63,18 +63,18 @@ pub(super) fn other_side(workspace: &Workspace, order: &OrderView) -> PartyRef {
     }
 }
 
-/// The number for a new document of this date, or else of today.
-pub fn next_number(workspace: &Workspace, purpose: OrderPurpose, ordered: Option<ledger::Time>) -> Result<String> {
-    let kind = match purpose {
+pub(super) const fn series_of(purpose: OrderPurpose) -> SeriesKind {
+    match purpose {
         OrderPurpose::Quotation => SeriesKind::Quotation,
         OrderPurpose::Sale | OrderPurpose::Change => SeriesKind::Sale,
         OrderPurpose::Enquiry | OrderPurpose::Purchase => SeriesKind::Purchase,
-    };
-    series::next_number(
-        workspace,
-        kind,
-        ordered.map_or_else(|| days::today(workspace), days::day_of),
-    )
+    }
+}
+
+/// The number for a new document of this date, or else of today, where no form proposes one.
+pub fn default_number(workspace: &Workspace, purpose: OrderPurpose, ordered: Option<ledger::Time>) -> Result<String> {
+    let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
+    series::default_number(workspace, series_of(purpose), day)
 }
 
 pub(super) fn missing(field: &str) -> UserError {
@@ -237,11 +237,12 @@ pub(super) fn periods_of(input: &OrderInput) -> Option<Periods> {
 /// The number of a new document, which must be free.
 fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
     let Some(number) = &input.number else {
-        return next_number(
-            workspace,
-            input.purpose,
-            input.terms.as_ref().and_then(|terms| terms.ordered),
-        );
+        let ordered = input.terms.as_ref().and_then(|terms| terms.ordered);
+        if input.learn_series != Some(true) {
+            return default_number(workspace, input.purpose, ordered);
+        }
+        let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
+        return series::next_number(workspace, series_of(input.purpose), day);
     };
     match Subject::owned("order", &workspace.party(), number) {
         Ok(order) if workspace.pending_state(&order)?.is_some_and(|state| !state.is_vacant()) => {

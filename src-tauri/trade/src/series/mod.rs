@@ -108,6 +108,17 @@ pub fn next_number(workspace: &Workspace, kind: SeriesKind, day: NaiveDate) -> R
     next_among(&UsedNumbers::read(workspace, kind)?, day, "")
 }
 
+/// The number for an order or shipment where no form proposes one. It ignores a series that was only learnt, whose
+/// next number a script or another program may be about to use.
+pub fn default_number(workspace: &Workspace, kind: SeriesKind, day: NaiveDate) -> Result<String> {
+    let used = UsedNumbers::read(workspace, kind)?;
+    let series = match settings::load(&used)? {
+        Some(series) => series,
+        None => Series::new(kind.default_pattern()?),
+    };
+    Ok(series.next(&used, day, "")?.1)
+}
+
 /// Like [`next_number`], with the number of the invoice that is credited.
 pub(crate) fn next_among(used: &UsedNumbers<'_>, day: NaiveDate, invoice: &str) -> Result<String> {
     Ok(Series::current(used)?.next(used, day, invoice)?.1)

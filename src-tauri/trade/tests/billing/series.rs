@@ -1,6 +1,6 @@
 //! Tests the numbers that are proposed for invoices, credit notes and orders.
 
-use super::{bill, factory, refusal, sell, sign};
+use super::{bill, factory, in_days, pieces, place, refusal, sell, sign};
 use crate::testing::network::Machine;
 use serde_json::{Value, json};
 
@@ -114,4 +114,14 @@ fn orders_follow_their_series_and_not_a_customers_number() {
         firm.call(json!({ "call": "order-draft", "purpose": "sale" }))["number"],
         "AB-102"
     );
+
+    let reviewed = |learn_series: Option<bool>| {
+        let line = json!({ "product": { "known": firm.subject("product", "A") }, "quantity": pieces(1), "price": 100 });
+        let input = json!({ "purpose": "sale", "learn_series": learn_series, "party": customer, "currency": "USD",
+            "lines": [line],
+            "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": in_days(&firm, 60) } });
+        firm.call(json!({ "call": "order-review", "input": input })).to_string()
+    };
+    assert!(reviewed(Some(true)).contains("\"AB-102\""));
+    assert!(reviewed(None).contains("\"SO-20"), "a script may need AB-102 itself");
 }
