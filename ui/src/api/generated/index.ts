@@ -15823,6 +15823,10 @@ order?: string,
  */
 number?: string, 
 /**
+ * Without `number` and a saved pattern, continue the series of our last numbers instead of the standard one.
+ */
+learn_series?: boolean, 
+/**
  * The other side.
  */
 party?: PartyRef, 
