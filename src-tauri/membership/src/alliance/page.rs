@@ -309,7 +309,9 @@ pub(crate) fn current_invitation(workspace: &Workspace, for_device: bool) -> Res
     invitation.open = is_open(workspace, &invitation)?;
     // Earlier versions refuse unknown members, and can join only under set 1.
     let rules = workspace.node.rule_status().current;
-    invitation.rules = (workspace.height() > 0 && rules > RuleSet::One).then(|| rules.number());
+    // The checkpoint's block is stored a moment before the node reports its height.
+    let has_block = invitation.checkpoint.is_some() || workspace.height() > 0;
+    invitation.rules = (has_block && rules > RuleSet::One).then(|| rules.number());
     if for_device {
         let party = workspace.party();
         let name = any_language(&names::party_name(workspace, &party)?).to_owned();
