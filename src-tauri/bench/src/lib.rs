@@ -26,6 +26,7 @@ mod recall;
 mod served_chain;
 mod soak;
 mod solo;
+mod spread;
 mod validator;
 pub mod website;
 mod workload;
@@ -61,6 +62,9 @@ pub struct BenchArgs {
     /// solo, network: use the records of whole trades across all systems, not only shipments.
     #[arg(long)]
     pub rooms: bool,
+    /// The order of real trade.
+    #[command(flatten)]
+    pub spread: spread::SpreadArgs,
     /// light, answers: how many blocks the chain has.
     #[arg(long, default_value_t = 1_000_000)]
     pub blocks: u64,
@@ -113,6 +117,8 @@ pub struct BenchArgs {
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
     let (records, mix) = (bench.records, Workload::from_flag(bench.rooms));
     match bench.what.as_str() {
+        "network" if bench.spread.enabled => spread::run_network(bench.validators, records, &bench.spread),
+        "solo" if bench.spread.enabled => spread::run_solo(records, &bench.spread),
         "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
         "desktop" => desktop::run(bench.validators),
         "flood" => flood::run(bench.validators),

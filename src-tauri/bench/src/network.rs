@@ -244,8 +244,22 @@ impl BenchNetwork {
     }
 
     /// Records that all validators have committed.
-    fn committed_records(&self) -> u64 {
+    pub(super) fn committed_records(&self) -> u64 {
         self.lowest_count(|counts| &counts.committed)
+    }
+
+    /// Records that all validators have in their index of readers.
+    pub(super) fn indexed_records(&self) -> u64 {
+        self.lowest_count(|counts| &counts.indexed)
+    }
+
+    /// Stops all validators and returns their folders.
+    pub(super) fn stop(self) -> Result<Vec<PathBuf>, UserError> {
+        self.processes.into_iter().try_for_each(ValidatorProcess::stop)?;
+        let indices = 0..self.descriptors.len();
+        Ok(indices
+            .map(|index| self.path.join(format!("validator-{index}")))
+            .collect())
     }
 
     fn lowest_count(&self, count: fn(&RecordCounts) -> &AtomicU64) -> u64 {
@@ -253,11 +267,11 @@ impl BenchNetwork {
         reported.map(|count| count.load(Ordering::Relaxed)).min().unwrap_or(0)
     }
 
-    fn cpu_ms(&self) -> f64 {
+    pub(super) fn cpu_ms(&self) -> f64 {
         self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
     }
 
-    fn written_bytes(&self) -> f64 {
+    pub(super) fn written_bytes(&self) -> f64 {
         self.processes
             .iter()
             .map(|one| process_written_bytes(one.child.id()))
@@ -286,7 +300,7 @@ impl BenchNetwork {
     }
 
     /// Submits records to a validator, retrying while it is busy or not yet listening.
-    fn submit(&self, net: &Transport, index: usize, body: &bytes::Bytes) -> Result<(), UserError> {
+    pub(super) fn submit(&self, net: &Transport, index: usize, body: &bytes::Bytes) -> Result<(), UserError> {
         let started = Instant::now();
         let to = self
             .descriptors
@@ -316,7 +330,7 @@ impl BenchNetwork {
         Ok(committed)
     }
 
-    fn wait_for_records(&self, records: u64) -> Result<(), UserError> {
+    pub(super) fn wait_for_records(&self, records: u64) -> Result<(), UserError> {
         let (mut moved, mut at) = (Instant::now(), 0);
         while self.committed_records() < records {
             if self.committed_records() != at {
@@ -354,7 +368,7 @@ fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() 
     }
     let (seconds, committed) = (start.elapsed().as_secs_f64(), network.committed_records());
     let per_s = (committed - before) as f64 / seconds;
-    let unindexed = committed.saturating_sub(network.lowest_count(|counts| &counts.indexed));
+    let unindexed = committed.saturating_sub(network.indexed_records());
     Throughput {
         per_s,
         cpu_ms: network.cpu_ms() - cpu,
@@ -541,14 +555,9 @@ fn measure(
 
 /// Stops all validators and checks their stored ledgers.
 fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, UserError> {
-    let (path, count) = (network.path.clone(), network.descriptors.len());
-    for running in network.processes {
-        running.stop()?;
-    }
     let (mut clean, mut roots, mut heights) = (true, Vec::new(), Vec::new());
     let (mut verified, mut rule_set) = (0, 0);
-    for index in 0..count {
-        let folder = path.join(format!("validator-{index}"));
+    for (index, folder) in network.stop()?.into_iter().enumerate() {
         let report = node::fsck(&folder)?;
         clean &= report.clean;
         if index == 0 {

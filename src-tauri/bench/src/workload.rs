@@ -65,23 +65,34 @@ impl Workload {
         form: impl Fn(&[Record]) -> T + Sync,
     ) -> Result<Vec<T>, UserError> {
         let batches = records.div_ceil(RECORDS_PER_REQUEST);
-        let cores = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
-        let sign = |core: usize| -> Result<Vec<T>, UserError> {
-            let mut traffic = traffic.fresh_copy()?;
-            let own = (core..batches).step_by(cores);
-            own.map(|number| Ok(form(&self.batch(&mut traffic, number)?))).collect()
-        };
-        let sign = &sign;
-        let signed = std::thread::scope(|scope| {
-            let signing: Vec<_> = (0..cores).map(|core| scope.spawn(move || sign(core))).collect();
-            let signed = signing.into_iter().map(|one| one.join());
-            let signed = signed.map(|one| one.unwrap_or_else(|_| Err(bench_error("signing stopped"))));
-            signed.collect::<Result<Vec<_>, _>>()
-        })?;
-        let mut signed: Vec<_> = signed.into_iter().map(Vec::into_iter).collect();
-        let in_turn = (0..batches).filter_map(|number| signed.get_mut(number % cores)?.next());
-        Ok(in_turn.collect())
+        sign_on_all_cores(traffic, batches, |traffic, number| {
+            Ok(form(&self.batch(traffic, number)?))
+        })
     }
+}
+
+/// Signs independent batches, each core with its own copy of `traffic`, and returns them in order.
+pub fn sign_on_all_cores<T: Send>(
+    traffic: &Traffic,
+    batches: usize,
+    sign_batch: impl Fn(&mut Traffic, usize) -> Result<T, UserError> + Sync,
+) -> Result<Vec<T>, UserError> {
+    let cores = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
+    let sign = |core: usize| -> Result<Vec<T>, UserError> {
+        let mut traffic = traffic.fresh_copy()?;
+        let own = (core..batches).step_by(cores);
+        own.map(|number| sign_batch(&mut traffic, number)).collect()
+    };
+    let sign = &sign;
+    let signed = std::thread::scope(|scope| {
+        let signing: Vec<_> = (0..cores).map(|core| scope.spawn(move || sign(core))).collect();
+        let signed = signing.into_iter().map(|one| one.join());
+        let signed = signed.map(|one| one.unwrap_or_else(|_| Err(bench_error("signing stopped"))));
+        signed.collect::<Result<Vec<_>, _>>()
+    })?;
+    let mut signed: Vec<_> = signed.into_iter().map(Vec::into_iter).collect();
+    let in_turn = (0..batches).filter_map(|number| signed.get_mut(number % cores)?.next());
+    Ok(in_turn.collect())
 }
 
 /// Encodes records as a newline-separated request body.

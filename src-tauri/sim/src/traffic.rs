@@ -18,7 +18,7 @@ use trade::TradeStates;
 
 use base::error::{ErrorCode, UserError};
 
-/// How many firms take part.
+/// How many firms take part by default.
 pub const FIRM_COUNT: usize = 16;
 /// How many records a shipment has.
 pub const RECORDS_PER_SHIPMENT: usize = 12;
@@ -51,7 +51,15 @@ impl Traffic {
     /// # Errors
     /// Never in practice: the generated inputs are always valid.
     pub fn new(network: Hash, start: Time, seed: u64) -> Result<Self, UserError> {
-        let firms = (0..FIRM_COUNT)
+        Self::with_firms(network, start, seed, FIRM_COUNT)
+    }
+
+    /// Like [`Traffic::new`], with at least [`FIRM_COUNT`] firms. The further ones serve [`Traffic::trade_steps`].
+    ///
+    /// # Errors
+    /// See [`Traffic::new`].
+    pub fn with_firms(network: Hash, start: Time, seed: u64, firm_count: usize) -> Result<Self, UserError> {
+        let firms = (0..firm_count.max(FIRM_COUNT))
             .map(|number| {
                 let key =
                     SecretKey::from_seed(Hash::of(format!("sealroad-bench {seed} {number}").as_bytes()).as_bytes());
@@ -75,7 +83,7 @@ impl Traffic {
     /// # Errors
     /// See [`Traffic::new`].
     pub fn fresh_copy(&self) -> Result<Self, UserError> {
-        Self::new(self.network, self.start, self.seed)
+        Self::with_firms(self.network, self.start, self.seed, self.firms.len())
     }
 
     /// The setup records: firms, then their products. Two batches, since a mandate takes effect in the next block.
@@ -85,7 +93,7 @@ impl Traffic {
     pub fn setup_records(&mut self) -> Result<[Vec<Record>; 2], UserError> {
         let mut firms = Vec::new();
         let mut products = Vec::new();
-        for number in 0..FIRM_COUNT {
+        for number in 0..self.firms.len() {
             let name = format!("Jilin Home Textiles {number}");
             firms.push(self.sign(number, &build_payload("parties.registered.1", json!({"profile":
                 {"country": "CN", "identifiers": [], "name": {"en": name, "zh": format!("吉林家纺{number}厂")}, "roles": ["manufacturer", "exporter"]}}))?)?);
@@ -121,7 +129,7 @@ impl Traffic {
         let [firms, products] = self.setup_records()?;
         let (first, others) = firms.split_at(operators.min(firms.len()));
         let mut votes = Vec::new();
-        for firm_index in operators..FIRM_COUNT {
+        for firm_index in operators..self.firms.len() {
             votes.extend(self.admission_votes(operators, &self.firms[firm_index].party.clone())?);
         }
         Ok(vec![first.to_vec(), votes, others.to_vec(), products])
@@ -168,7 +176,7 @@ impl Traffic {
     /// See [`Traffic::new`].
     pub fn appoint_authorities(&mut self, operators: usize) -> Result<Vec<Record>, UserError> {
         let mut votes = Vec::new();
-        for party in self.operators(FIRM_COUNT) {
+        for party in self.operators(self.firms.len()) {
             let body = json!({"party": party, "standing": "authority", "reason": "customs office"});
             let vote = build_payload("alliance.member-voted.1", body)?;
             for operator in 0..=operators * 2 / 3 {

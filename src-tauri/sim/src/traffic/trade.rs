@@ -75,13 +75,33 @@ impl Traffic {
     /// # Errors
     /// See [`Traffic::new`].
     pub fn trade_records(&mut self, number: usize, seller: usize, offset: usize) -> Result<Vec<Record>, UserError> {
+        self.sign_trade(number, seller, offset, RECORDS_PER_TRADE)
+    }
+
+    /// The first `steps` records of a trade. Its number selects the participants among all firms.
+    ///
+    /// # Errors
+    /// See [`Traffic::new`].
+    pub fn trade_steps(&mut self, number: usize, steps: usize) -> Result<Vec<Record>, UserError> {
+        let firms = self.firms.len();
+        let lap = number / firms;
+        self.sign_trade(number, (number + lap) % firms, 1 + lap % (firms - 3), steps)
+    }
+
+    fn sign_trade(
+        &mut self,
+        number: usize,
+        seller: usize,
+        offset: usize,
+        steps: usize,
+    ) -> Result<Vec<Record>, UserError> {
         let first = &self.firms[0];
         self.trade_states = Some(TradeStates::new(Validator {
             key: first.key.public(),
             party: first.party,
             weight: 1,
         })?);
-        let [buyer, customs, guarantor] = [0, 1, 2].map(|further| (seller + offset + further) % FIRM_COUNT);
+        let [buyer, customs, guarantor] = [0, 1, 2].map(|further| (seller + offset + further) % self.firms.len());
         let trade = TradeBuilder {
             traffic: self,
             number,
@@ -91,7 +111,7 @@ impl Traffic {
             guarantor,
             records: Vec::with_capacity(RECORDS_PER_TRADE),
         };
-        let records = trade.sign_all();
+        let records = trade.sign_steps(steps);
         self.trade_states = None;
         records
     }
@@ -109,19 +129,46 @@ struct TradeBuilder<'a> {
 }
 
 impl TradeBuilder<'_> {
-    fn sign_all(mut self) -> Result<Vec<Record>, UserError> {
-        let (number, sides) = (self.number, [self.seller, self.buyer]);
-        self.records.extend(self.traffic.listing_records(self.seller, number)?);
-        self.agree_order()?;
-        self.conclude_contract()?;
-        let (product, order) = (self.owned_subject("product", self.seller, "P"), self.order_subject());
-        self.records
-            .extend(self.traffic.packing_records(number, sides, &product, Some(&order))?);
-        self.clear_customs()?;
-        self.records
-            .extend(self.traffic.transport_records(number, self.seller)?);
-        self.settle()?;
+    fn sign_steps(mut self, steps: usize) -> Result<Vec<Record>, UserError> {
+        let stages = [
+            Self::list_product,
+            Self::agree_order,
+            Self::conclude_contract,
+            Self::pack,
+            Self::clear_customs,
+            Self::transport,
+            Self::settle,
+        ];
+        for stage in stages {
+            if self.records.len() < steps {
+                stage(&mut self)?;
+            }
+        }
+        self.records.truncate(steps);
         Ok(self.records)
+    }
+
+    fn list_product(&mut self) -> Result<(), UserError> {
+        self.records
+            .extend(self.traffic.listing_records(self.seller, self.number)?);
+        Ok(())
+    }
+
+    fn pack(&mut self) -> Result<(), UserError> {
+        let product = self.owned_subject("product", self.seller, "P");
+        let order = self.order_subject();
+        let sides = [self.seller, self.buyer];
+        self.records.extend(
+            self.traffic
+                .packing_records(self.number, sides, &product, Some(&order))?,
+        );
+        Ok(())
+    }
+
+    fn transport(&mut self) -> Result<(), UserError> {
+        self.records
+            .extend(self.traffic.transport_records(self.number, self.seller)?);
+        Ok(())
     }
 
     fn party(&self, firm_index: usize) -> Party {
