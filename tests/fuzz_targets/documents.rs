@@ -47,6 +47,30 @@ pub fn fuzz_canonical(bytes: &[u8]) {
     }
 }
 
+/// Asserts that the general checker and serde read what the parser of records has read in its single pass.
+fn assert_slow_parser_agrees(record: &Record) {
+    assert_eq!(ledger::canonical::check(record.bytes(), ledger::limits::DEPTH), Ok(()));
+    let parsed = serde_json::json!({
+        "claimed": record.claimed(),
+        "kind": record.kind(),
+        "network": record.network(),
+        "party": record.party(),
+        "reads": record.reads(),
+        "refers": record.refers(),
+        "seen": record.seen(),
+        "subjects": record.subjects(),
+        "until": record.until(),
+    });
+    for member in ledger::canonical::members(record.text()).unwrap() {
+        let text = &record.text()[member.value];
+        if member.key == "body" {
+            assert_eq!(text, record.body_json());
+        } else if let Some(value) = parsed.get(member.key) {
+            assert_eq!(*value, serde_json::from_str::<serde_json::Value>(text).unwrap());
+        }
+    }
+}
+
 /// Parses a record and its body.
 pub fn fuzz_record(bytes: &[u8]) {
     with_raw_and_canonical(bytes, |bytes| {
@@ -55,6 +79,7 @@ pub fn fuzz_record(bytes: &[u8]) {
         else {
             return;
         };
+        assert_slow_parser_agrees(&record);
         let _verdict = record.verify_signature();
         let candidate = Candidate::parse(record);
         if let Err(violation) = candidate.payload {

@@ -88,18 +88,26 @@ pub(crate) fn check_to_str(bytes: &[u8], max_depth: usize) -> Result<&str, Canon
         at: e.valid_up_to(),
         reason: Reason::NotUtf8,
     })?;
+    let end = check_first_value(text, max_depth)?;
+    if end < bytes.len() {
+        return Err(CanonicalError {
+            at: end,
+            reason: Reason::Trailing,
+        });
+    }
+    Ok(text)
+}
+
+/// Checks the value with which `text` begins, as [`check`] does, and returns its length.
+pub(crate) fn check_first_value(text: &str, max_depth: usize) -> Result<usize, CanonicalError> {
     let mut scan = Scanner {
         text,
-        bytes,
+        bytes: text.as_bytes(),
         position: 0,
         max_depth,
     };
     scan.scan_value(0)?;
-    if scan.position < bytes.len() {
-        scan.fail(Reason::Trailing)
-    } else {
-        Ok(text)
-    }
+    Ok(scan.position)
 }
 
 /// Writes `value` in canonical form, nested at most [`DEPTH`] levels.
@@ -230,7 +238,7 @@ fn skip_string(bytes: &[u8], at: usize) -> Option<usize> {
 
 /// Returns the end of the value that begins at `at`: the next comma or closing bracket outside strings and nested
 /// brackets.
-pub(crate) fn skip_value(bytes: &[u8], at: usize) -> Option<usize> {
+fn skip_value(bytes: &[u8], at: usize) -> Option<usize> {
     let mut depth = 0_usize;
     let mut i = at;
     loop {

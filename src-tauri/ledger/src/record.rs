@@ -144,11 +144,7 @@ impl Record {
         if bytes.len() > limits::RECORD_BYTES {
             return Err(RecordError::TooLong(bytes.len()));
         }
-        let text = canonical::check_to_str(bytes, limits::DEPTH)?;
-        let wire = match fast_parse::parse_wire(text) {
-            Some(wire) => wire,
-            None => serde_json::from_str(text).map_err(structure_error)?,
-        };
+        let (text, wire, proof_members) = parse_members(bytes)?;
         check_lists(&wire)?;
         if wire.until <= wire.claimed || wire.until.millis() - wire.claimed.millis() > limits::UNTIL_MILLIS {
             return Err(RecordError::Until);
@@ -159,7 +155,7 @@ impl Record {
         let hash = || Hash::of_parts(&[before.as_bytes(), after.as_bytes()]);
         debug_assert!(id.is_none_or(|id| id == hash()));
         let id = id.unwrap_or_else(hash);
-        let (key, signature, options) = parse_proof(wire.proof)?;
+        let (key, signature, options) = parse_proof(wire.proof, proof_members)?;
         let mut signed = [0; 64];
         signed[..32].copy_from_slice(options.as_bytes());
         signed[32..].copy_from_slice(id.as_bytes());
@@ -326,6 +322,18 @@ impl fmt::Debug for Record {
     }
 }
 
+/// Checks the canonical form. Returns the text, its members, and those of the proof if they were read on the way.
+fn parse_members(bytes: &[u8]) -> Result<(&str, WireRecord<'_>, Option<WireProof<'_>>), RecordError> {
+    if let Ok(text) = std::str::from_utf8(bytes)
+        && let Some((wire, proof)) = fast_parse::parse_wire(text)
+    {
+        return Ok((text, wire, Some(proof)));
+    }
+    let text = canonical::check_to_str(bytes, limits::DEPTH)?;
+    let wire = serde_json::from_str(text).map_err(structure_error)?;
+    Ok((text, wire, None))
+}
+
 fn check_lists(wire: &WireRecord<'_>) -> Result<(), RecordError> {
     let list = |good: bool, name| if good { Ok(()) } else { Err(RecordError::List(name)) };
     list(
@@ -377,8 +385,8 @@ fn split_around_key<'a>(text: &'a str, key: &str, value: &Range<usize>) -> Optio
 }
 
 /// Returns the key, the signature and `H(P)` of a proof.
-fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
-    let proof = match fast_parse::parse_wire_proof(text) {
+fn parse_proof<'a>(text: &'a str, members: Option<WireProof<'a>>) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
+    let proof = match members {
         Some(proof) => proof,
         None => serde_json::from_str(text).map_err(structure_error)?,
     };

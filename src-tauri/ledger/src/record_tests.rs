@@ -270,22 +270,63 @@ fn record_texts() -> Vec<String> {
     whole.iter().cloned().chain(edited).filter(canonical).collect()
 }
 
+/// Returns whether the fast parser accepts the text, and asserts that the slow one then reads the same.
+fn compare_parsers(text: &str) -> bool {
+    let Some((wire, proof)) = fast_parse::parse_wire(text) else {
+        return false;
+    };
+    assert_eq!(canonical::check(text.as_bytes(), limits::DEPTH), Ok(()), "{text}");
+    assert_eq!(Some(proof), serde_json::from_str(wire.proof).ok(), "{text}");
+    assert_eq!(Some(wire), serde_json::from_str(text).ok(), "{text}");
+    true
+}
+
 #[test]
 fn fast_parser_agrees_with_serde() {
-    let (mut plain, mut other) = (0, 0);
-    for text in record_texts() {
-        let Some(wire) = fast_parse::parse_wire(&text) else {
-            other += 1;
-            continue;
-        };
-        plain += 1;
-        assert_eq!(Some(&wire), serde_json::from_str(&text).ok().as_ref(), "{text}");
-        if let Some(proof) = fast_parse::parse_wire_proof(wire.proof) {
-            assert_eq!(Some(proof), serde_json::from_str(wire.proof).ok(), "{text}");
+    let texts = record_texts();
+    let accepted = texts.iter().filter(|text| compare_parsers(text)).count();
+    assert!(accepted > 2 && texts.len() - accepted > 2, "{accepted} accepted");
+}
+
+#[test]
+fn fast_parser_agrees_after_an_edit_at_any_position() {
+    let record = origin_record();
+    let text = record.text();
+    assert!(compare_parsers(text) && !record.commits().is_empty());
+    for (at, character) in text.char_indices() {
+        let (before, rest) = text.split_at(at);
+        let after = &rest[character.len_utf8()..];
+        for edit in ["", " ", "0", ",", "}", "\"", "\\", "\n", "\u{7F}", "\u{200B}"] {
+            compare_parsers(&[before, edit, rest].concat());
+            compare_parsers(&[before, edit, after].concat());
         }
     }
-    assert!(plain > 2 && other > 2, "{plain} plain, {other} others");
-    assert!(fast_parse::parse_wire(origin_record().text()).is_some_and(|wire| wire.commits.is_some()));
+}
+
+#[test]
+fn fast_parser_checks_order_numbers_and_depth() {
+    let record = origin_record();
+    let members = canonical::members(record.text()).unwrap();
+    let accepts = |key: &str, value: &str| {
+        let member = members.iter().find(|member| member.key == key).unwrap();
+        let mut text = record.text().to_owned();
+        text.replace_range(member.value.clone(), value);
+        compare_parsers(&text)
+    };
+    assert!(accepts("seen", r#"{"gs1:1":0,"gs1:2":9007199254740991}"#));
+    for seen in [
+        r#"{"gs1:2":1,"gs1:1":1}"#,
+        r#"{"gs1:1":1,"gs1:1":1}"#,
+        r#"{"gs1:1":1,}"#,
+        r#"{"gs1:1":01}"#,
+        r#"{"gs1:1":+1}"#,
+        r#"{"gs1:1":9007199254740992}"#,
+    ] {
+        assert!(!accepts("seen", seen), "{seen}");
+    }
+    let nested = |depth: usize| ["[".repeat(depth), "]".repeat(depth)].concat();
+    assert!(accepts("body", &nested(limits::DEPTH - 1)));
+    assert!(!accepts("body", &nested(limits::DEPTH)));
 }
 
 #[test]

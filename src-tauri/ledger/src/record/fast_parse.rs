@@ -1,10 +1,12 @@
-//! A fast parser for the common form of a record: no escapes. Anything else falls back to serde,
-//! which also reports the errors, so this module affects only speed.
+//! Checks the canonical form of a record and parses it in one pass, if all but its body is ASCII without escapes.
+//! Anything else falls back to [`canonical::check`] and serde, which also report the errors. This module must accept
+//! nothing that they refuse.
 
 use super::{WireProof, WireRecord};
 use crate::canonical;
 use crate::commitment::Commitment;
 use crate::ids::Subject;
+use crate::limits;
 use std::collections::BTreeMap;
 use std::str::FromStr;
 
@@ -16,19 +18,20 @@ impl<'a> Cursor<'a> {
         Some(())
     }
 
+    /// Reads a canonical value that may be nested as deep as a member of the record.
     fn read_value(&mut self) -> Option<&'a str> {
-        let end = canonical::skip_value(self.0.as_bytes(), 0)?;
+        let end = canonical::check_first_value(self.0, limits::DEPTH - 1).ok()?;
         let (value, rest) = self.0.split_at_checked(end)?;
         self.0 = rest;
         Some(value)
     }
 
-    /// Reads a string that contains no escapes.
+    /// Reads a string of printable ASCII without escapes, which is always canonical.
     fn read_string(&mut self) -> Option<&'a str> {
         let inside = self.0.strip_prefix('"')?;
         let plain = canonical::plain_prefix_len(inside.as_bytes());
         let mut further = inside.as_bytes().get(plain..)?.iter();
-        let end = plain + further.position(|byte| matches!(byte, b'"' | b'\\'))?;
+        let end = plain + further.position(|byte| matches!(byte, b'"' | b'\\' | 0x00..=0x1F | 0x7F..))?;
         let (text, rest) = inside.split_at_checked(end)?;
         self.0 = rest.strip_prefix('"')?;
         Some(text)
@@ -44,6 +47,45 @@ impl<'a> Cursor<'a> {
         self.skip(r#","name":"#)?;
         let name = self.read_string()?.to_owned();
         self.skip("}").map(|()| Commitment { hash, name })
+    }
+
+    fn read_seen_turns(&mut self) -> Option<BTreeMap<Subject, u64>> {
+        let mut seen = BTreeMap::<Subject, u64>::new();
+        self.skip("{")?;
+        while self.skip("}").is_none() {
+            if !seen.is_empty() {
+                self.skip(",")?;
+            }
+            let subject: Subject = self.read_parsed()?;
+            // For ASCII, the order of bytes is the canonical one.
+            if seen.last_key_value().is_some_and(|(previous, _)| *previous >= subject) {
+                return None;
+            }
+            self.skip(":")?;
+            seen.insert(subject, self.read_value()?.parse().ok()?);
+        }
+        Some(seen)
+    }
+
+    fn read_proof(&mut self) -> Option<WireProof<'a>> {
+        self.skip(r#"{"cryptosuite":"#)?;
+        let cryptosuite = self.read_string()?;
+        self.skip(r#","proofPurpose":"#)?;
+        let proof_purpose = self.read_string()?;
+        self.skip(r#","proofValue":"#)?;
+        let proof_value = self.read_string()?;
+        self.skip(r#","type":"#)?;
+        let kind = self.read_string()?;
+        self.skip(r#","verificationMethod":"#)?;
+        let verification_method = self.read_string()?;
+        self.skip("}")?;
+        Some(WireProof {
+            cryptosuite,
+            proof_purpose,
+            proof_value,
+            kind,
+            verification_method,
+        })
     }
 
     fn read_list<T>(&mut self, read: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
@@ -62,8 +104,8 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// Parses the members of a canonical record, if all are present and in the common form.
-pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
+/// Parses the members of a record and of its proof, if the text is canonical and in the common form.
+pub(super) fn parse_wire(text: &str) -> Option<(WireRecord<'_>, WireProof<'_>)> {
     let mut cursor = Cursor(text);
     cursor.skip(r#"{"body":"#)?;
     let body = cursor.read_value()?;
@@ -82,19 +124,21 @@ pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
     cursor.skip(r#","party":"#)?;
     let party = cursor.read_parsed()?;
     cursor.skip(r#","proof":"#)?;
-    let proof = cursor.read_value()?;
+    let from_proof = cursor.0;
+    let proof_members = cursor.read_proof()?;
+    let proof = from_proof.get(..from_proof.len() - cursor.0.len())?;
     cursor.skip(r#","reads":"#)?;
     let reads = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","refers":"#)?;
     let refers = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","seen":"#)?;
-    let seen = cursor.read_value()?;
+    let seen = cursor.read_seen_turns()?;
     cursor.skip(r#","subjects":"#)?;
     let subjects = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","until":"#)?;
     let until = cursor.read_parsed()?;
     (cursor.0 == "}").then_some(())?;
-    Some(WireRecord {
+    let record = WireRecord {
         body,
         claimed,
         commits,
@@ -105,48 +149,9 @@ pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
         proof,
         reads,
         refers,
-        seen: self::parse_seen_turns(seen, &subjects)?,
+        seen,
         subjects,
         until,
-    })
-}
-
-/// Parses the `seen` turns. Their subjects are among the written ones and share their allocation.
-fn parse_seen_turns(text: &str, subjects: &[Subject]) -> Option<BTreeMap<Subject, u64>> {
-    let mut seen = BTreeMap::new();
-    let mut cursor = Cursor(text);
-    cursor.skip("{")?;
-    while cursor.0 != "}" {
-        if !seen.is_empty() {
-            cursor.skip(",")?;
-        }
-        let name = cursor.read_string()?;
-        // Use binary search: the count is checked later, and untrusted input may list thousands.
-        let at = subjects.binary_search_by(|subject| subject.as_str().cmp(name)).ok()?;
-        cursor.skip(":")?;
-        seen.insert(subjects.get(at)?.clone(), cursor.read_value()?.parse().ok()?);
-    }
-    Some(seen)
-}
-
-/// Parses the members of a proof in the same way.
-pub(super) fn parse_wire_proof(text: &str) -> Option<WireProof<'_>> {
-    let mut cursor = Cursor(text);
-    cursor.skip(r#"{"cryptosuite":"#)?;
-    let cryptosuite = cursor.read_string()?;
-    cursor.skip(r#","proofPurpose":"#)?;
-    let proof_purpose = cursor.read_string()?;
-    cursor.skip(r#","proofValue":"#)?;
-    let proof_value = cursor.read_string()?;
-    cursor.skip(r#","type":"#)?;
-    let kind = cursor.read_string()?;
-    cursor.skip(r#","verificationMethod":"#)?;
-    let verification_method = cursor.read_string()?;
-    (cursor.0 == "}").then_some(WireProof {
-        cryptosuite,
-        proof_purpose,
-        proof_value,
-        kind,
-        verification_method,
-    })
+    };
+    Some((record, proof_members))
 }
