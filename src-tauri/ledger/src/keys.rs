@@ -2,6 +2,7 @@
 //! `docs/protocol.md`).
 
 use std::cell::RefCell;
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::str::FromStr;
@@ -42,8 +43,26 @@ pub enum KeyError {
 ///
 /// Byte order equals text order (fixed length, and base58 digits ascend in ASCII), so a list sorted by key is sorted as
 /// its JSON requires.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct PublicKey([u8; 32]);
+
+/// Orders by bytes, as a hash does, which rarely needs to call `memcmp`.
+impl Ord for PublicKey {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        crate::Hash(self.0).cmp(&crate::Hash(other.0))
+    }
+}
+
+impl PartialOrd for PublicKey {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+/// The base58 digits of a key.
+type Digits = [u8; MULTIBASE_LENGTH - 1];
 
 thread_local! {
     /// Cache of validated keys. Validity depends only on the bytes, so it affects only speed: the subgroup test costs
@@ -54,11 +73,11 @@ thread_local! {
 pub(crate) const MAX_CACHED_KEYS: usize = 8192;
 
 thread_local! {
-    /// Cache of parsed keys: every record names the same few parties many times.
-    static PARSED_KEYS: RefCell<BTreeMap<[u8; MULTIBASE_LENGTH - 1], PublicKey>> = const { RefCell::new(BTreeMap::new()) };
+    /// Cache of parsed keys, by their last eight digits: every record names the same few parties many times.
+    static PARSED_KEYS: RefCell<BTreeMap<u64, (Digits, PublicKey)>> = const { RefCell::new(BTreeMap::new()) };
 
     /// Cache of encoded keys: every subject, state and link names its party.
-    static ENCODED_KEYS: RefCell<BTreeMap<[u8; 32], [u8; MULTIBASE_LENGTH]>> = const { RefCell::new(BTreeMap::new()) };
+    static ENCODED_KEYS: RefCell<BTreeMap<PublicKey, [u8; MULTIBASE_LENGTH]>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 impl PublicKey {
@@ -102,7 +121,7 @@ impl PublicKey {
     }
 
     fn multibase_bytes(&self) -> [u8; MULTIBASE_LENGTH] {
-        if let Some(encoded) = ENCODED_KEYS.with_borrow(|texts| texts.get(&self.0).copied()) {
+        if let Some(encoded) = ENCODED_KEYS.with_borrow(|texts| texts.get(self).copied()) {
             return encoded;
         }
         let mut bytes = [0; 34];
@@ -118,7 +137,7 @@ impl PublicKey {
             if texts.len() >= MAX_CACHED_KEYS {
                 texts.clear();
             }
-            texts.insert(self.0, encoded);
+            texts.insert(*self, encoded);
         });
         encoded
     }
@@ -152,8 +171,11 @@ impl FromStr for PublicKey {
             .strip_prefix(DID_KEY_PREFIX)
             .and_then(|rest| rest.strip_prefix('z'))
             .ok_or(KeyError::Text)?;
-        let digits: [u8; MULTIBASE_LENGTH - 1] = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;
-        if let Some(key) = PARSED_KEYS.with_borrow(|keys| keys.get(&digits).copied()) {
+        let digits: Digits = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;
+        let suffix = digits.last_chunk().map_or(0, |last| u64::from_le_bytes(*last));
+        if let Some((cached, key)) = PARSED_KEYS.with_borrow(|keys| keys.get(&suffix).copied())
+            && cached == digits
+        {
             return Ok(key);
         }
         let bytes: [u8; 34] = base58::decode(coded).ok_or(KeyError::Text)?;
@@ -167,7 +189,7 @@ impl FromStr for PublicKey {
             if keys.len() >= MAX_CACHED_KEYS {
                 keys.clear();
             }
-            keys.insert(digits, key);
+            keys.insert(suffix, (digits, key));
         });
         Ok(key)
     }

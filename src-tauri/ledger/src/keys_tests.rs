@@ -71,3 +71,14 @@ fn rejects_changed_message_key_or_signature() {
     malleable[32..].copy_from_slice(&order);
     assert!(!verify_zip215(&secret.public(), message, &malleable));
 }
+
+#[test]
+fn text_that_only_ends_like_a_cached_key_is_not_that_key() {
+    let key = SecretKey::from_seed(&[7; 32]).public();
+    let text = key.to_string();
+    assert_eq!(text.parse::<PublicKey>(), Ok(key));
+    assert_eq!(
+        text.replacen("z6Mk", "z0Mk", 1).parse::<PublicKey>(),
+        Err(KeyError::Text)
+    );
+}
