@@ -2,7 +2,11 @@
 //! alone, and selects records fairly.
 
 use ledger::{Hash, Party};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, VecDeque};
+
+/// The queue is compacted when its gaps outnumber its records by this many.
+const MAX_EXCESS_GAPS: usize = 8_192;
 
 /// Size limits of the mempool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,27 +41,43 @@ pub enum MempoolError {
 
 #[derive(Debug)]
 struct PendingEntry<T> {
+    id: Hash,
     party: Party,
     bytes: usize,
     item: T,
 }
 
-#[derive(Debug, Default)]
-struct PartyUsage {
+/// An amount of records.
+#[derive(Clone, Copy, Debug, Default)]
+struct Usage {
+    records: usize,
     bytes: usize,
-    /// Sequence numbers of the party's records, in order of arrival.
-    sequences: BTreeSet<u64>,
+}
+
+impl Usage {
+    const fn with_record(self, bytes: usize) -> Self {
+        Self {
+            records: self.records + 1,
+            bytes: self.bytes + bytes,
+        }
+    }
+
+    const fn is_within(self, limit: Self) -> bool {
+        self.records <= limit.records && self.bytes <= limit.bytes
+    }
 }
 
 /// Pending records in order of arrival.
 #[derive(Debug)]
 pub struct Mempool<T> {
     limits: MempoolLimits,
-    entries: BTreeMap<u64, PendingEntry<T>>,
+    /// A record that is removed before an older one leaves a gap.
+    queue: VecDeque<Option<PendingEntry<T>>>,
+    /// The sequence number of the front of the queue.
+    first_sequence: u64,
     sequence_by_id: BTreeMap<Hash, u64>,
-    parties: BTreeMap<Party, PartyUsage>,
+    parties: BTreeMap<Party, Usage>,
     bytes: usize,
-    next_sequence: u64,
 }
 
 impl<T> Mempool<T> {
@@ -66,11 +86,11 @@ impl<T> Mempool<T> {
     pub const fn new(limits: MempoolLimits) -> Self {
         Self {
             limits,
-            entries: BTreeMap::new(),
+            queue: VecDeque::new(),
+            first_sequence: 0,
             sequence_by_id: BTreeMap::new(),
             parties: BTreeMap::new(),
             bytes: 0,
-            next_sequence: 0,
         }
     }
 
@@ -79,26 +99,23 @@ impl<T> Mempool<T> {
     /// # Errors
     /// See [`MempoolError`].
     pub fn add(&mut self, id: Hash, party: Party, bytes: usize, item: T) -> Result<bool, MempoolError> {
-        if self.sequence_by_id.contains_key(&id) {
+        let Entry::Vacant(vacant) = self.sequence_by_id.entry(id) else {
             return Ok(false);
-        }
+        };
         if self.bytes + bytes > self.limits.bytes {
             return Err(MempoolError::Full);
         }
         let usage = self.parties.entry(party).or_default();
         if usage.bytes + bytes > self.limits.party_bytes {
-            if usage.sequences.is_empty() {
+            if usage.records == 0 {
                 self.parties.remove(&party);
             }
             return Err(MempoolError::PartyFull);
         }
-        let sequence = self.next_sequence;
-        self.next_sequence += 1;
-        usage.bytes += bytes;
-        usage.sequences.insert(sequence);
+        *usage = usage.with_record(bytes);
         self.bytes += bytes;
-        self.sequence_by_id.insert(id, sequence);
-        self.entries.insert(sequence, PendingEntry { party, bytes, item });
+        vacant.insert(self.first_sequence + self.queue.len() as u64);
+        self.queue.push_back(Some(PendingEntry { id, party, bytes, item }));
         Ok(true)
     }
 
@@ -106,74 +123,99 @@ impl<T> Mempool<T> {
     /// party first gets an equal share of both limits, and at least one record; the rest goes to the earliest arrivals.
     #[must_use]
     pub fn select(&self, records: usize, bytes: usize) -> Vec<&T> {
-        let parties = self.parties.len().max(1);
-        let (record_share, byte_share) = ((records / parties).max(1), bytes / parties);
-        let fair = self.parties.values().flat_map(|party| {
-            let (mut count, mut size) = (0, 0);
-            party.sequences.iter().take_while(move |sequence| {
-                count += 1;
-                size += self.entries.get(sequence).map_or(0, |entry| entry.bytes);
-                count == 1 || count <= record_share && size <= byte_share
-            })
-        });
-        let mut chosen = BTreeSet::new();
-        let mut size = 0;
-        for sequence in fair.chain(self.entries.keys()) {
-            if chosen.len() >= records {
-                break;
-            }
-            let Some(entry) = self.entries.get(sequence) else {
-                continue;
-            };
-            if size + entry.bytes > bytes || !chosen.insert(*sequence) {
-                continue;
-            }
-            size += entry.bytes;
+        if self.len() <= records && self.bytes <= bytes {
+            return self.iter().collect();
         }
-        let waiting = chosen.iter().filter_map(|sequence| self.entries.get(sequence));
-        waiting.map(|entry| &entry.item).collect()
+        let limit = Usage { records, bytes };
+        let parties = self.parties.len().max(1);
+        let share = Usage {
+            records: records / parties,
+            bytes: bytes / parties,
+        };
+        let mut total = Usage::default();
+        let mut reserve = |bytes: usize| {
+            let fits = total.with_record(bytes).is_within(limit);
+            if fits {
+                total = total.with_record(bytes);
+            }
+            fits
+        };
+        let mut passed = BTreeMap::<Party, Usage>::new();
+        let mut reserved = Vec::with_capacity(self.len());
+        for entry in self.entries() {
+            let usage = passed.entry(entry.party).or_default();
+            *usage = usage.with_record(entry.bytes);
+            let is_in_share = usage.records == 1 || usage.is_within(share);
+            reserved.push(is_in_share && reserve(entry.bytes));
+        }
+        self.entries()
+            .zip(reserved)
+            .filter(|(entry, is_reserved)| *is_reserved || reserve(entry.bytes))
+            .map(|(entry, _)| &entry.item)
+            .collect()
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &PendingEntry<T>> {
+        self.queue.iter().flatten()
+    }
+
+    fn position(&self, sequence: u64) -> Option<usize> {
+        usize::try_from(sequence - self.first_sequence).ok()
     }
 
     /// Returns a pending record.
     #[must_use]
     pub fn get(&self, id: &Hash) -> Option<&T> {
-        self.sequence_by_id
-            .get(id)
-            .and_then(|sequence| self.entries.get(sequence))
-            .map(|entry| &entry.item)
+        let position = self.position(*self.sequence_by_id.get(id)?)?;
+        self.queue.get(position)?.as_ref().map(|entry| &entry.item)
     }
 
     /// Like [`Mempool::get`], but mutable.
     pub fn get_mut(&mut self, id: &Hash) -> Option<&mut T> {
-        let waiting = self.entries.get_mut(self.sequence_by_id.get(id)?)?;
-        Some(&mut waiting.item)
+        let position = self.position(*self.sequence_by_id.get(id)?)?;
+        self.queue.get_mut(position)?.as_mut().map(|entry| &mut entry.item)
     }
 
     /// Removes a record that is in a block or never will be.
     pub fn remove(&mut self, id: &Hash) -> Option<T> {
         let sequence = self.sequence_by_id.remove(id)?;
-        let entry = self.entries.remove(&sequence)?;
+        let position = self.position(sequence)?;
+        let entry = self.queue.get_mut(position)?.take()?;
         self.bytes -= entry.bytes;
         if let Some(usage) = self.parties.get_mut(&entry.party) {
             usage.bytes -= entry.bytes;
-            usage.sequences.remove(&sequence);
-            if usage.sequences.is_empty() {
+            usage.records -= 1;
+            if usage.records == 0 {
                 self.parties.remove(&entry.party);
             }
         }
+        self.close_gaps();
         Some(entry.item)
+    }
+
+    /// Drops the gaps at the front, and all others once a record that stays has let them pile up.
+    fn close_gaps(&mut self) {
+        while self.queue.front().is_some_and(Option::is_none) {
+            self.queue.pop_front();
+            self.first_sequence += 1;
+        }
+        if self.queue.len() > 2 * self.len() + MAX_EXCESS_GAPS {
+            self.queue.retain(Option::is_some);
+            let ids = self.entries().map(|entry| entry.id);
+            self.sequence_by_id = ids.zip(self.first_sequence..).collect();
+        }
     }
 
     /// The number of pending records.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.entries.len()
+        self.sequence_by_id.len()
     }
 
     /// Whether the mempool is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
+        self.sequence_by_id.is_empty()
     }
 
     /// The total bytes of pending records.
@@ -184,7 +226,7 @@ impl<T> Mempool<T> {
 
     /// Iterates over the pending records in order of arrival.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.entries.values().map(|entry| &entry.item)
+        self.entries().map(|entry| &entry.item)
     }
 }
 

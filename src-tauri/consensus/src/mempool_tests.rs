@@ -1,6 +1,6 @@
-//! Tests that one party flooding the mempool cannot crowd out the others.
+//! Tests that one party flooding the mempool cannot crowd out the others, and that removals keep the order.
 
-use super::{Mempool, MempoolError, MempoolLimits};
+use super::{MAX_EXCESS_GAPS, Mempool, MempoolError, MempoolLimits};
 use ledger::{Hash, Party, SecretKey};
 
 /// The size of a typical record, and the maximum record size.
@@ -71,4 +71,27 @@ fn flooding_with_largest_records_excludes_no_other_party() {
             "member {flooder} floods"
         );
     }
+}
+
+#[test]
+fn records_that_stay_keep_their_order_in_a_bounded_queue() {
+    let mut mempool = Mempool::new(MempoolLimits::default());
+    let author = party(1);
+    let staying = [3, 5_000, 9_000, 19_999];
+    for number in 0..20_000 {
+        let id = record_id(1, number);
+        assert_eq!(mempool.add(id, author, 10, number), Ok(true));
+        if !staying.contains(&number) {
+            assert_eq!(mempool.remove(&id), Some(number));
+        }
+    }
+    assert!(mempool.queue.len() <= 2 * staying.len() + MAX_EXCESS_GAPS);
+    assert_eq!(mempool.select(3, 100), [&3, &5_000, &9_000]);
+    assert_eq!(mempool.select(3, 25), [&3, &5_000]);
+    for number in staying {
+        assert_eq!(mempool.get(&record_id(1, number)), Some(&number));
+        assert_eq!(mempool.remove(&record_id(1, number)), Some(number));
+    }
+    assert!(mempool.queue.is_empty() && mempool.parties.is_empty());
+    assert_eq!(mempool.bytes(), 0);
 }
