@@ -1,8 +1,10 @@
 //! `readers.db`: the stakes that the ledger's records give, passed on along all links in advance, so that a check is
 //! one look-up. It is derived, can be deleted at any time, and is brought up to date before each use.
 
+use super::entry_table::EntryTable;
 use super::recent::{FactBatch, RecentFacts};
-use super::stakes::{FILE, SCHEMA, Stakes};
+use super::schema::{FILE, MIGRATIONS, SCHEMA_VERSION};
+use super::stakes::Stakes;
 use crate::error::{NodeError, Result};
 use crate::folder::remove_database;
 use crate::store::{Sql, Store, from_sql_int, open_database, to_sql_int};
@@ -16,7 +18,7 @@ use tracing::warn;
 
 /// Records read from the ledger at once.
 const READ_RECORDS: u64 = 2_048;
-/// A transaction ends after this many records. It writes a page for each firm and type of subject, however few they are.
+/// A transaction ends after this many records. It writes a page for each firm, however few they are.
 const TRANSACTION_RECORDS: u64 = 16_384;
 
 /// The index of one ledger. The file is created on first use.
@@ -30,6 +32,7 @@ pub struct ReaderIndex {
 
 struct OpenIndex {
     connection: Connection,
+    entries: EntryTable,
     /// The number of the first record that is not indexed.
     next: u64,
 }
@@ -75,7 +78,7 @@ impl ReaderIndex {
         let outcome = self.catch_up(index, store).and_then(|()| {
             // Rolled back when dropped.
             let transaction = index.connection.unchecked_transaction()?;
-            let mut stakes = Stakes::new(&transaction);
+            let mut stakes = Stakes::new(&transaction, &index.entries);
             for record in outbox {
                 let mut facts = access::facts(record).into_iter();
                 facts.try_for_each(|fact| stakes.add(record.party(), fact, 0))?;
@@ -94,7 +97,7 @@ impl ReaderIndex {
         let count = record_count(store)?;
         while index.next < count {
             let transaction = index.connection.unchecked_transaction()?;
-            let mut stakes = Stakes::new(&transaction);
+            let mut stakes = Stakes::new(&transaction, &index.entries);
             let (mut next, mut last) = (index.next, None);
             while next < count.min(index.next + TRANSACTION_RECORDS) {
                 let buffered = self.recent.lock().take(next);
@@ -128,19 +131,28 @@ impl ReaderIndex {
 
     /// Opens the file unless it is of another version, or of a ledger that was replaced since.
     fn open_if_valid(&self, store: &Store) -> Result<Option<OpenIndex>> {
-        let connection = open_database(&self.folder.join(FILE), FILE, 1, &[SCHEMA])?;
+        let connection = open_database(&self.folder.join(FILE), FILE, SCHEMA_VERSION, &MIGRATIONS)?;
         connection.pragma_update(None, "synchronous", "NORMAL")?;
         connection.pragma_update(None, "cache_size", -16384)?;
         let progress: Option<(u32, i64, [u8; 32])> = connection
             .query_first("SELECT version, next, last FROM indexed_to", [], |row| row.try_into())
             .optional()?;
+        let entries = EntryTable::default();
         let Some((version, next, last)) = progress else {
-            return Ok(Some(OpenIndex { connection, next: 0 }));
+            return Ok(Some(OpenIndex {
+                connection,
+                entries,
+                next: 0,
+            }));
         };
         let next = from_sql_int(next);
         let is_ours =
             next <= record_count(store)? && store.stored_record(next.saturating_sub(1))?.record.id().0 == last;
-        Ok((version == access::VERSION && is_ours).then_some(OpenIndex { connection, next }))
+        Ok((version == access::VERSION && is_ours).then_some(OpenIndex {
+            connection,
+            entries,
+            next,
+        }))
     }
 }
 

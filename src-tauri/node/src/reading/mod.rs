@@ -2,10 +2,12 @@
 //! validator tells a light node about the subjects and records that it does not serve.
 
 mod entry;
+mod entry_table;
 mod gate;
 mod index;
 mod notices;
 mod recent;
+mod schema;
 mod stakes;
 #[cfg(test)]
 mod tests;

@@ -2,7 +2,9 @@
 //! changes subjects in memory, and each is then written once.
 
 use super::entry::{Entry, HeldStake, Holder};
-use crate::error::{NodeError, Result};
+use super::entry_table::{EntryTable, LoadedEntry};
+use super::schema::damaged;
+use crate::error::Result;
 use crate::store::{Sql, from_sql_int, to_sql_int};
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Subject};
@@ -10,24 +12,12 @@ use rusqlite::{Connection, params};
 use std::collections::{BTreeMap, BTreeSet, HashMap, hash_map};
 use systems::access::{Basis, Fact, Reading, Stake};
 
-pub const FILE: &str = "readers.db";
-
-/// `gains` is only appended to: the subjects, one a line, about which a holder should ask again because of the block at
-/// a height. `tenders` has the latest such height for anybody.
-pub const SCHEMA: &str = "
-    CREATE TABLE indexed_to(version INTEGER NOT NULL, next INTEGER NOT NULL, last BLOB NOT NULL);
-    CREATE TABLE entries(subject TEXT PRIMARY KEY, entry BLOB NOT NULL) WITHOUT ROWID;
-    CREATE TABLE gains(holder BLOB NOT NULL, height INTEGER NOT NULL, subjects TEXT NOT NULL);
-    CREATE INDEX gains_holder ON gains(holder, height);
-    CREATE TABLE tenders(subject TEXT PRIMARY KEY, height INTEGER NOT NULL) WITHOUT ROWID;
-    CREATE INDEX tenders_height ON tenders(height);
-    CREATE TABLE partners(partner TEXT PRIMARY KEY, party BLOB NOT NULL) WITHOUT ROWID;";
-
 /// Reads and extends the index.
 pub struct Stakes<'a> {
     connection: &'a Connection,
+    table: &'a EntryTable,
     /// The subjects that added facts have touched.
-    entries: HashMap<Subject, Entry, lru::DefaultHasher>,
+    entries: HashMap<Subject, LoadedEntry, lru::DefaultHasher>,
     /// The unsaved rows of `gains`.
     gains: BTreeMap<(Holder, u64), String>,
 }
@@ -35,26 +25,15 @@ pub struct Stakes<'a> {
 /// A stake that is to be added.
 type NewStake = (Subject, Holder, Stake);
 
-fn damaged(error: impl std::fmt::Display) -> NodeError {
-    NodeError::damaged(FILE, error)
-}
-
 fn parse_subject(text: &str) -> Result<Subject> {
     text.parse().map_err(damaged)
 }
 
-fn load_entry(connection: &Connection, subject: &Subject) -> Result<Entry> {
-    let mut select = connection.prepare_cached("SELECT entry FROM entries WHERE subject = ?1")?;
-    match select.query([subject.as_str()])?.next()? {
-        Some(row) => postcard::from_bytes(row.get_ref(0)?.as_blob().map_err(damaged)?).map_err(damaged),
-        None => Ok(Entry::default()),
-    }
-}
-
 impl<'a> Stakes<'a> {
-    pub fn new(connection: &'a Connection) -> Self {
+    pub fn new(connection: &'a Connection, table: &'a EntryTable) -> Self {
         Self {
             connection,
+            table,
             entries: HashMap::default(),
             gains: BTreeMap::new(),
         }
@@ -64,9 +43,9 @@ impl<'a> Stakes<'a> {
     pub fn of(&self, subject: &Subject, party: Option<&Party>) -> Result<Vec<Stake>> {
         let holder = party.map_or(Holder::Anybody, Holder::of);
         Ok(match self.entries.get(subject) {
-            Some(entry) => entry.stakes_of(&holder).cloned().collect(),
+            Some(loaded) => loaded.entry.stakes_of(&holder).cloned().collect(),
             None => {
-                let entry = load_entry(self.connection, subject)?;
+                let entry = self.table.load(self.connection, subject)?.entry;
                 entry.stakes_of(&holder).cloned().collect()
             }
         })
@@ -115,17 +94,7 @@ impl<'a> Stakes<'a> {
 
     /// Writes what was added, within the caller's transaction.
     pub fn save(self) -> Result<()> {
-        let mut changed: Vec<_> = self.entries.iter().filter(|(_, entry)| entry.is_changed).collect();
-        changed.sort_unstable_by_key(|(subject, _)| *subject); // neighbours share pages
-        let mut insert = self
-            .connection
-            .prepare_cached("INSERT OR REPLACE INTO entries VALUES(?1, ?2)")?;
-        let mut bytes = Vec::new();
-        for (subject, entry) in changed {
-            bytes.clear();
-            bytes = postcard::to_extend(entry, bytes).map_err(damaged)?;
-            insert.execute(params![subject.as_str(), bytes])?;
-        }
+        self.table.save(self.connection, self.entries.iter())?;
         for ((holder, height), subjects) in &self.gains {
             let height = to_sql_int(*height);
             if *holder != Holder::Anybody {
@@ -158,10 +127,11 @@ impl<'a> Stakes<'a> {
     }
 
     fn entry(&mut self, subject: &Subject) -> Result<&mut Entry> {
-        Ok(match self.entries.entry(subject.clone()) {
+        let loaded = match self.entries.entry(subject.clone()) {
             hash_map::Entry::Occupied(known) => known.into_mut(),
-            hash_map::Entry::Vacant(place) => place.insert(load_entry(self.connection, subject)?),
-        })
+            hash_map::Entry::Vacant(place) => place.insert(self.table.load(self.connection, subject)?),
+        };
+        Ok(&mut loaded.entry)
     }
 
     fn note_gain(&mut self, holder: Holder, height: u64, subject: &Subject) {

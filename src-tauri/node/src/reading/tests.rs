@@ -1,7 +1,9 @@
 //! Tests the tables and the buffer of the index of readers.
 
+use super::entry_table::EntryTable;
 use super::recent::{FactBatch, RecentFacts};
-use super::stakes::{SCHEMA, Stakes};
+use super::schema::SCHEMA;
+use super::stakes::Stakes;
 use ledger::light::page::OffersRequest;
 use ledger::{Party, SecretKey, Subject};
 use rusqlite::Connection;
@@ -25,8 +27,9 @@ fn index(facts: &[Fact], together: usize) -> Connection {
     let connection = Connection::open_in_memory().unwrap();
     connection.execute_batch(SCHEMA).unwrap();
     let facts: Vec<(u64, &Fact)> = (1..).zip(facts).collect();
+    let table = EntryTable::default();
     for batch in facts.chunks(together) {
-        let mut stakes = Stakes::new(&connection);
+        let mut stakes = Stakes::new(&connection, &table);
         for (height, fact) in batch {
             stakes.add(&party(1), Fact::clone(fact), *height).unwrap();
         }
@@ -48,7 +51,8 @@ fn answers_do_not_depend_on_when_the_index_is_saved() {
     ];
     for together in 1..=facts.len() {
         let connection = index(&facts, together);
-        let stakes = Stakes::new(&connection);
+        let table = EntryTable::default();
+        let stakes = Stakes::new(&connection, &table);
         let roles = |of: &Subject, reader: Party| -> Vec<Role> {
             let found = stakes.of(of, Some(&reader)).unwrap();
             found.iter().map(|stake| stake.role).collect()
@@ -76,8 +80,9 @@ fn a_tender_is_listed_once_at_its_latest_change() {
     ];
     for together in [1, facts.len()] {
         let connection = index(&facts, together);
+        let table = EntryTable::default();
         let request = OffersRequest { above: 0, after: None };
-        let offers = Stakes::new(&connection).tenders(&request).unwrap();
+        let offers = Stakes::new(&connection, &table).tenders(&request).unwrap();
         let offers: Vec<_> = offers.iter().map(|offer| (offer.changed, &offer.subject)).collect();
         assert_eq!(offers, [(4, &first), (2, &second)]);
     }

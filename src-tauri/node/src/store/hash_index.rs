@@ -26,7 +26,7 @@ pub(crate) fn hash_prefix(hash: &Hash) -> i64 {
 
 /// A table sorted by prefix, a table of recent entries sorted by number, and an in-memory copy of the latter.
 #[derive(Debug)]
-pub(super) struct HashIndex {
+pub(crate) struct HashIndex {
     lookup_sql: String,
     select_recent_sql: String,
     recent_range_sql: String,
@@ -62,6 +62,11 @@ struct RecentView {
 }
 
 impl HashIndex {
+    /// An index whose tables no other connection writes.
+    pub(crate) fn for_sole_writer(sorted: &str, recent: &str) -> Self {
+        Self::new(sorted, recent, true, Copies::default())
+    }
+
     /// `sole_writer`: only this connection writes these tables.
     pub(super) fn new(sorted: &str, recent: &str, sole_writer: bool, copies: Copies) -> Self {
         Self {
@@ -93,7 +98,7 @@ impl HashIndex {
 
     /// Adds entries, in any order, with numbers above those of earlier transactions, and merges if due; within the
     /// caller's transaction.
-    pub(super) fn add(&self, file: &Connection, new: &[(Hash, u64)]) -> rusqlite::Result<()> {
+    pub(crate) fn add(&self, file: &Connection, new: &[(Hash, u64)]) -> rusqlite::Result<()> {
         let numbers = || new.iter().map(|(_, number)| *number);
         let (Some(lowest), Some(greatest)) = (numbers().min(), numbers().max()) else {
             return Ok(());
@@ -145,7 +150,7 @@ impl HashIndex {
     }
 
     /// Updates the cache to the file as this transaction sees it.
-    pub(super) fn refresh(&self, file: &Connection) -> rusqlite::Result<()> {
+    pub(crate) fn refresh(&self, file: &Connection) -> rusqlite::Result<()> {
         if self.cache_is_current.get() {
             return Ok(());
         }
@@ -179,7 +184,7 @@ impl HashIndex {
     }
 
     /// The candidate numbers for a hash, oldest first. Call [`HashIndex::refresh`] before.
-    pub(super) fn candidate_numbers(&self, file: &Connection, hash: &Hash) -> rusqlite::Result<Vec<u64>> {
+    pub(crate) fn candidate_numbers(&self, file: &Connection, hash: &Hash) -> rusqlite::Result<Vec<u64>> {
         let prefix = hash_prefix(hash);
         let mut numbers = Vec::new();
         if self.may_be_sorted(file, prefix)? {

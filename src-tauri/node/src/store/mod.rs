@@ -32,7 +32,7 @@ mod withheld;
 
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
-pub(crate) use hash_index::hash_prefix;
+pub(crate) use hash_index::{HashIndex, hash_prefix};
 pub use light::RecordPosition;
 pub use parsed_blocks::ParsedBlock;
 pub(crate) use recent_hashes::SharedHashes;
@@ -45,7 +45,6 @@ pub use withheld::WithheldMark;
 
 use crate::error::{NodeError, Result};
 use archive::Archive;
-use hash_index::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
