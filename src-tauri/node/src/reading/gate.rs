@@ -159,6 +159,14 @@ impl<'a> Gate<'a> {
         Ok(gained)
     }
 
+    /// The heights above `from`, up to `to`, for which [`Self::gained_at`] may have subjects.
+    pub fn heights_of_gains(&self, from: u64, to: u64) -> Result<Vec<u64>> {
+        match self.party() {
+            Some(party) => self.stakes.heights_of_gains(&party, from, to),
+            None => Ok(Vec::new()),
+        }
+    }
+
     /// The tenders among the requested offers. Anybody reads them.
     pub fn tenders(&self, request: &OffersRequest) -> Result<Vec<Offer>> {
         self.stakes.tenders(request)

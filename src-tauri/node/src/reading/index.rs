@@ -4,6 +4,7 @@
 use super::entry_table::EntryTable;
 use super::recent::{FactBatch, RecentFacts};
 use super::schema::{FILE, MIGRATIONS, SCHEMA_VERSION};
+use super::segment::Segment;
 use super::stakes::Stakes;
 use crate::error::{NodeError, Result};
 use crate::folder::remove_database;
@@ -26,12 +27,14 @@ pub struct ReaderIndex {
     folder: PathBuf,
     open: Mutex<Option<OpenIndex>>,
     recent: Mutex<RecentFacts>,
+    /// The terms of the newest records, which are saved only when they fill a segment.
+    pub(super) newest_segment: Mutex<Segment>,
     /// A copy of [`OpenIndex::next`] that can be read during an update.
     indexed: AtomicU64,
 }
 
-struct OpenIndex {
-    connection: Connection,
+pub(super) struct OpenIndex {
+    pub(super) connection: Connection,
     entries: EntryTable,
     /// The number of the first record that is not indexed.
     next: u64,
@@ -44,6 +47,7 @@ impl ReaderIndex {
             folder: folder.to_path_buf(),
             open: Mutex::new(None),
             recent: Mutex::default(),
+            newest_segment: Mutex::default(),
             indexed: AtomicU64::new(0),
         }
     }
@@ -70,12 +74,8 @@ impl ReaderIndex {
         outbox: &[Record],
         query: impl FnOnce(&Stakes<'_>) -> Result<T>,
     ) -> Result<T> {
-        let mut open = self.open.lock();
-        let index = match open.take() {
-            Some(index) => open.insert(index),
-            None => open.insert(self.open_or_recreate(store)?),
-        };
-        let outcome = self.catch_up(index, store).and_then(|()| {
+        self.with_file(store, |index| {
+            self.catch_up(index, store)?;
             // Rolled back when dropped.
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
@@ -84,7 +84,17 @@ impl ReaderIndex {
                 facts.try_for_each(|fact| stakes.add(record.party(), fact, 0))?;
             }
             query(&stakes)
-        });
+        })
+    }
+
+    /// Holds the file during `work`, and discards it if it proves damaged.
+    pub(super) fn with_file<T>(&self, store: &Store, work: impl FnOnce(&mut OpenIndex) -> Result<T>) -> Result<T> {
+        let mut open = self.open.lock();
+        let index = match open.take() {
+            Some(index) => open.insert(index),
+            None => open.insert(self.open_or_recreate(store)?),
+        };
+        let outcome = work(index);
         if let Err(error @ (NodeError::Database(_) | NodeError::Damaged { file: FILE, .. })) = &outcome {
             warn!(%error, "discarding the index of readers");
             *open = None;

@@ -8,7 +8,10 @@ mod index;
 mod notices;
 mod recent;
 mod schema;
+mod search;
+mod segment;
 mod stakes;
+mod terms;
 #[cfg(test)]
 mod tests;
 
@@ -16,3 +19,4 @@ pub use gate::Gate;
 pub use index::ReaderIndex;
 pub use notices::{MAX_REFUSED, ReaderPage, ReadingNotices, RefusedRecord, Standing, WithheldSubject};
 pub use recent::FactBatch;
+pub use terms::RecordFilter;

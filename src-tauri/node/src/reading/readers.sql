@@ -20,3 +20,6 @@ CREATE TABLE tenders(subject TEXT PRIMARY KEY, height INTEGER NOT NULL) WITHOUT 
 CREATE INDEX tenders_height ON tenders(height);
 
 CREATE TABLE partners(partner TEXT PRIMARY KEY, party BLOB NOT NULL) WITHOUT ROWID;
+
+-- The terms of the records from the number `first` on; `block` is the id of the block that holds the last of them.
+CREATE TABLE segments(first INTEGER PRIMARY KEY, block BLOB NOT NULL, postings BLOB NOT NULL);

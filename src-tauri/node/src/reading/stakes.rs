@@ -56,6 +56,15 @@ impl<'a> Stakes<'a> {
         self.gained(&Holder::of(party), (height, height), "", usize::MAX)
     }
 
+    /// The heights above `from`, up to `to`, for which [`Self::gained_at`] has subjects.
+    pub fn heights_of_gains(&self, party: &Party, from: u64, to: u64) -> Result<Vec<u64>> {
+        let sql = "SELECT DISTINCT height FROM gains WHERE holder = ?1 AND height > ?2 AND height <= ?3";
+        let holder = Holder::of(party);
+        let values = params![holder.key(), to_sql_int(from), to_sql_int(to)];
+        self.connection
+            .query_all(sql, values, |row| Ok(from_sql_int(row.get(0)?)))
+    }
+
     /// Up to `limit` subjects above `after` in which a party has a stake, sorted.
     pub fn held_after(&self, party: &Party, after: &str, limit: usize) -> Result<Vec<Subject>> {
         self.gained(&Holder::of(party), (0, u64::MAX), after, limit)

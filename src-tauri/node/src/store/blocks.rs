@@ -8,7 +8,7 @@ use rusqlite::{OptionalExtension, Row, params};
 use std::collections::HashMap;
 
 /// Records fewer than this many apart are probably in the same or the next chunk.
-const NEARBY_RECORDS: u64 = 64;
+pub const NEARBY_RECORDS: u64 = 64;
 
 /// A confirmed record with its position.
 #[derive(Clone, Debug)]

@@ -30,7 +30,7 @@ mod validator_sets;
 mod votes;
 mod withheld;
 
-pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
+pub use blocks::{BlockRow, NEARBY_RECORDS, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub(crate) use hash_index::{HashIndex, hash_prefix};
 pub use light::RecordPosition;

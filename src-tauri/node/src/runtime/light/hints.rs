@@ -1,15 +1,13 @@
 //! Scans a full node's blocks for the subjects that may concern a light node.
 
-use crate::error::Result;
-use crate::reading::Gate;
-use crate::store::Store;
+use crate::error::{NodeError, Result};
+use crate::reading::{Gate, ReaderIndex, RecordFilter};
+use crate::store::{LEDGER_FILE, NEARBY_RECORDS, Store};
 use ledger::light::page::{Hints, PageRequest, TOUCHED};
 use ledger::{Party, Record, Subject};
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum blocks scanned per response.
-const MAX_SCANNED_BLOCKS: u64 = 256;
-/// Maximum records scanned per response.
+/// A response ends with the block in which the scanned records reach this number.
 const MAX_SCANNED_RECORDS: u64 = 16_384;
 /// A response ends with the block in which the reader's records without a readable subject reach this number.
 const MAX_LOOSE_RECORDS: usize = 256;
@@ -17,70 +15,99 @@ const MAX_LOOSE_RECORDS: usize = 256;
 /// What one block holds for the requester.
 #[derive(Default)]
 struct ScannedBlock {
-    is_empty: bool,
     subjects: BTreeSet<Subject>,
     /// The reader's own records, by number.
     own: Vec<(u64, Record)>,
+}
+
+impl ScannedBlock {
+    /// Reads the candidates of one block, and keeps those that match.
+    fn read(store: &Store, candidates: &[u64], filter: &RecordFilter, reader: Option<Party>) -> Result<Self> {
+        let mut block = Self::default();
+        for nearby in candidates.chunk_by(|one, next| next.abs_diff(*one) < NEARBY_RECORDS) {
+            let first = nearby[0];
+            let count = nearby[nearby.len() - 1].saturating_sub(first) + 1;
+            store.for_each_line(first, count, |number, line| {
+                if nearby.binary_search(&number).is_ok()
+                    && let Ok(record) = Record::parse(line)
+                    && filter.matches(&record)
+                {
+                    block.subjects.extend(record.subjects().iter().cloned());
+                    if reader == Some(*record.party()) {
+                        block.own.push((number, record));
+                    }
+                }
+            })?;
+        }
+        Ok(block)
+    }
 }
 
 /// The blocks that follow a request's `from`, scanned.
 pub struct Scan<'a> {
     request: &'a PageRequest,
     from: u64,
-    blocks: Vec<ScannedBlock>,
+    /// The last height scanned.
+    until: u64,
+    /// The blocks that may hold something, by height.
+    blocks: BTreeMap<u64, ScannedBlock>,
 }
 
 impl<'a> Scan<'a> {
     /// Scans the blocks above `from` up to `head`, or until they hold more than a response can name.
     pub fn run(
         store: &Store,
+        index: &ReaderIndex,
         request: &'a PageRequest,
         (from, head): (u64, u64),
         reader: Option<Party>,
     ) -> Result<Self> {
-        let parties: Vec<String> = request.parties.iter().map(ToString::to_string).collect();
-        let keys = parse_key_prefixes(&request.keys);
         let from = from.min(head);
-        let (mut blocks, mut all, mut records) = (Vec::new(), BTreeSet::new(), 0);
-        for height in from + 1..=head.min(from + MAX_SCANNED_BLOCKS) {
-            let row = store.read_block_row(height)?.filter(|row| row.count > 0);
-            let mut block = ScannedBlock {
-                is_empty: row.is_none(),
-                ..ScannedBlock::default()
-            };
-            if let Some(row) = row {
-                records += row.count;
-                store.for_each_line(row.first, row.count, |number, line| {
-                    if let Some(record) = relevant_record(line, &parties, &keys) {
-                        block.subjects.extend(record.subjects().iter().cloned());
-                        block
-                            .own
-                            .extend((reader == Some(*record.party())).then_some((number, record)));
-                    }
-                })?;
-            }
-            let unsent = |subject: &&Subject| height > from + 1 || request.after.as_ref() < Some(*subject);
+        let certified = records_up_to(store, head)?;
+        let mut numbers = records_up_to(store, from)?..certified;
+        let mut until = head;
+        if numbers.start + MAX_SCANNED_RECORDS <= certified {
+            let (last, _) = store.position_of(numbers.start + MAX_SCANNED_RECORDS - 1)?;
+            numbers.end = last.first + last.count;
+            until = last.height;
+        }
+        let filter = RecordFilter::of(request);
+        let candidates = index.candidates(store, &filter, &numbers, certified)?;
+        let mut unread = candidates.as_slice();
+        let mut blocks = BTreeMap::new();
+        let mut all = BTreeSet::new();
+        while let Some(next) = unread.first() {
+            let (row, _) = store.position_of(*next)?;
+            let count = unread
+                .iter()
+                .take_while(|number| **number < row.first + row.count)
+                .count();
+            let block = ScannedBlock::read(store, &unread[..count], &filter, reader)?;
+            unread = &unread[count..];
+            let unsent = |subject: &&Subject| row.height > from + 1 || request.after.as_ref() < Some(*subject);
             all.extend(block.subjects.iter().filter(unsent).cloned());
-            blocks.push(block);
-            if all.len() > TOUCHED || records >= MAX_SCANNED_RECORDS {
+            blocks.insert(row.height, block);
+            if all.len() > TOUCHED {
+                until = row.height;
                 break;
             }
         }
-        Ok(Self { request, from, blocks })
+        Ok(Self {
+            request,
+            from,
+            until,
+            blocks,
+        })
     }
 
     /// Keeps only what the reader may read whole, and adds the subjects in which it gained a stake. Returns the numbers
     /// of its own records that it can learn of through no subject, such as an inspection of another firm's lot.
     pub fn restrict(&mut self, store: &Store, gate: &Gate<'_>) -> Result<Vec<u64>> {
-        let (mut loose, mut kept) = (Vec::new(), 0);
-        for (height, block) in (self.from + 1..).zip(&mut self.blocks) {
-            if loose.len() >= MAX_LOOSE_RECORDS {
-                break;
-            }
-            kept += 1;
-            if block.is_empty {
-                continue;
-            }
+        for height in gate.heights_of_gains(self.from, self.until)? {
+            self.blocks.entry(height).or_default();
+        }
+        let mut loose = Vec::new();
+        for (&height, block) in &mut self.blocks {
             block.subjects = gate.whole_among(&block.subjects)?.into_iter().collect();
             for (number, record) in &block.own {
                 let is_loose = !record.subjects().iter().any(|subject| block.subjects.contains(subject));
@@ -94,8 +121,12 @@ impl<'a> Scan<'a> {
                 }
             }
             block.subjects.extend(gate.gained_at(height)?);
+            if loose.len() >= MAX_LOOSE_RECORDS {
+                self.until = height;
+                break;
+            }
         }
-        self.blocks.truncate(kept);
+        self.blocks.retain(|height, _| *height <= self.until);
         Ok(loose)
     }
 
@@ -106,21 +137,20 @@ impl<'a> Scan<'a> {
         if self.request.governing {
             touched.extend(store.governance_subjects(u32::try_from(TOUCHED).unwrap_or(u32::MAX))?);
         }
-        let mut until = self.from;
-        for ScannedBlock {
-            subjects: mut found, ..
-        } in self.blocks
-        {
-            let sent_until = self.request.after.as_ref().filter(|_| until == self.from);
+        let mut until = self.until;
+        for (height, block) in self.blocks {
+            let mut found = block.subjects;
+            let is_first = height == self.from + 1;
+            let sent_until = self.request.after.as_ref().filter(|_| is_first);
             found.retain(|subject| !touched.contains(subject) && sent_until < Some(subject));
             if touched.len() + found.len() > TOUCHED {
-                if until == self.from && touched.is_empty() {
+                until = height - 1;
+                if is_first && touched.is_empty() {
                     touched.extend(found.into_iter().take(TOUCHED));
                 }
                 break;
             }
             touched.extend(found);
-            until += 1;
         }
         Ok(Hints {
             offers: Vec::new(),
@@ -130,22 +160,11 @@ impl<'a> Scan<'a> {
     }
 }
 
-/// The record, if it names one of the parties, governs the network, or writes a watched subject.
-fn relevant_record(line: &[u8], parties: &[String], keys: &HashSet<[u8; 4]>) -> Option<Record> {
-    let text = std::str::from_utf8(line).ok()?;
-    let named = parties.iter().any(|party| text.contains(party.as_str())) || text.contains("\"alliance:");
-    if !named && keys.is_empty() {
-        return None;
+/// The number of records in the blocks up to a height.
+fn records_up_to(store: &Store, height: u64) -> Result<u64> {
+    match store.read_block_row(height)? {
+        Some(row) => Ok(row.first + row.count),
+        None if height == 0 => Ok(0),
+        None => Err(NodeError::damaged(LEDGER_FILE, format!("block {height} is missing"))),
     }
-    let record = Record::parse(line).ok()?;
-    let watched = |subject: &Subject| {
-        let [a, b, c, d, ..] = *subject.index_key().as_bytes();
-        keys.contains(&[a, b, c, d])
-    };
-    (named || record.subjects().iter().any(watched)).then_some(record)
-}
-
-fn parse_key_prefixes(text: &str) -> HashSet<[u8; 4]> {
-    let bytes = hex::decode(text).unwrap_or_default();
-    bytes.as_chunks::<4>().0.iter().copied().collect()
 }

@@ -138,7 +138,7 @@ fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &
     let (height, party) = (proofs.head.header.height, reader.and_then(|(party, _)| party));
     let scan = request
         .from
-        .map(|from| Scan::run(store, request, (from, height), party));
+        .map(|from| Scan::run(store, index, request, (from, height), party));
     let mut scan = scan.transpose()?;
     let extras = match reader {
         // The index is brought up to the stored ledger, which is not behind the head.
