@@ -1,6 +1,7 @@
 //! `readers.db`: the stakes that the ledger's records give, passed on along all links in advance, so that a check is
 //! one look-up. It is derived, can be deleted at any time, and is brought up to date before each use.
 
+use super::block_trees::BlockTrees;
 use super::entry_table::EntryTable;
 use super::recent::{FactBatch, RecentFacts};
 use super::schema::{FILE, MIGRATIONS, SCHEMA_VERSION};
@@ -31,6 +32,7 @@ pub struct ReaderIndex {
     pub(super) newest_segment: Mutex<Segment>,
     /// A copy of [`OpenIndex::next`] that can be read during an update.
     indexed: AtomicU64,
+    pub block_trees: BlockTrees,
 }
 
 pub(super) struct OpenIndex {
@@ -49,6 +51,7 @@ impl ReaderIndex {
             recent: Mutex::default(),
             newest_segment: Mutex::default(),
             indexed: AtomicU64::new(0),
+            block_trees: BlockTrees::default(),
         }
     }
 

@@ -5,7 +5,7 @@ use super::restricted::{readable_offers, refused_records, withhold};
 use crate::bft::RefusedByRule;
 use crate::chain::Snapshot;
 use crate::error::{NodeError, Result};
-use crate::reading::{Gate, ReaderIndex, ReaderPage, ReadingNotices};
+use crate::reading::{BlockTrees, Gate, ReaderIndex, ReaderPage, ReadingNotices};
 use crate::runtime::driver::Driver;
 use crate::runtime::node::Node;
 use crate::runtime::reading::Asking;
@@ -18,6 +18,7 @@ use ledger::light::page::{
 };
 use ledger::{Party, Subject, Time, merkle};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// A response ends at about this many bytes, or at the requester's own limit.
 pub const MAX_PAGE_BYTES: usize = 2 << 20;
@@ -158,7 +159,7 @@ fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &
     hints.touched.extend(extras.held);
     let max_bytes = request.most.and_then(|max_bytes| usize::try_from(max_bytes).ok());
     let max_bytes = max_bytes.map_or(MAX_PAGE_BYTES, |max_bytes| max_bytes.clamp(1, MAX_PAGE_BYTES));
-    let mut builder = PageBuilder::new(store, proofs.head, max_bytes);
+    let mut builder = PageBuilder::new(store, &index.block_trees, proofs.head, max_bytes);
     for number in extras.loose {
         if builder.bytes < MAX_PAGE_BYTES {
             builder.add_record(number)?;
@@ -252,9 +253,10 @@ fn prove_subjects(snapshot: &Snapshot<'_>, known: &[Known], requester: Requester
 /// Builds a page of subjects' records with their proofs.
 struct PageBuilder<'a> {
     store: &'a Store,
+    cached_trees: &'a BlockTrees,
     head: Certified,
     blocks: BTreeMap<u64, ShownBlock>,
-    trees: BTreeMap<u64, merkle::Tree>,
+    trees: BTreeMap<u64, Arc<merkle::Tree>>,
     places: BTreeMap<u64, usize>,
     records: Vec<PlacedRecord>,
     bytes: usize,
@@ -262,9 +264,10 @@ struct PageBuilder<'a> {
 }
 
 impl<'a> PageBuilder<'a> {
-    const fn new(store: &'a Store, head: Certified, max_bytes: usize) -> Self {
+    const fn new(store: &'a Store, cached_trees: &'a BlockTrees, head: Certified, max_bytes: usize) -> Self {
         Self {
             store,
+            cached_trees,
             head,
             blocks: BTreeMap::new(),
             trees: BTreeMap::new(),
@@ -330,10 +333,8 @@ impl<'a> PageBuilder<'a> {
         let damaged = || NodeError::damaged(crate::store::LEDGER_FILE, format!("record number {number}"));
         if !self.trees.contains_key(&stored.height) {
             let row = self.store.read_block_row(stored.height)?.ok_or_else(damaged)?;
-            self.trees.insert(
-                stored.height,
-                merkle::Tree::new(self.store.leaves(row.first, row.count)?),
-            );
+            self.trees
+                .insert(stored.height, self.cached_trees.tree_of(self.store, &row)?);
             self.add_block(stored.height)?;
         }
         let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
