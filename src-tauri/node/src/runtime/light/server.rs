@@ -144,7 +144,7 @@ fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &
     let extras = match reader {
         // The index is brought up to the stored ledger, which is not behind the head.
         Some(reader) => index.with_gate(store, reader, |gate| {
-            restrict(store, gate, &mut proofs, scan.as_mut(), request)
+            store.pinned(|| restrict(store, gate, &mut proofs, scan.as_mut(), request))
         })?,
         None => Extras {
             offers: request
@@ -166,7 +166,7 @@ fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &
         }
     }
     Ok(ReaderPage {
-        page: builder.finish(proofs.subjects, hints)?,
+        page: store.pinned(|| builder.finish(proofs.subjects, hints))?,
         reading: extras.notices,
     })
 }
