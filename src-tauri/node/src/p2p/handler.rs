@@ -7,6 +7,7 @@ use super::mailbox::server::{MailboxServer, UNREADABLE};
 use super::requester::Requester;
 use super::stamp_check::StampCheck;
 use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
+use super::verified_certificates::VerifiedCertificates;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
 use crate::error::{NodeError, Result};
 use crate::runtime::Node;
@@ -31,6 +32,7 @@ pub struct RequestHandler {
     pub applications: Arc<Applications>,
     pub mailbox: Arc<MailboxServer>,
     stamps: StampCheck,
+    certificates: VerifiedCertificates,
 }
 
 impl RequestHandler {
@@ -40,10 +42,15 @@ impl RequestHandler {
             applications: Arc::new(Applications::new(Arc::downgrade(node), Arc::clone(&validators))),
             mailbox: Arc::default(),
             stamps: StampCheck::new(Arc::clone(&node.shared.stamp_terms)),
+            certificates: VerifiedCertificates::new(node.network()),
             node: Arc::downgrade(node),
             validators,
             contacts,
         }
+    }
+
+    fn identify(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Requester> {
+        Requester::identify(node, &self.validators, &self.certificates, from, &request.credentials)
     }
 
     /// Handles a contact's direct exchange.
@@ -78,7 +85,7 @@ impl RequestHandler {
         let Some(asked) = AttestRequest::parse(&request.body) else {
             return Ok(malformed_reply("question"));
         };
-        let requester = Requester::identify(node, &self.validators, from, &request.credentials)?;
+        let requester = self.identify(node, from, request)?;
         super::attest::serve(node, &requester, &asked)
     }
 
@@ -86,7 +93,7 @@ impl RequestHandler {
     fn serve_reader(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
         let asking = match !node.checks_reading() || self.validators.is_seated(from) {
             true => Asking::Validator,
-            false => Asking::Reader(Requester::identify(node, &self.validators, from, &request.credentials)?.party()),
+            false => Asking::Reader(self.identify(node, from, request)?.party()),
         };
         match request.path {
             Path::RecordStatus => record_status(node, asking, &request.body),
@@ -101,7 +108,7 @@ impl RequestHandler {
     }
 
     fn serve_mailbox(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
-        let requester = Requester::identify(node, &self.validators, from, &request.credentials)?;
+        let requester = self.identify(node, from, request)?;
         let is_paid = self.stamps.is_paid(&request.query, &request.body);
         match self
             .mailbox

@@ -19,6 +19,7 @@ mod send_window;
 mod stamp_check;
 mod stamped_batch;
 mod validators;
+mod verified_certificates;
 
 pub use applications::{
     Applicant, Application, ApplicationAnswer, Applications, ApplyRequest, ApplyResponse, Purpose, short_code,

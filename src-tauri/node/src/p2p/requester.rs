@@ -1,6 +1,7 @@
 //! Identifies the sender of a request from its TLS key and its device certificate.
 
 use super::validators::ValidatorDirectory;
+use super::verified_certificates::VerifiedCertificates;
 use crate::error::Result;
 use crate::runtime::Node;
 use ledger::{DeviceCertificate, Party, PublicKey, Subject};
@@ -31,12 +32,13 @@ impl Requester {
     pub fn identify(
         node: &Node,
         validators: &ValidatorDirectory,
+        certificates: &VerifiedCertificates,
         peer: &PublicKey,
         credentials: &[u8],
     ) -> Result<Self> {
-        let presented = DeviceCertificate::parse(credentials).ok();
+        let presented = certificates.verify(credentials);
         let device = match presented.filter(|certificate| certificate.node == *peer) {
-            Some(certificate) => Device::verify(node, certificate)?,
+            Some(certificate) => Device::with_mandate(node, certificate)?,
             None => None,
         };
         Ok(Self {
@@ -57,6 +59,11 @@ impl Device {
         if !certificate.is_signed_for(&node.network()) {
             return Ok(None);
         }
+        Self::with_mandate(node, certificate)
+    }
+
+    /// Checks the mandate of a certificate whose signature has verified.
+    fn with_mandate(node: &Node, certificate: DeviceCertificate) -> Result<Option<Self>> {
         let entry = node.entry(&Subject::party(&certificate.party))?;
         let Some(State::Party(party)) = entry.as_ref().map(|entry| &*entry.state) else {
             let is_root = certificate.key == *certificate.party.root_key();
