@@ -1,14 +1,15 @@
 //! Fetches missed blocks from peers and serves blocks to them.
 
-use super::message::{self, DecidedBlock, PeerMessage};
+use super::message::{self, PeerMessage};
 use super::{BftAction, BftNode, Now, Recipient};
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES};
 use crate::error::{NodeError, Result};
-use crate::store::Store;
+use crate::store::{LEDGER_FILE, Store};
 use consensus::WalEntry;
 use ledger::{CommitCertificate, Hash, Header, PublicKey, Record};
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
 use systems::RuleSet;
 use tracing::info;
@@ -129,27 +130,31 @@ pub struct PeerHeights {
     pub highest: u64,
 }
 
-/// Loads decided blocks starting at `from`, as many as fit in one response.
-pub fn decided_blocks(store: &Store, from: u64) -> Result<Vec<DecidedBlock>> {
+/// Encodes the decided blocks of these heights as messages, as many as fit in one response. The records are copied as
+/// stored; their recipient parses and verifies them.
+pub fn encode_decided_blocks(store: &Store, heights: Range<u64>) -> Result<Vec<Vec<u8>>> {
     let mut bytes = 0;
-    let mut blocks = Vec::new();
-    for height in from..from.saturating_add(MAX_BLOCKS_PER_RESPONSE) {
+    let mut messages = Vec::new();
+    let end = heights.end.min(heights.start.saturating_add(MAX_BLOCKS_PER_RESPONSE));
+    for height in heights.start..end {
         let (Some(block), Some(row)) = (store.block(height)?, store.read_block_row(height)?) else {
             break;
         };
         let Some(certificate) = block.certificate else { break };
-        let records = store.block_records(&row)?;
-        bytes += records.iter().map(|record| record.bytes().len()).sum::<usize>();
-        if bytes > MAX_BLOCK_BYTES && !blocks.is_empty() {
+        let mut encoded = message::encode_block_start(&block.header, &certificate);
+        if row.count > 0 {
+            store.for_each_line(row.first, row.count, |_, line| {
+                encoded.push(b'\n');
+                encoded.extend_from_slice(line);
+            })?;
+        }
+        bytes += encoded.len();
+        if bytes > MAX_BLOCK_BYTES && !messages.is_empty() {
             break;
         }
-        blocks.push(DecidedBlock {
-            header: block.header,
-            certificate,
-            records,
-        });
+        messages.push(encoded);
     }
-    Ok(blocks)
+    Ok(messages)
 }
 
 impl BftNode {
@@ -232,6 +237,15 @@ impl BftNode {
         if self.saved_height < height && !self.recovering {
             self.votes.note_seen(height)?;
             self.saved_height = height;
+        }
+        Ok(())
+    }
+
+    /// Answers a request for blocks that came as a message rather than on its own route.
+    pub(super) fn serve_blocks(&mut self, chain: &Chain, to: PublicKey, from: u64) -> Result<()> {
+        for encoded in encode_decided_blocks(&chain.store, from..u64::MAX)? {
+            let block = PeerMessage::parse(&encoded).map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
+            self.queue_message(Recipient::One(to), block);
         }
         Ok(())
     }

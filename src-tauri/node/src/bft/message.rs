@@ -105,10 +105,7 @@ impl PeerMessage {
             }
             Self::GetBlocks(from) => encode_number(TAG_GET_BLOCKS, *from),
             Self::Block(decided) => {
-                let mut bytes = vec![TAG_BLOCK];
-                bytes.extend(decided.header.to_bytes());
-                bytes.push(b'\n');
-                bytes.extend(decided.certificate.to_bytes());
+                let mut bytes = encode_block_start(&decided.header, &decided.certificate);
                 if !decided.records.is_empty() {
                     bytes.reserve(1 + encoded_length(&decided.records));
                     bytes.push(b'\n');
@@ -171,6 +168,15 @@ fn encode_body(height: u64, block: &Hash, leaves: &[Hash]) -> Vec<u8> {
     bytes.extend(height.to_be_bytes());
     bytes.extend(block.as_bytes());
     bytes.extend(leaves.iter().flat_map(|leaf| leaf.0));
+    bytes
+}
+
+/// Encodes a [`PeerMessage::Block`] up to its records, each of which follows after a line feed.
+pub(super) fn encode_block_start(header: &Header, certificate: &CommitCertificate) -> Vec<u8> {
+    let mut bytes = vec![TAG_BLOCK];
+    bytes.extend(header.to_bytes());
+    bytes.push(b'\n');
+    bytes.extend(certificate.to_bytes());
     bytes
 }
 

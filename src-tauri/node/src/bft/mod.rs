@@ -32,7 +32,7 @@ use refused::RecentRefusals;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-pub use block_sync::{BlockSync, PeerHeights, decided_blocks};
+pub use block_sync::{BlockSync, PeerHeights, encode_decided_blocks};
 pub use refused::RefusedByRule;
 
 /// Maximum skew between a proposer's clock and ours, in milliseconds; beyond it a fresh proposal gets no vote.
@@ -266,12 +266,7 @@ impl BftNode {
                 self.serve_records(from, &leaves);
                 Ok(())
             }
-            PeerMessage::GetBlocks(height) => {
-                for decided in block_sync::decided_blocks(&chain.store, height)? {
-                    self.queue_message(Recipient::One(from), PeerMessage::Block(Box::new(decided)));
-                }
-                Ok(())
-            }
+            PeerMessage::GetBlocks(height) => self.serve_blocks(chain, from, height),
             PeerMessage::Height(height) => {
                 self.block_sync.note_height(from, height);
                 Ok(())

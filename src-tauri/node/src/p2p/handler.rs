@@ -261,12 +261,8 @@ fn serve_blocks(node: &Node, (asking, vote): (Asking, Option<PublicKey>), query:
             return Ok(Reply::refused(403, code, "whole blocks are for validators"));
         }
     }
-    let mut decided = node.read(|store| crate::bft::decided_blocks(store, from))?;
-    decided.retain(|block| block.header.height < until);
-    let frames: Vec<Bytes> = decided
-        .into_iter()
-        .map(|one| Bytes::from(PeerMessage::Block(Box::new(one)).to_bytes()))
-        .collect();
+    let blocks = node.read(|store| crate::bft::encode_decided_blocks(store, from..until))?;
+    let frames: Vec<Bytes> = blocks.into_iter().map(Bytes::from).collect();
     Ok(Reply::whole(encode_frames(frames.iter())))
 }
 
