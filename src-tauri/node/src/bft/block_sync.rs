@@ -92,23 +92,21 @@ impl BlockSync {
         }
         self.in_flight = self.in_flight.filter(|(_, at)| now < at + REQUEST_TIMEOUT_MILLIS);
         let waiting = self.in_flight.is_some();
-        let peers_ahead: Vec<PublicKey> = self
+        let peers_ahead: Vec<(PublicKey, u64)> = self
             .heights
             .iter()
             .filter(|(_, peer_height)| **peer_height > height)
-            .map(|(peer, _)| *peer)
+            .map(|(peer, peer_height)| (*peer, *peer_height))
             .collect();
         if waiting || peers_ahead.is_empty() {
             return messages;
         }
         // Rotate through the peers, so that an unresponsive one cannot stall the sync.
         let turn = usize::try_from(now / REQUEST_TIMEOUT_MILLIS).unwrap_or(0) % peers_ahead.len();
-        self.in_flight = Some((height + MAX_BLOCKS_PER_RESPONSE, now));
-        messages.extend(
-            peers_ahead
-                .get(turn)
-                .map(|peer| (Recipient::One(*peer), PeerMessage::GetBlocks(height + 1))),
-        );
+        if let Some((peer, peer_height)) = peers_ahead.get(turn).copied() {
+            self.in_flight = Some((peer_height.min(height + MAX_BLOCKS_PER_RESPONSE), now));
+            messages.push((Recipient::One(peer), PeerMessage::GetBlocks(height + 1)));
+        }
         messages
     }
 

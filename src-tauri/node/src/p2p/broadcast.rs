@@ -1,6 +1,7 @@
 //! Outgoing consensus traffic: an ordered link to every other validator, and a thread that fetches missed blocks.
 
-use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
+use super::block_fetch::{FORGERY_PENALTY, fetch_loop};
+use super::validators::ValidatorDirectory;
 use crate::bft::Recipient;
 use crate::bft::message::PeerMessage;
 use crate::error::{NodeError, Result};
@@ -10,17 +11,15 @@ use bytes::Bytes;
 use ledger::{DoubleVote, PublicKey};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
-use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::sync::mpsc::{SyncSender, sync_channel};
 use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
-use tracing::{debug, warn};
-use transport::{Link, Path, Presence, RequestError, Transport, decode_frames};
+use tracing::warn;
+use transport::{Link, Path, Presence, Transport};
 
 /// Maximum queued block requests; further ones are dropped and retried later.
 const MAX_QUEUED_FETCHES: usize = 4;
-/// Penalty for a forged or altered block; enough to ban the peer at once.
-const FORGERY_PENALTY: u32 = 1_000;
 /// Maximum double votes waiting to be recorded.
 const MAX_OFFENCES: usize = 64;
 
@@ -30,7 +29,7 @@ pub struct ValidatorLinks {
     links: Mutex<BTreeMap<PublicKey, Link>>,
     /// Consensus messages are sent only among these.
     validators: Arc<ValidatorDirectory>,
-    fetch: Mutex<Option<SyncSender<(PublicKey, u64)>>>,
+    fetch: Mutex<Option<SyncSender<PublicKey>>>,
     offences: Mutex<Vec<DoubleVote>>,
 }
 
@@ -91,11 +90,11 @@ impl Broadcast for ValidatorLinks {
         let is_height = matches!(message, PeerMessage::Height(_));
         let may_receive = |peer: &PublicKey| is_height || self.validators.is_seated(peer);
         match (to, message) {
-            (Recipient::One(peer), PeerMessage::GetBlocks(from)) => {
+            (Recipient::One(peer), PeerMessage::GetBlocks(_)) => {
                 let fetch = self.fetch.lock();
                 if let Some(fetch) = fetch.as_ref() {
-                    // If the queue is full, block sync retries.
-                    let _later = fetch.try_send((peer, from));
+                    // The thread knows which blocks are on their way. If the queue is full, block sync retries.
+                    let _later = fetch.try_send(peer);
                 }
             }
             // A non-validator sends no consensus messages; it submits its records by polling.
@@ -135,41 +134,5 @@ impl Broadcast for ValidatorLinks {
         peers
             .filter(|peer| book.presence(peer, now) == Presence::Online)
             .count()
-    }
-}
-
-fn fetch_loop(
-    node: &Weak<Node>,
-    net: &Transport,
-    validators: &ValidatorDirectory,
-    wanted: &Receiver<(PublicKey, u64)>,
-) {
-    while let Ok((peer, from)) = wanted.recv() {
-        let query = format!("from={from}");
-        debug!(%peer, from, "requesting blocks");
-        let answer = net.request_blocking(peer, Path::Blocks, &query, Bytes::new());
-        let is_refused = matches!(&answer, Err(RequestError::Refused { code, .. }) if code == VALIDATORS_ONLY);
-        validators.note_refusal(peer, is_refused);
-        let Ok(body) = answer else {
-            continue; // block sync tries another peer
-        };
-        let Some(node) = node.upgrade() else { return };
-        let Ok(frames) = decode_frames(&body, crate::bft::message::MAX_MESSAGE_BYTES) else {
-            net.book()
-                .penalise(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
-            continue;
-        };
-        for frame in frames {
-            match PeerMessage::parse(&frame) {
-                Ok(block @ PeerMessage::Block(_)) => {
-                    if node.receive_message(peer, block).is_err() {
-                        return;
-                    }
-                }
-                _ => net
-                    .book()
-                    .penalise(peer, "block.unreadable", FORGERY_PENALTY, Instant::now()),
-            }
-        }
     }
 }

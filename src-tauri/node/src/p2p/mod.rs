@@ -3,6 +3,7 @@
 
 mod applications;
 mod attest;
+mod block_fetch;
 mod broadcast;
 mod connection;
 mod contacts;

@@ -1,6 +1,6 @@
 //! [`Node`], the public interface to a ledger: start, stop, submit and read.
 
-use crate::bft::message::PeerMessage;
+use crate::bft::message::{DecidedBlock, PeerMessage};
 use crate::clock::Clock;
 use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::Failpoint;
@@ -252,6 +252,11 @@ impl Node {
                 .send(WorkItem::Message(from, *message))
                 .map_err(|_| NodeError::Stopped),
         }
+    }
+
+    /// Queues a fetched block, and drops `in_progress` once it is committed or refused.
+    pub(crate) fn receive_block(&self, from: PublicKey, block: DecidedBlock, in_progress: Sender<()>) -> Result<()> {
+        self.enqueue(Submission::of_block(from, block, Some(in_progress)))
     }
 
     /// Queues records that their authors submitted over the network for the mempool. The submitter polls for their

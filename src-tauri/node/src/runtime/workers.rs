@@ -32,6 +32,21 @@ pub struct Submission {
     pub origin: Origin,
 }
 
+impl Submission {
+    /// The records of a decided block.
+    pub fn of_block(from: PublicKey, block: DecidedBlock, in_progress: Option<Sender<()>>) -> Self {
+        Self {
+            records: block.records,
+            origin: Origin::Decided {
+                from,
+                header: Box::new(block.header),
+                certificate: Box::new(block.certificate),
+                in_progress,
+            },
+        }
+    }
+}
+
 /// The source of submitted records.
 pub enum Origin {
     /// A local caller, which waits for the receipts.
@@ -45,6 +60,8 @@ pub enum Origin {
         from: PublicKey,
         header: Box<Header>,
         certificate: Box<CommitCertificate>,
+        /// Dropped once the block is committed or refused.
+        in_progress: Option<Sender<()>>,
     },
 }
 
@@ -533,13 +550,17 @@ impl Writer<'_> {
                 from,
                 header,
                 certificate,
-            } => self.handle_event(BftEvent::Block {
-                from,
-                header,
-                certificate: *certificate,
-                candidates,
-                signatures_valid: good,
-            }),
+                in_progress,
+            } => {
+                self.handle_event(BftEvent::Block {
+                    from,
+                    header,
+                    certificate: *certificate,
+                    candidates,
+                    signatures_valid: good,
+                });
+                drop(in_progress);
+            }
         }
     }
 }
@@ -551,22 +572,7 @@ pub fn into_submission(from: PublicKey, message: PeerMessage) -> Result<Submissi
             records,
             origin: Origin::Relayed(from),
         }),
-        PeerMessage::Block(decided) => {
-            let DecidedBlock {
-                header,
-                certificate,
-                records,
-            } = *decided;
-            let (header, certificate) = (Box::new(header), Box::new(certificate));
-            Ok(Submission {
-                records,
-                origin: Origin::Decided {
-                    from,
-                    header,
-                    certificate,
-                },
-            })
-        }
+        PeerMessage::Block(decided) => Ok(Submission::of_block(from, *decided, None)),
         other => Err(Box::new(other)),
     }
 }
