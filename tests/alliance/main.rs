@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod bit_flips;
+mod catch_up;
 mod common;
 mod lag_and_overload;
 mod light;

@@ -22,6 +22,10 @@ const ANNOUNCE_INTERVAL_MILLIS: u64 = 2_000;
 const MAX_BLOCKS_PER_RESPONSE: u64 = 64;
 /// Maximum peers whose heights are tracked.
 const MAX_PEERS: usize = 256;
+/// A validator that is further behind only imports blocks.
+const MAX_VOTING_LAG: u64 = 4;
+/// It takes part again if no block comes for this long, so that false reports of heights cannot silence it.
+const CATCH_UP_TIMEOUT_MILLIS: u64 = 5_000;
 /// Blocks between progress lines in the log.
 const SYNC_LOG_INTERVAL: u64 = 1_000;
 
@@ -32,6 +36,8 @@ pub struct BlockSync {
     /// The highest block requested, and when.
     in_flight: Option<(u64, u64)>,
     last_announced: u64,
+    /// Until this time no height is started, because the others have long decided it.
+    pub(super) catching_up_until: u64,
 }
 
 impl BlockSync {
@@ -76,8 +82,15 @@ impl BlockSync {
         self.heights.remove(from);
     }
 
-    /// Completes the request once its last block has arrived, so that the next can be sent at once.
-    fn on_block_arrived(&mut self, height: u64) {
+    /// Completes the request once its last block has arrived, so that the next can be sent at once, and notes whether
+    /// we are still far behind.
+    fn on_block_arrived(&mut self, height: u64, byzantine: usize, now: u64) {
+        let is_far_behind = self.honest_height(byzantine) > height + MAX_VOTING_LAG;
+        self.catching_up_until = if is_far_behind {
+            now + CATCH_UP_TIMEOUT_MILLIS
+        } else {
+            0
+        };
         if self.in_flight.is_some_and(|(up_to, _)| height >= up_to) {
             self.in_flight = None;
         }
@@ -165,6 +178,11 @@ impl BftNode {
         }
     }
 
+    /// Whether this validator is importing blocks far below the others' height.
+    pub const fn is_catching_up(&self, now: Now) -> bool {
+        now.millis < self.block_sync.catching_up_until
+    }
+
     /// Requests missing blocks, and repeats our approval with each height announcement for peers that were offline.
     pub(super) fn poll_block_sync(&mut self, chain: &Chain, now: Now) {
         for (to, message) in self.block_sync.poll(chain.height(), now.millis) {
@@ -207,7 +225,9 @@ impl BftNode {
                 self.detect_stale_vote_log(header, certificate);
                 self.note_seen(header.height)?;
                 chain.commit(prepared, Some(certificate))?;
-                self.block_sync.on_block_arrived(header.height);
+                let others = chain.validators().validators().len().saturating_sub(1);
+                self.block_sync
+                    .on_block_arrived(header.height, (others / 3).max(1), now.millis);
                 if header.height.is_multiple_of(SYNC_LOG_INTERVAL) {
                     info!(
                         height = header.height,
@@ -215,7 +235,7 @@ impl BftNode {
                         "syncing blocks"
                     );
                 }
-                self.on_committed(chain, now, &records);
+                self.on_committed(chain, now, &records, Some(candidates));
                 Ok(())
             }
             Err(invalid) => {

@@ -196,12 +196,19 @@ impl BftNode {
         self.note_seen(header.height)?;
         let records = Arc::clone(&prepared.records);
         chain.commit(prepared, Some(certificate))?;
-        self.on_committed(chain, now, &records);
+        self.on_committed(chain, now, &records, None);
         Ok(())
     }
 
     /// Resets per-height state after the block with these records was committed, and reports them as confirmed.
-    pub(super) fn on_committed(&mut self, chain: &Chain, now: Now, records: &[Record]) {
+    /// `imported`: the same records, if they came with the block rather than from the mempool.
+    pub(super) fn on_committed(
+        &mut self,
+        chain: &Chain,
+        now: Now,
+        records: &[Record],
+        imported: Option<&[Arc<Candidate>]>,
+    ) {
         let height = chain.height();
         self.unsaved.clear();
         self.unsaved_bodies.clear();
@@ -218,9 +225,10 @@ impl BftNode {
             candidates.extend(self.mempool.remove(&record.leaf()).map(|entry| entry.candidate));
             settled.push((record.id(), Outcome::Confirmed { height, index }));
         }
+        let candidates = imported.unwrap_or(&candidates);
         if candidates.len() == records.len() && !records.is_empty() && chain.rule_status().current >= RuleSet::Two {
             let first = chain.record_count() - records.len() as u64;
-            self.new_facts.push(FactBatch::of_block(height, first, &candidates));
+            self.new_facts.push(FactBatch::of_block(height, first, candidates));
         }
         self.actions.push(BftAction::Settled(settled));
     }

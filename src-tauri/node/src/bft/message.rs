@@ -117,6 +117,11 @@ impl PeerMessage {
         }
     }
 
+    /// Whether the bytes have the tag of [`Self::Records`].
+    pub(crate) fn has_records_tag(bytes: &[u8]) -> bool {
+        bytes.first() == Some(&TAG_RECORDS)
+    }
+
     /// Decodes a message.
     ///
     /// # Errors

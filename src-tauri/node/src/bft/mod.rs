@@ -157,7 +157,7 @@ pub struct BftNode {
     pub invalid_block_reasons: VecDeque<String>,
     pub approvals: Approvals,
     pub refused: RecentRefusals,
-    /// For the index of readers: the facts of committed blocks that came from the mempool, until they are taken.
+    /// For the index of readers: the facts of committed blocks, until they are taken.
     pub new_facts: Vec<FactBatch>,
     /// A quorum has certified the next block under a rule set that this program lacks.
     pub outdated: bool,

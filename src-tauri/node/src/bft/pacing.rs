@@ -88,6 +88,7 @@ impl BftNode {
         for_records
             .max(self.dry_runs.next_millis)
             .min(self.empty_block_at(chain, now))
+            .max(self.block_sync.catching_up_until)
     }
 
     /// When the next height starts even without records.

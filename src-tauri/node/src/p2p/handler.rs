@@ -17,6 +17,7 @@ use crate::store::mailbox::MailboxError;
 use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
 use transport::{Path, PeerRequest, PeerService, Refusal, Reply, Role, Screening, decode_frames, encode_frames};
 
@@ -67,6 +68,10 @@ impl RequestHandler {
         };
         self.validators.note_inbound();
         for frame in frames {
+            // They will come again with their blocks, and would be verified twice.
+            if PeerMessage::has_records_tag(&frame) && node.shared.is_catching_up.load(Ordering::Relaxed) {
+                continue;
+            }
             match PeerMessage::parse(&frame) {
                 Ok(message) => {
                     if let PeerMessage::Height(height) = message {

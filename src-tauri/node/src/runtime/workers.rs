@@ -20,7 +20,7 @@ use rand::rngs::StdRng;
 use rusqlite::Connection;
 use rusqlite::config::DbConfig;
 use std::path::Path;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
@@ -149,6 +149,8 @@ pub struct SharedState {
     pub stamp_terms: Arc<RwLock<Option<StampTerms>>>,
     /// The records that were queued for signature verification since the start.
     pub queued_records: AtomicU64,
+    /// See [`BftNode::is_catching_up`].
+    pub is_catching_up: AtomicBool,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
     /// Set once, on a node that sends private fields through the mailbox.
@@ -348,6 +350,8 @@ impl Writer<'_> {
         let mut written = 0;
         loop {
             publish_gauges(&self.driver, self.shared);
+            let is_catching_up = self.driver.bft().is_some_and(|bft| bft.is_catching_up(self.now()));
+            self.shared.is_catching_up.store(is_catching_up, Ordering::Relaxed);
             let timeout = self.wait_timeout();
             let got = work.recv_timeout(timeout);
             match got {
