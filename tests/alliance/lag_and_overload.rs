@@ -4,7 +4,7 @@ use crate::preproposal::{confirm_batches, prepare_validators};
 use bench::traffic::FIRM_COUNT;
 use ledger::light::page::PageAsked;
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
-use node::sans_io::PeerMessage;
+use node::sans_io::{Message, PeerMessage};
 use sealroad_tests::sim_alliance::{Alliance, SimEvent, VALIDATOR_COUNT, alliance_genesis};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,6 +38,33 @@ fn validator_that_skipped_a_vote_votes_after_restart() {
     alliance.run_until("three go on", |all| {
         (1..VALIDATOR_COUNT).all(|at| all.has_record(at, last))
     });
+}
+
+#[test]
+fn blocks_shrink_after_failed_rounds_and_grow_again() {
+    let (folder, mut traffic, founding) = prepare_validators("shrinking");
+    let sizes = RefCell::new(Vec::new());
+    let mut alliance = Alliance::new(&folder.0, 0, |event| {
+        if let SimEvent::MessageSent(_, PeerMessage::Preproposal(announced)) = event {
+            sizes.borrow_mut().push(announced.leaves.len());
+        }
+    });
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
+    confirm_batches(&mut alliance, &founding);
+    alliance.deliver_all();
+    sizes.borrow_mut().clear();
+    let height = alliance.driver(0).height();
+    let shipments = (0..).flat_map(|number| traffic.shipment_records(number).unwrap());
+    let records: Vec<Record> = shipments.take(1_750).collect();
+    alliance.drop_messages(
+        |_, message| matches!(message, PeerMessage::Engine(Message::Proposal(proposed)) if proposed.proposal.round < 3),
+    );
+    (0..VALIDATOR_COUNT).for_each(|at| alliance.submit(at, &records));
+    alliance.run_until("the fourth round", |_| sizes.borrow().len() == 4);
+    alliance.drop_messages(|_, _| false);
+    alliance.run_until("four blocks", |all| all.driver(0).height() == height + 4);
+    assert_eq!(*sizes.borrow(), [1_750, 1_750, 1_024, 512, 512, 682, 44]);
+    assert!(alliance.has_record(0, records.last().unwrap()));
 }
 
 /// A light node that was offline learns every subject of a block, however large.

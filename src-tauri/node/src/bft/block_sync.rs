@@ -235,6 +235,7 @@ impl BftNode {
                         "syncing blocks"
                     );
                 }
+                self.block_limit.on_decided(header.height, certificate.round);
                 self.on_committed(chain, now, &records, Some(candidates));
                 Ok(())
             }

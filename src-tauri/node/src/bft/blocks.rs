@@ -34,7 +34,8 @@ impl BftNode {
             return Ok(header.map(|header| Input::Built { round, header }));
         }
         let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
-        let candidates: Vec<Arc<Candidate>> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
+        let mut candidates: Vec<Arc<Candidate>> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
+        self.block_limit.truncate(chain.height() + 1, round, &mut candidates);
         if !candidates.is_empty() {
             self.send_preproposal(chain, now, round, candidates);
             return Ok(None);
@@ -196,6 +197,7 @@ impl BftNode {
         self.note_seen(header.height)?;
         let records = Arc::clone(&prepared.records);
         chain.commit(prepared, Some(certificate))?;
+        self.block_limit.on_decided(header.height, certificate.round);
         self.on_committed(chain, now, &records, None);
         Ok(())
     }

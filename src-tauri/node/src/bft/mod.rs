@@ -4,6 +4,7 @@
 //! The simulation drives the same code.
 
 mod approvals;
+mod block_limit;
 mod block_sync;
 mod blocks;
 mod bodies;
@@ -21,6 +22,7 @@ use crate::reading::FactBatch;
 use crate::store::VoteStore;
 use crate::types::Outcome;
 use approvals::{APPROVAL_HEIGHT, Approvals};
+use block_limit::BlockLimit;
 use bodies::BodyCache;
 use committed::CommittedLeaves;
 use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};
@@ -128,6 +130,7 @@ pub struct BftNode {
     engine: Engine,
     votes: VoteStore,
     mempool: Mempool<MempoolEntry>,
+    block_limit: BlockLimit,
     bodies: BodyCache,
     committed: CommittedLeaves,
     preproposals: Preproposals,
@@ -183,6 +186,7 @@ impl BftNode {
             engine: Engine::new(*chain.network(), key, chain.validators().clone(), timeouts),
             votes,
             mempool: Mempool::new(MempoolLimits::default()),
+            block_limit: BlockLimit::new(),
             bodies: BodyCache::default(),
             committed: CommittedLeaves::default(),
             preproposals: Preproposals::default(),

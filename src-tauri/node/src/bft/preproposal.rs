@@ -65,6 +65,7 @@ impl BftNode {
             time: now.time,
             leaves: candidates.iter().map(|one| one.record.leaf()).collect(),
         };
+        self.block_limit.note_preproposal(preproposal.height, self.key);
         self.queue_message(Recipient::All, PeerMessage::Preproposal(preproposal));
         self.preproposals.own = Some(AnnouncedBlock {
             round,
@@ -91,7 +92,11 @@ impl BftNode {
     pub(super) fn on_preproposal(&mut self, chain: &Chain, from: PublicKey, preproposal: Preproposal) {
         // A sender that committed the newest block just before us is one height ahead.
         let next = chain.height() + 1;
-        if (next..=next + 1).contains(&preproposal.height) && self.preproposals.senders.insert(from) {
+        if !(next..=next + 1).contains(&preproposal.height) {
+            return;
+        }
+        self.block_limit.note_preproposal(preproposal.height, from);
+        if self.preproposals.senders.insert(from) {
             self.preproposals.received = Some(preproposal);
         }
     }
