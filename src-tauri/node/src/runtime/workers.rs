@@ -217,8 +217,8 @@ pub fn publish_status(driver: &Driver, shared: &SharedState) {
     *shared.rules.write() = driver.rule_status();
 }
 
-/// Signatures per verification batch; larger batches are hardly cheaper per signature and no longer fit in fast memory.
-const VERIFY_BATCH: usize = 1024;
+/// Signatures per verification batch. Each distinct key costs a batch about as much as a signature and a half.
+const VERIFY_BATCH: usize = MAX_BLOCK_RECORDS;
 
 /// Verifies queued signatures in batches while the writer processes the previous ones.
 pub fn verify_loop(
