@@ -147,7 +147,8 @@ impl Node {
         let mut threads = vec![
             spawn_named("verifier", {
                 let (work, backlog) = (work.clone(), Arc::clone(&backlog));
-                move || verify_loop(random, &submissions_in, &work, &backlog)
+                let shared = Arc::clone(&shared);
+                move || verify_loop(random, &submissions_in, &work, &backlog, &shared)
             })?,
             spawn_named("writer", {
                 let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));
