@@ -5,6 +5,7 @@ pub use sim::traffic;
 
 mod app_calls;
 mod board;
+mod catch_up;
 mod credit_proof;
 mod cross_system;
 mod desktop;
@@ -39,7 +40,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, firm, move, recall, exports, parcels, website, soak.
+    /// catch-up, credit-proof, flood, reading, board, firm, move, recall, exports, parcels, website, soak.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -59,7 +60,7 @@ pub struct BenchArgs {
     /// soak: the seed of the faults.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
-    /// solo, network: use the records of whole trades across all systems, not only shipments.
+    /// solo, network, catch-up: use the records of whole trades across all systems, not only shipments.
     #[arg(long)]
     pub rooms: bool,
     /// The order of real trade.
@@ -120,6 +121,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "network" if bench.spread.enabled => spread::run_network(bench.validators, records, &bench.spread),
         "solo" if bench.spread.enabled => spread::run_solo(records, &bench.spread),
         "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
+        "catch-up" => catch_up::run(records, mix),
         "desktop" => desktop::run(bench.validators),
         "flood" => flood::run(bench.validators),
         "credit-proof" => credit_proof::run(bench.validators),

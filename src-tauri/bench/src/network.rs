@@ -22,9 +22,9 @@ use std::time::{Duration, Instant};
 use systems::alliance::records::DEFAULT_DIFFICULTY;
 
 /// Maximum records in flight across all clients.
-const MAX_IN_FLIGHT: u64 = 16_000;
+pub(super) const MAX_IN_FLIGHT: u64 = 16_000;
 /// How long a throttled client sleeps before it retries.
-const THROTTLE_SLEEP: Duration = Duration::from_millis(4);
+pub(super) const THROTTLE_SLEEP: Duration = Duration::from_millis(4);
 /// The first part of the run is not counted: connections, caches, the first blocks.
 const WARM_UP: Duration = Duration::from_secs(2);
 /// Records are signed in advance for this share of the baseline. A run that uses them up ends early.
@@ -260,6 +260,25 @@ impl BenchNetwork {
         Ok(indices
             .map(|index| self.path.join(format!("validator-{index}")))
             .collect())
+    }
+
+    /// Stops the last validator.
+    pub(super) fn stop_last(&mut self) -> Result<(), UserError> {
+        self.processes.pop().map_or(Ok(()), ValidatorProcess::stop)
+    }
+
+    /// Starts it again.
+    pub(super) fn restart_last(&mut self) -> Result<(), UserError> {
+        let index = self.processes.len();
+        let folder = self.path.join(format!("validator-{index}"));
+        self.processes.push(ValidatorProcess::start(&folder, index)?);
+        Ok(())
+    }
+
+    /// Records that the validator furthest ahead has committed.
+    pub(super) fn decided_records(&self) -> u64 {
+        let counts = self.processes.iter().map(|one| &one.counts.committed);
+        counts.map(|count| count.load(Ordering::Relaxed)).max().unwrap_or(0)
     }
 
     fn lowest_count(&self, count: fn(&RecordCounts) -> &AtomicU64) -> u64 {

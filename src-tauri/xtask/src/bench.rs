@@ -60,6 +60,10 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/bound_ratio", 0.70),
         at_least("/fsck_clean", 1.0),
     ]),
+    ("catch-up", Release("catch-up --rooms"), &[
+        at_least("/replay_ratio", 2.0),
+        at_least("/blocks_signed_after_return", 1.0),
+    ]),
     ("network", Release("network --validators 4 --seconds 120 --soak 600"), &[
         at_least("/committed_per_s", 10_000.0),
         at_least("/soak_per_s", 4_500.0),
