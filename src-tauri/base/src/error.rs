@@ -868,6 +868,7 @@ error_codes! {
     UnknownRecord = "unknown-record",
     UnknownSerial = "unknown-serial",
     UnknownSubject = "unknown-subject",
+    UnknownTimeZone = "unknown-time-zone",
     UnlistedTooEarly = "unlisted-too-early",
     UpdateAltered = "update.altered",
     UpdateBusy = "update.busy",

@@ -1,7 +1,8 @@
 //! Finds the calendar day of a time. A date without a time of day is stored as the day's last millisecond in local time
 //! (decision 0023).
 
-use chrono::{DateTime, FixedOffset, Local, NaiveDate};
+use crate::time_zone::firm_zone;
+use chrono::{DateTime, FixedOffset, NaiveDate};
 use ledger::Time;
 use systems::shared::goods::EventTime;
 
@@ -18,11 +19,11 @@ pub fn day_ending_at(time: Time) -> Option<NaiveDate> {
     (midnight % QUARTER_HOUR_MS == 0).then(|| during.date_naive())
 }
 
-/// The day of a deadline, or of any other time on this computer's clock.
+/// The day of a deadline, or of any other time in the firm's zone.
 #[must_use]
 pub fn day_of(time: Time) -> NaiveDate {
     let utc = DateTime::from_timestamp_millis(time.millis()).unwrap_or_default();
-    day_ending_at(time).unwrap_or_else(|| utc.with_timezone(&Local).date_naive())
+    day_ending_at(time).unwrap_or_else(|| utc.with_timezone(&firm_zone()).date_naive())
 }
 
 /// The day of an event where it happened.

@@ -36,6 +36,7 @@ mod snapshot;
 mod stamp;
 mod storage_key;
 mod store;
+pub mod time_zone;
 mod types;
 mod views;
 

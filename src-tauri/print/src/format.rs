@@ -3,7 +3,7 @@
 use crate::page::{Cell, Column, Style, left_column, right_column};
 use base::convert::in_language;
 use base::i18n::{Language, translate};
-use formats::gazetteer::days::day_ending_at;
+use formats::gazetteer::days::{day_ending_at, firm_zone};
 use formats::gazetteer::main_code;
 use ledger::Time;
 use serde::Serialize;
@@ -33,11 +33,11 @@ pub fn utc_offset_seconds(zone: &impl chrono::TimeZone, time: Time) -> i32 {
 }
 
 impl LocaleFormat {
-    /// The formats of a language in this computer's time zone.
+    /// The formats of a language in the firm's time zone.
     pub fn new(language: Language) -> Self {
         Self {
             language,
-            utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
+            utc_offset: |time| utc_offset_seconds(&firm_zone(), time),
         }
     }
 

@@ -154,7 +154,7 @@ fn source_list(
         network_id: workspace.node.network(),
         height: head.height,
         time: workspace.as_of(head.time),
-        utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
+        utc_offset: |time| utc_offset_seconds(&node::time_zone::firm_zone(), time),
         records,
         evidence_omitted: false,
     })

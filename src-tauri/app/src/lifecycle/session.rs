@@ -407,6 +407,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     let identity = workspace.identity();
     let genesis = workspace.node.genesis();
     session.sample = workspace.is_sample();
+    session.time_zone = Some(node::time_zone::firm_zone().name().to_owned());
     session.party = Some(identity.party.to_string());
     session.party_view = party_view(workspace, &identity.party)?;
     if let Some(own) = mandates::own_key(workspace)? {

@@ -18,6 +18,7 @@ use node::{
 };
 use std::sync::Arc;
 use workspace::attachments::attach;
+use workspace::firm_data::time_zone;
 use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
@@ -167,6 +168,7 @@ pub(crate) fn open_with(
     roots: &[&str],
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
+    warn_on_error("read the time zone", time_zone::load(&local_store));
     protection::unlock(&mut keys, &local_store)?;
     let key = roots
         .iter()
@@ -234,6 +236,7 @@ pub(crate) fn open_read_only(
     root: &str,
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
+    warn_on_error("read the time zone", time_zone::load(&local_store));
     let clock = LedgerFolder::Own(folder, node_options.days_ahead).clock();
     let is_alliance = Invitation::load(folder.path())?.is_some();
     let node = connect::open_read_only(folder, is_alliance, &clock, node_options)?;
@@ -276,6 +279,7 @@ fn assemble_workspace(
         listeners,
         SYSTEMS,
     ));
+    warn_on_error("apply the time zone", time_zone::apply(&workspace));
     if !workspace.is_sample() {
         let started = backup::daily::start(Arc::downgrade(&workspace));
         warn_on_error(

@@ -31,6 +31,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub number_letter: Option<String>,
+    /// The IANA name of the time zone in which the firm's days count; absent before set-up.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub time_zone: Option<String>,
     /// did:key of the key in use.
     pub key: Option<String>,
     /// The key's authority for the firm; null while locked.

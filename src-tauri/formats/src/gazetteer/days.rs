@@ -1,6 +1,7 @@
 //! Handles dates without a time of day, which are stored as the day's last millisecond in local time (decision 0023).
 
 pub use node::calendar::day_ending_at;
+pub use node::time_zone::firm_zone;
 
 use super::possible_zones;
 use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta};

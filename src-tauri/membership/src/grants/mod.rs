@@ -8,7 +8,7 @@ pub mod types;
 pub use lists::{add_home_entries, grants_of_subject};
 
 use base::error::{ErrorCode, Result, UserError};
-use chrono::{Local, NaiveDate};
+use chrono::NaiveDate;
 use ledger::{Party, Record, Subject, Time};
 use lists::grants_page;
 use std::collections::BTreeSet;
@@ -16,6 +16,7 @@ use systems::grants::is_grantable;
 use systems::{KindId, Payload, RuleSet};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
+use workspace::query::days::firm_zone;
 use workspace::read_model::Derivation;
 use workspace::reads::Lookups;
 use workspace::signing::types::SigningEffect;
@@ -84,7 +85,7 @@ pub fn parse_last_day(text: &str) -> Result<Time> {
     let day = NaiveDate::parse_from_str(text.trim(), "%Y-%m-%d").ok();
     let end = day.and_then(|day| {
         day.and_hms_milli_opt(23, 59, 59, 999)?
-            .and_local_timezone(Local)
+            .and_local_timezone(firm_zone())
             .latest()
     });
     end.and_then(|end| Time::from_millis(end.timestamp_millis()).ok())

@@ -459,4 +459,12 @@ impl Node {
                 .and_then(|(proof, stored)| Some((proof, stored.header, stored.certificate?))))
         })
     }
+
+    /// Brings the days in the views into the firm's time zone.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn follow_firm_zone(&self) -> Result<()> {
+        self.read_with_archive(|ledger| self.views.follow_firm_zone(ledger))
+    }
 }

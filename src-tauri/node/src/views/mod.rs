@@ -33,6 +33,7 @@ mod text_index;
 mod text_search;
 mod words;
 mod writer;
+mod zone_change;
 
 pub use filters::Participation;
 pub use names::OpenedName;
@@ -48,6 +49,7 @@ use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::inputs::{self, Input};
 use crate::store::{Store, from_sql_int, open_database, open_reader, open_writer, to_sql_int};
+use crate::time_zone::firm_zone;
 use crate::types::CommitEvent;
 use change_set::{ChangeSet, merge_changes, read_blocks, read_synced};
 use ledger::{Hash, Subject};
@@ -490,8 +492,8 @@ fn recreate(folder: &Path, network: &Hash) -> Result<()> {
     crate::fs::remove_file(&marker).map_err(NodeError::io_at("remove", &marker))?;
     let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
     views.execute(
-        "INSERT INTO progress VALUES(0, ?1, ?2)",
-        params![code_hash(), network.as_bytes()],
+        "INSERT INTO progress VALUES(0, ?1, ?2, ?3)",
+        params![code_hash(), network.as_bytes(), firm_zone().name()],
     )?;
     Ok(())
 }

@@ -1,5 +1,5 @@
 -- views.db: tables and a search index derived from ledger.db. It may be deleted at any time.
-CREATE TABLE progress(height INTEGER NOT NULL, code TEXT NOT NULL, network BLOB NOT NULL);
+CREATE TABLE progress(height INTEGER NOT NULL, code TEXT NOT NULL, network BLOB NOT NULL, zone TEXT NOT NULL);
 CREATE TABLE rows(
   id INTEGER PRIMARY KEY, subject TEXT NOT NULL UNIQUE, type TEXT NOT NULL, number TEXT NOT NULL, name TEXT NOT NULL,
   status TEXT NOT NULL, place TEXT NOT NULL, at TEXT NOT NULL, due TEXT NOT NULL, expected TEXT NOT NULL,

@@ -5,10 +5,11 @@ use super::expected::{Expected, split_list};
 use super::records::{ITEMS_PER_PACKAGE, likely_place};
 use super::types::{GoodsReceipt, PackageCondition, ReceiptInput, SealFinding};
 use base::error::{ErrorCode, Result};
-use chrono::{DateTime, Local};
+use chrono::DateTime;
 use formats::gazetteer::possible_zones;
 use systems::shared::goods::{EventTime, Place};
 use workspace::open_ledger::Workspace;
+use workspace::query::days::firm_zone;
 
 /// Marks in each list of a receipt.
 const MAX_LISTED: usize = 1_000;
@@ -63,7 +64,7 @@ fn now_at(workspace: &Workspace, expected: &Expected, place: &Place) -> EventTim
     let utc = DateTime::from_timestamp_millis(time.millis()).unwrap_or_default();
     let zone = match possible_zones(place).first() {
         Some(zone) => utc.with_timezone(zone).format("%:z").to_string(),
-        None => utc.with_timezone(&Local).format("%:z").to_string(),
+        None => utc.with_timezone(&firm_zone()).format("%:z").to_string(),
     };
     EventTime { time, zone }
 }

@@ -9,9 +9,10 @@ use super::reconcile;
 use super::tally::{self, Tally, is_near};
 use super::types::{Payable, PayableShare, PayableSource, StatedInvoice};
 use base::error::Result;
-use chrono::{DateTime, Local};
+use chrono::DateTime;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use workspace::query::days::firm_zone;
 use workspace::query::names;
 
 /// All facts about one invoice.
@@ -49,7 +50,7 @@ pub(super) struct Balance {
 
 pub(super) fn day_of_millis(millis: i64) -> String {
     let time = DateTime::from_timestamp_millis(millis).unwrap_or_default();
-    time.with_timezone(&Local).date_naive().to_string()
+    time.with_timezone(&firm_zone()).date_naive().to_string()
 }
 
 impl Invoice {

@@ -6,6 +6,7 @@ pub mod batch;
 pub mod namespaces;
 mod reconcile;
 pub mod replaced;
+pub mod time_zone;
 
 use crate::open_ledger::Workspace;
 use crate::query::numbering;
@@ -97,6 +98,7 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
     if workspace.node.rule_status().current < RuleSet::Two {
         return Ok(());
     }
+    time_zone::share(workspace)?;
     let progress = workspace.extension::<Mutex<Progress>>();
     let mut progress = progress.lock();
     let known = progress.position.unwrap_or(JournalPosition::UNKNOWN);
@@ -120,6 +122,9 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
                 outcome = Err(error);
             }
         }
+    }
+    if was_written(namespaces::TIME_ZONE) {
+        outcome = outcome.and(time_zone::apply(workspace));
     }
     progress.position = Some(position);
     progress.round += 1;

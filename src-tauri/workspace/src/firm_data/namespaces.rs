@@ -22,8 +22,11 @@ pub const PASSPORT_DEFAULTS: &str = "passport-defaults";
 pub const LETTERHEAD_COPIES: &str = "letterhead-copies";
 /// Carriers' upload templates, by name in lower case.
 pub const BOOKING_TEMPLATES: &str = "booking-templates";
+/// The zone in which days count.
+pub const TIME_ZONE: &str = "time-zone";
 
 pub(super) const GENERAL: &[Shared] = &[
+    Shared::new(TIME_ZONE, EVERYONE),
     Shared::new(imports::MAPPINGS_NAMESPACE, EVERYONE).entered(),
     Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE).entered(),
     Shared::new(imports::READINGS_NAMESPACE, EVERYONE),

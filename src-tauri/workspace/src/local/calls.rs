@@ -7,6 +7,7 @@ use super::trusted_networks::{self, PinnedNetwork};
 use crate::attachments::attach;
 use crate::call::Host;
 use crate::calls;
+use crate::firm_data::time_zone;
 use crate::open_ledger::Workspace;
 use crate::query::list_types::Table;
 use base::error::Result;
@@ -91,6 +92,16 @@ calls!(
     /// List the pinned networks.
     fn pinned(host: &dyn Host) -> Result<Vec<PinnedNetwork>> {
         trusted_networks::list(&host.trust_store())
+    }
+
+    /// Change the time zone in which days count on all of the firm's computers.
+    fn change_time_zone(
+        workspace: &Workspace,
+        /// Its IANA name, such as `Asia/Shanghai`.
+        zone: String,
+    ) -> Result<Done> {
+        time_zone::choose(workspace, &zone)?;
+        Ok(Done {})
     }
 
     /// Read the proxy setting.

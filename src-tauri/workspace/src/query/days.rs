@@ -1,11 +1,12 @@
 //! Converts between the times of records and the calendar days of invoices and payments.
 
 pub use node::calendar::{day_of, day_of_event};
+pub use node::time_zone::firm_zone;
 
 use super::list_types::ListPeriod;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
-use chrono::{Datelike as _, Local, NaiveDate, NaiveTime};
+use chrono::{Datelike as _, NaiveDate, NaiveTime};
 use formats::gazetteer::days::last_moment;
 use ledger::Time;
 use std::ops::RangeInclusive;
@@ -57,8 +58,8 @@ pub fn end_of(day: NaiveDate) -> Result<Time> {
 fn at_local(day: NaiveDate, clock: NaiveTime) -> Result<EventTime> {
     let naive = day.and_time(clock);
     // Where summer time skips midnight, the offset of that day in UTC is near enough.
-    let local = naive.and_local_timezone(Local).earliest();
-    let local = local.unwrap_or_else(|| naive.and_utc().with_timezone(&Local));
+    let local = naive.and_local_timezone(firm_zone()).earliest();
+    let local = local.unwrap_or_else(|| naive.and_utc().with_timezone(&firm_zone()));
     let text = local.to_utc().format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string();
     Ok(EventTime {
         time: text.parse().map_err(|_| ErrorCode::BillingDay.with("value", day))?,

@@ -6,9 +6,9 @@ use crate::query::outbox::OutboxSnapshot;
 use crate::query::pending::PendingView;
 use base::background::BackgroundTask;
 use base::error::{Result, UserError};
-use chrono::{DateTime, Local};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
+use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
 use std::cell::Cell;
@@ -25,8 +25,6 @@ const BATCH_SUBJECTS: u32 = 256;
 const MAX_AWAITED: u64 = 2_000;
 /// Batches between two reports of progress.
 const BATCHES_PER_EVENT: u32 = 32;
-/// A day in January and one in July, in Unix seconds. Their offsets tell time zones apart, whatever the season.
-const SEASONS: [i64; 2] = [1_768_435_200, 1_784_073_600];
 
 thread_local! {
     static IS_COLLECTED: Cell<bool> = const { Cell::new(false) };
@@ -77,9 +75,9 @@ impl Collected {
         let outbox = snapshot.records(&workspace.node)?;
         workspace.node.wait_for_views();
         let code: String = workspace.systems.iter().map(|system| system.code_version()).collect();
-        let zone = SEASONS.map(|day| DateTime::from_timestamp(day, 0).map(|day| *day.with_timezone(&Local).offset()));
+        let zone = firm_zone().name();
         let scope = ModelScope {
-            context: &format!("{code} {us} {zone:?} {:?}", workspace.node.rule_status().current),
+            context: &format!("{code} {us} {zone} {:?}", workspace.node.rule_status().current),
             types: &derived_types(workspace),
             outbox,
             now: workspace.clock.now(),
