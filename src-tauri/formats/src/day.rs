@@ -20,6 +20,13 @@ impl Day {
         Self(time.millis().div_euclid(DAY_MILLIS))
     }
 
+    /// The day of a time in the firm's zone, or of a deadline.
+    #[must_use]
+    pub fn local(time: Time) -> Self {
+        let midnight = node::calendar::day_of(time).and_time(chrono::NaiveTime::MIN);
+        Self(midnight.and_utc().timestamp_millis().div_euclid(DAY_MILLIS))
+    }
+
     /// Reads `YYYY-MM-DD`, years 2000 to 9999.
     ///
     /// # Errors

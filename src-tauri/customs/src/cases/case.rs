@@ -79,7 +79,7 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
         .with_private_fields(values.as_ref(), persons.as_ref())
         .with_terms(serde_json::from_value(member("valuation")).ok());
     declared.number.clone_from(&input.number);
-    declared.date = Some(Day::from_time(workspace.clock.now()));
+    declared.date = Some(Day::local(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
     let mut cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
     if side == BorderSide::Europe {
@@ -92,7 +92,7 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
 
 fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
     let (cargo, mut documents) = draft_documents(workspace, input)?;
-    let (us, today) = (workspace.party().to_string(), Day::from_time(workspace.clock.now()));
+    let (us, today) = (workspace.party().to_string(), Day::local(workspace.clock.now()));
     if let Some(declared) = &documents.declaration {
         documents.earlier = earlier_declarations(workspace, declared, &us, None)?;
     }
@@ -244,7 +244,7 @@ pub(crate) fn declarant_findings(
 }
 
 fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents: TradeDocuments) -> Result<CaseFile> {
-    let today = Day::from_time(workspace.clock.now());
+    let today = Day::local(workspace.clock.now());
     let day = documents.declaration.as_ref().and_then(|declared| declared.date);
     let filed = view.versions.first().and_then(|version| version.at.parse().ok());
     let mut certificates = Vec::new();

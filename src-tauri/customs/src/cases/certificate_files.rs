@@ -115,7 +115,7 @@ fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
         BorderSide::Europe,
         &EnclosedFields::default(),
     )?;
-    let today = Day::from_time(workspace.clock.now());
+    let today = Day::local(workspace.clock.now());
     let mut records = BTreeSet::<String>::new();
     let mut scan_notes = BTreeSet::<String>::new();
     for certificate in cargo.documents.certificates.iter().filter(|one| one.is_valid_on(today)) {

@@ -129,7 +129,7 @@ pub(crate) fn prefill(
         regime,
         body,
         private: private.collect(),
-        ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now()), &packs),
+        ways: export_modes(&builder.cargo, Day::local(workspace.clock.now()), &packs),
         sent,
         assumed: builder.cargo.assumed.clone(),
         cells: builder.cells,
@@ -336,7 +336,7 @@ impl DraftBuilder<'_> {
                 "packages": waybill.packages,
                 "gross_grams": gross,
                 "lines": lines,
-                "rules": packs.edition(self.regime, Day::from_time(self.workspace.clock.now())),
+                "rules": packs.edition(self.regime, Day::local(self.workspace.clock.now())),
             },
         })
     }
@@ -352,7 +352,7 @@ impl DraftBuilder<'_> {
         };
         let description = goods_description(&product.name, product.description.as_ref(), self.side);
         let valid = self.cargo.documents.certificates.iter().filter(|certificate| {
-            certificate.is_valid_on(Day::from_time(self.workspace.clock.now()))
+            certificate.is_valid_on(Day::local(self.workspace.clock.now()))
                 && covers_product(certificate, &product.subject)
         });
         let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();

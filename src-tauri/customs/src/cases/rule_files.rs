@@ -127,7 +127,7 @@ fn chapter_keys() -> impl Iterator<Item = String> {
 pub(crate) fn save_rates(workspace: &Workspace, rates: &[DutyRate]) -> Result<()> {
     let count = |rows: usize| u32::try_from(rows).unwrap_or(u32::MAX);
     let info = (!rates.is_empty()).then(|| DutyRatesInfo {
-        loaded: Day::from_time(workspace.clock.now()),
+        loaded: Day::local(workspace.clock.now()),
         count: count(rates.len()),
         specific: count(rates.iter().filter(|row| row.rate.is_none()).count()),
     });

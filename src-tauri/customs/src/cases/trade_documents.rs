@@ -90,7 +90,7 @@ pub(super) fn parse_record_id(record: &str) -> Option<Hash> {
 }
 
 fn parse_day(time: &str) -> Option<Day> {
-    time.parse().ok().map(Day::from_time)
+    time.parse().ok().map(Day::local)
 }
 
 fn quantity_decimal(quantity: &Quantity) -> Decimal {
@@ -464,7 +464,7 @@ fn packed_line(line: &Goods) -> PackedGoods {
 /// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
 /// standard.
 fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
-    let (today, mut found) = (Day::from_time(pending.workspace.clock.now()), Vec::<Certificate>::new());
+    let (today, mut found) = (Day::local(pending.workspace.clock.now()), Vec::<Certificate>::new());
     let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);

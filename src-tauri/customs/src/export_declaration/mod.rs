@@ -74,7 +74,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationIn
         false => case::weighted_findings(workspace, documents)?,
     };
     let agreed = checks::verified_aspects(documents, findings.iter().map(|found| &found.finding));
-    let today = Day::from_time(workspace.clock.now());
+    let today = Day::local(workspace.clock.now());
     let mut modes = rule_files::packs(workspace)?.cn.clone();
     modes.retain(|mode| mode.rule.is_in_force(today) && mode.regime.is_some());
     modes.sort_by_key(|mode| (mode.online, mode.regime));

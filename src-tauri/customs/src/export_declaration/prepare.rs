@@ -392,7 +392,7 @@ impl Sources<'_> {
         let declared = DeclarationDocument::from_json(&draft.body["declaration"]);
         DeclarationDocument {
             number: draft.body["number"].as_str().map(str::to_owned),
-            date: Some(Day::from_time(self.workspace.clock.now())),
+            date: Some(Day::local(self.workspace.clock.now())),
             ..(declared.with_private_fields(values.as_ref(), Some(&persons))).with_terms(Some(terms))
         }
     }

@@ -196,6 +196,6 @@ pub(crate) fn rules_file(workspace: &Workspace, part: CustomsRulesPart, language
     let columns = ["code", "rate", "origin", "from", "to"];
     let content = workbook("filings.rates", &columns, rows, parse_language(language)?)?;
     let loaded = rule_files::status(workspace)?.rates.map(|rates| rates.loaded);
-    let day = loaded.unwrap_or_else(|| Day::from_time(workspace.clock.now()));
+    let day = loaded.unwrap_or_else(|| Day::local(workspace.clock.now()));
     Ok(GeneratedFile::inline(format!("duty-rates-{day}.xlsx"), &content))
 }

@@ -95,7 +95,7 @@ pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) 
     let row = |hit: &SanctionsHit| {
         let list = screening.lists.iter().find(|list| list.name == hit.list);
         let cleared = hit.cleared.as_ref();
-        let day = cleared.and_then(|cleared| cleared.at.get(..10)?.parse().ok());
+        let day = cleared.map(|cleared| workspace::query::days::day_of_text(&cleared.at));
         vec![
             Cell::Text(hit.name.clone()),
             Cell::Text(format!("{} {}", hit.list, list.map_or("", |list| list.date.as_str()))),

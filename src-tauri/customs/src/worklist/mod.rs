@@ -191,7 +191,7 @@ fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell>
             &[],
         )
     });
-    let day = last.and_then(|last| last.at.get(..10)?.parse().ok());
+    let day = last.map(|last| workspace::query::days::day_of_text(&last.at));
     let mut cells = vec![
         Cell::Text(case.number.clone()),
         text(case.mrn.as_ref()),

@@ -88,7 +88,7 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
 /// Makes a proof as a file. One that does not hold is returned too, with the reason.
 pub(crate) fn prove_to_file(workspace: &Workspace, terms: &CreditProofTerms) -> Result<CreditProofFile> {
     let (bytes, check) = prove(workspace, terms)?;
-    let today: String = workspace.clock.now().to_string().chars().take(10).collect();
+    let today = workspace::query::days::today(workspace).to_string();
     Ok(CreditProofFile {
         file: GeneratedFile::inline(format!("credit-proof-{today}.json"), &bytes),
         check,

@@ -48,7 +48,7 @@ pub(crate) use products::similar::is_like_code;
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
-use chrono::{DateTime, NaiveDate};
+use chrono::NaiveDate;
 use detect::DetectedFile;
 use formats::answers::Answers;
 use formats::fields::SheetKind;
@@ -573,10 +573,9 @@ fn current_importer(workspace: &Workspace, file: &ImportFile) -> Result<Importer
     let party = workspace.party();
     let view = views::party_view(workspace, &Subject::party(&party))?;
     view.ok_or(ErrorCode::SharedNotRegistered)?;
-    let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
     Ok(Importer {
         party,
-        today: now.date_naive(),
+        today: workspace::query::days::today(workspace),
         seals_addresses: workspace.node.rule_status().current >= systems::RuleSet::Two,
         answers: file.answers.clone(),
     })

@@ -9,7 +9,7 @@ use ledger::{PublicKey, Subject};
 use qrcode::{Color, EcLevel, QrCode};
 use std::fmt::Write as _;
 use workspace::open_ledger::Workspace;
-use workspace::query::names;
+use workspace::query::{days, names};
 use zeroize::Zeroizing;
 
 /// Width of a QR code's quiet zone, in modules (ISO/IEC 18004:2024, 5.3.8).
@@ -41,14 +41,13 @@ pub(super) fn render(
     let name = names::row(workspace, &Subject::party(&party))?.name;
     let translated = |code: &str| escape_html(&translate(language, code, &[]));
     let (lang, title) = (language_tag(language), translated("kit.title"));
-    let now = workspace.clock.now().to_string();
     let facts = [
         ("kit.firm", escape_html(in_language(&name, language)), ""),
         ("kit.party", party.to_string(), "mono"),
         ("kit.network", escape_html(workspace.node.genesis().name()), ""),
         ("kit.network-id", network.to_string(), "mono"),
         ("kit.fingerprint", fingerprint(key), "mono"),
-        ("kit.made", now.get(..10).unwrap_or_default().to_owned(), ""),
+        ("kit.made", days::today(workspace).to_string(), ""),
     ];
     // Preallocated, so that reallocation leaves no copy of the secret in memory.
     let mut page = Zeroizing::new(String::with_capacity(64 * 1024));

@@ -147,7 +147,7 @@ impl<'a> Form<'a> {
         Ok(Self {
             pending: PendingView::new(workspace),
             language: settings::language(&workspace.local_store)?,
-            today: Day::from_time(workspace.clock.now()),
+            today: Day::local(workspace.clock.now()),
             entries: Vec::new(),
             is_faulty: false,
             positions: BTreeMap::new(),

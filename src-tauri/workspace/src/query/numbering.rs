@@ -116,8 +116,7 @@ pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
 
 /// The next number `PREFIX-YEAR-NNNN` that neither a subject of ours of this type nor a rejected record has.
 pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> Result<String> {
-    let now = workspace.clock.now().to_string();
-    let first = format!("{prefix}-{}-0000", now.get(..4).unwrap_or_default());
+    let first = format!("{prefix}-{}-0000", super::days::today(workspace).format("%Y"));
     next_after(workspace, subject_type, &first)
 }
 

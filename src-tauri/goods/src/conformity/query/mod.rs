@@ -20,7 +20,6 @@ use systems::marketplace::state::Validity;
 use systems::shared::context::type_of;
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
@@ -31,8 +30,7 @@ const MAX_GOODS: usize = 20_000;
 
 /// The local day of a time.
 pub(crate) fn day_of(time: Time) -> Day {
-    let text = days::day_of(time).to_string();
-    Day::parse(&text).unwrap_or_else(|_| Day::from_time(time))
+    Day::local(time)
 }
 
 /// Whether a day is past, or within the time of warning.
