@@ -29,3 +29,4 @@ mod updates;
 #[cfg(test)]
 mod updates_tests;
 mod validator_setup;
+mod wal;

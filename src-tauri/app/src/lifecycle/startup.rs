@@ -1,7 +1,7 @@
 //! Creates and opens ledgers, and starts their background tasks.
 
 use super::app::Stage;
-use super::{background, health, reservations};
+use super::{background, health, reservations, wal};
 use crate::business_systems::SYSTEMS;
 use crate::sample;
 use base::error::{ErrorCode, Result, UserError};
@@ -312,6 +312,11 @@ fn assemble_workspace(
             started.map(|task| workspace.add_background(task)),
         );
     }
+    let started = wal::start(Arc::downgrade(&workspace));
+    warn_on_error(
+        "watch the write-ahead logs",
+        started.map(|task| workspace.add_background(task)),
+    );
     follow_up::run(&workspace, "discard signed drafts", attach::discard_signed_drafts);
     hooks::on_open(&workspace);
     let height = workspace.node.head().map_or(0, |head| head.height);

@@ -128,7 +128,7 @@ struct MempoolEntry {
 pub struct BftNode {
     key: PublicKey,
     engine: Engine,
-    votes: VoteStore,
+    pub(crate) votes: VoteStore,
     mempool: Mempool<MempoolEntry>,
     block_limit: BlockLimit,
     bodies: BodyCache,

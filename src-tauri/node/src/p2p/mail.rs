@@ -180,4 +180,12 @@ impl Network {
     pub fn mailbox_countdown(&self) -> &SaveCountdown {
         &self.mailbox_server.countdown
     }
+
+    /// Truncates the write-ahead log of this validator's mailbox if it is large.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn shrink_mailbox_log(&self) -> Result<()> {
+        self.mailbox_server.shrink_log()
+    }
 }

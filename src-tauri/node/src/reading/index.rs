@@ -167,6 +167,13 @@ impl ReaderIndex {
             next,
         }))
     }
+
+    /// Truncates the write-ahead log if it is large.
+    pub fn shrink_log(&self) -> Result<()> {
+        let open = self.open.lock();
+        open.as_ref()
+            .map_or(Ok(()), |index| crate::store::wal::shrink(&index.connection))
+    }
 }
 
 fn record_count(store: &Store) -> Result<u64> {

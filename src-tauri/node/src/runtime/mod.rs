@@ -24,6 +24,7 @@ mod solo;
 mod upgrade;
 mod vouching;
 mod waiters;
+mod wal;
 pub mod workers;
 
 pub use driver::Driver;

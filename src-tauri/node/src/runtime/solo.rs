@@ -20,7 +20,7 @@ use tracing::{error, info};
 /// The sole validator's vote key and vote log.
 pub struct SoloVoter {
     key: Arc<SecretKey>,
-    votes: VoteStore,
+    pub(super) votes: VoteStore,
 }
 
 impl SoloVoter {

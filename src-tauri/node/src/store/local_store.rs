@@ -416,6 +416,14 @@ impl LocalStore {
             Ok((key, parse(&text)?, changed))
         })
     }
+
+    /// Truncates the write-ahead log if it is large.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn shrink_log(&self) -> Result<()> {
+        super::wal::shrink(&self.connection())
+    }
 }
 
 fn entry_or_damaged<T: DeserializeOwned>(row: &rusqlite::Row<'_>) -> Result<(String, Option<T>)> {

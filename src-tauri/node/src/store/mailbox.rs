@@ -487,6 +487,11 @@ impl MailboxStore {
         })?;
         Ok(parts.concat())
     }
+
+    /// Truncates the write-ahead log if it is large.
+    pub fn shrink_log(&self) -> Result<(), NodeError> {
+        super::wal::shrink(&self.connection)
+    }
 }
 
 #[cfg(test)]

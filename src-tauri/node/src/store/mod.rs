@@ -28,6 +28,7 @@ mod subjects;
 mod tree;
 mod validator_sets;
 mod votes;
+pub mod wal;
 mod withheld;
 
 pub use blocks::{BlockRow, NEARBY_RECORDS, StoredBlock, StoredRecord, split_records};
@@ -105,6 +106,7 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     connection.pragma_update(None, "synchronous", "FULL")?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
+    connection.pragma_update(None, "journal_size_limit", wal::KEPT_UNDER_LOAD_BYTES)?;
     connection.pragma_update(None, "cache_size", -SMALL_CACHE_KIB)?;
     // After a disk failure the WAL may have a hole that the OS page cache hides. Checkpointing puts everything readable
     // on disk. A reader may prevent the truncation, which is harmless.
@@ -166,6 +168,7 @@ pub fn open_writer(path: &Path) -> Result<Connection> {
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "synchronous", "NORMAL")?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
+    connection.pragma_update(None, "journal_size_limit", wal::KEPT_UNDER_LOAD_BYTES)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     Ok(connection)
 }

@@ -280,6 +280,11 @@ impl VoteStore {
         transaction.execute("INSERT INTO seen VALUES(?1)", [to_sql_int(height)])?;
         Ok(transaction.commit()?)
     }
+
+    /// Truncates the write-ahead log if it is large.
+    pub(crate) fn shrink_log(&self) -> Result<()> {
+        super::wal::shrink(&self.0)
+    }
 }
 
 /// Bytes of a block body written at a time; small enough to stay in the CPU cache.

@@ -2,7 +2,7 @@
 
 use super::{VIEWS_FILE, Views};
 use crate::error::{NodeError, Result};
-use crate::store::{Sql, open_writer};
+use crate::store::{Sql, open_writer, wal};
 use ledger::Hash;
 use parking_lot::MutexGuard;
 use rusqlite::{Connection, TransactionBehavior};
@@ -81,5 +81,14 @@ impl Views {
             transaction.commit()?;
             Ok(result)
         })
+    }
+
+    /// Truncates the write-ahead log if it is large.
+    pub fn shrink_log(&self) -> Result<()> {
+        // Taking the lock discards the rows of the outbox.
+        if !wal::is_large(&self.folder.join(VIEWS_FILE)) {
+            return Ok(());
+        }
+        self.with_connection(&mut self.lock_for_writing(), |views| wal::shrink(views))
     }
 }

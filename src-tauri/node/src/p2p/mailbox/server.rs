@@ -177,4 +177,9 @@ impl MailboxServer {
         self.countdown.pass()?;
         Ok(written)
     }
+
+    /// Truncates the write-ahead log if it is large.
+    pub fn shrink_log(&self) -> Result<()> {
+        self.store.lock().as_ref().map_or(Ok(()), MailboxStore::shrink_log)
+    }
 }
