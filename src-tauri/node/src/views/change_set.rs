@@ -4,9 +4,9 @@ use super::rows::TouchedSubjects;
 use super::{LIGHT_SUBJECTS_PER_BATCH, RECORDS_PER_BATCH};
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result};
-use crate::store::Store;
-use ledger::{Record, Subject, Time};
-use std::collections::BTreeMap;
+use crate::store::{Store, StoredRecord};
+use ledger::{Hash, Record, Subject, Time};
+use std::collections::{BTreeMap, HashMap};
 use systems::logistics::summary::counts_packages;
 
 /// The merged changes of a run of blocks.
@@ -17,6 +17,8 @@ pub(super) struct ChangeSet {
     pub(super) touched: TouchedSubjects,
     /// Records that pack or count packages.
     pub(super) packing_records: Vec<Record>,
+    /// One instance of each of those in histories, where a packing comes again with each of its lots.
+    distinct_packings: HashMap<Hash, Record>,
 }
 
 impl ChangeSet {
@@ -26,11 +28,21 @@ impl ChangeSet {
             return Ok(());
         };
         let mut newest = None;
-        for stored in ledger.stored_records(&ledger.record_numbers(row.number, 0, u32::MAX)?)? {
-            self.time = self.time.max(stored.time);
-            self.packing_records
-                .extend(counts_packages(&stored.record).then(|| stored.record.clone()));
-            newest = Some(stored.record);
+        for page in ledger
+            .record_numbers(row.number, 0, u32::MAX)?
+            .chunks(RECORDS_PER_BATCH as usize)
+        {
+            for StoredRecord { record, time, .. } in ledger.stored_records(page)? {
+                self.time = self.time.max(time);
+                if counts_packages(&record) {
+                    let shared = self
+                        .distinct_packings
+                        .entry(record.id())
+                        .or_insert_with(|| record.clone());
+                    self.packing_records.push(shared.clone());
+                }
+                newest = Some(record);
+            }
         }
         if let Some(record) = newest {
             self.touched.insert(subject, (Some(row.entry), record));
@@ -46,6 +58,7 @@ pub(super) fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> Ch
         time: Time::MIN,
         touched: BTreeMap::new(),
         packing_records: Vec::new(),
+        distinct_packings: HashMap::new(),
     };
     for block in fresh {
         (changes.height, changes.time) = (block.height, block.time);
