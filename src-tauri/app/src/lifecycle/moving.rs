@@ -67,7 +67,7 @@ fn step(app: &App, transfer: &mut Option<Transfer>, status: &mut MoveStatus) -> 
         if archive::is_awaited(&old)?
             && let Some(archive) = Archive::received(&old.node, &old.local_store, &old.party())?
         {
-            return reopen(app, old, |_| Ok(true), |old| archive.write(&old.path));
+            return reopen(app, old, |_| Ok(true), |old| archive.write(&old.path, None));
         }
         archive::keep_bringing(&old)?;
         return conclude(&old);

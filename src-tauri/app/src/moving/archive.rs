@@ -1,9 +1,10 @@
 //! Passes the archive to the firm's other computers as sealed mail, and brings all of it into the alliance on request.
 
+use super::copies::Copies;
 use super::request::NAMESPACE;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Genesis, Hash, Party, Record, Subject};
-use node::{ArchivedRecord, LocalStore, Node, StoredRecord};
+use node::{ArchiveWriter, ArchivedRecord, LocalStore, Mail, Node, RecordSpool, SpooledRecord, StoredRecord};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -11,18 +12,27 @@ use std::path::Path;
 use systems::brought;
 use workspace::firm_data::batch::{self, Batch, Part, Version};
 use workspace::open_ledger::Workspace;
+use workspace::records::compose::Signer;
 
 const TOPIC: &str = "parties.archive";
 const SENT_KEY: &str = "archive-sent";
 const BRING_KEY: &str = "bring-all";
 /// A page with fewer records is the last.
 const PAGE_RECORDS: u32 = 1_000;
+/// Mails that are in memory at a time.
+const PAGE_MAILS: u32 = 64;
 
 /// All that `archive.db` is written from.
 pub(crate) struct Archive {
     genesis: Genesis,
     registration: StoredRecord,
-    pub(super) records: Vec<ArchivedRecord>,
+    pub(super) copies: Vec<ArchivedCopy>,
+}
+
+/// An [`ArchivedRecord`] that is not in memory.
+pub(super) struct ArchivedCopy {
+    pub(super) copy: SpooledRecord,
+    pub(super) deal: u32,
 }
 
 /// Deals with the texts of their records.
@@ -31,59 +41,109 @@ struct Page(Vec<(u32, String)>);
 
 impl Archive {
     /// `alliance` is our node there. None until it has the firm's registration.
-    pub(super) fn new(alliance: &Node, firm: &Party, records: Vec<ArchivedRecord>) -> Result<Option<Self>> {
+    pub(super) fn new(alliance: &Node, firm: &Party, copies: Vec<ArchivedCopy>) -> Result<Option<Self>> {
         let registration = alliance.creation(&Subject::party(firm))?;
         Ok(registration.map(|registration| Self {
             genesis: alliance.genesis().clone(),
             registration,
-            records,
+            copies,
         }))
     }
 
     /// The archive in our firm's mail, once all of it has arrived.
     pub(crate) fn received(alliance: &Node, store: &LocalStore, firm: &Party) -> Result<Option<Self>> {
-        let mut batches = BTreeMap::<String, Vec<Part>>::new();
-        for mail in node::read_mail(store, TOPIC)?
-            .into_iter()
-            .filter(|mail| mail.from == *firm)
-        {
-            batches
-                .entry(mail.body["batch"].to_string())
-                .or_default()
-                .extend(Part::deserialize(&mail.body));
-        }
-        let mut pages: Batch = batches.into_values().filter_map(batch::from_parts).flatten().collect();
-        let mut lines = Vec::new();
-        while let Some((_, page)) = pages.remove(&lines.len().to_string()) {
-            let Page(page) = serde_json::from_value(page).map_err(UserError::bad_reply)?;
-            let is_last = page.len() < PAGE_RECORDS as usize;
-            lines.extend(page);
-            if is_last {
-                let records = lines
-                    .into_iter()
-                    .map(|(deal, text)| read_copy(deal, &text, firm, alliance.network()));
-                return Self::new(alliance, firm, records.collect::<Result<_>>()?);
+        let Some(pages) = locate_pages(store, firm)? else {
+            return Ok(None);
+        };
+        let spool = RecordSpool::new()?;
+        let mut copies = Vec::new();
+        for mails in pages {
+            let Some((_, Page(lines))) = read_page(store, &mails)? else {
+                return Ok(None);
+            };
+            for (deal, text) in lines {
+                let copy = spool.write(&read_copy(&text, firm, alliance.network())?)?;
+                copies.push(ArchivedCopy { copy, deal });
             }
         }
-        Ok(None)
+        Self::new(alliance, firm, copies)
     }
 
-    pub(crate) fn write(&self, folder: &Path) -> Result<()> {
-        Ok(node::write_archive(
-            folder,
-            &self.genesis,
-            &self.registration,
-            &self.records,
-        )?)
+    /// With a signer, signs the copies of the finished deals on the way.
+    pub(crate) fn write(&self, folder: &Path, signer: Option<&Signer<'_>>) -> Result<()> {
+        let mut writer = ArchiveWriter::create(folder)?;
+        for ArchivedCopy { copy, deal } in &self.copies {
+            let mut record = copy.read()?;
+            if let Some(signer) = signer.filter(|_| *deal > 0) {
+                record = signer.sign(Copies::default().envelope(&record, record.network())?)?;
+            }
+            writer.append(&ArchivedRecord { record, deal: *deal })?;
+        }
+        Ok(writer.finish(&self.genesis, &self.registration)?)
     }
 }
 
+/// The keys, in the local store, of the mails that carry one page.
+type MailKeys = Vec<String>;
+
+/// Our firm's mails about the archive, by batch.
+fn mails_by_batch(store: &LocalStore, firm: &Party) -> Result<BTreeMap<String, MailKeys>> {
+    let mut batches = BTreeMap::<String, MailKeys>::new();
+    let mut after = String::new();
+    loop {
+        let mails = store.page_as::<Mail>(&node::topic_space(TOPIC), &after, PAGE_MAILS)?;
+        let Some((last, _)) = mails.last() else {
+            return Ok(batches);
+        };
+        after.clone_from(last);
+        for (key, mail) in mails.into_iter().filter(|(_, mail)| mail.from == *firm) {
+            batches.entry(mail.body["batch"].to_string()).or_default().push(key);
+        }
+    }
+}
+
+/// The mails of all pages in order, unless one is missing. After a restart of its sender, a page may have come twice.
+fn locate_pages(store: &LocalStore, firm: &Party) -> Result<Option<Vec<MailKeys>>> {
+    let mut by_start = BTreeMap::new();
+    for mails in mails_by_batch(store, firm)?.into_values() {
+        if let Some((start, Page(lines))) = read_page(store, &mails)? {
+            by_start.insert(start, (lines.len(), mails));
+        }
+    }
+    let mut pages = Vec::new();
+    let mut start = 0_usize;
+    while let Some((length, mails)) = by_start.remove(&start.to_string()) {
+        pages.push(mails);
+        if length < PAGE_RECORDS as usize {
+            return Ok(Some(pages));
+        }
+        start += length;
+    }
+    Ok(None)
+}
+
+/// A page with the position of its first record; none while a part is missing.
+fn read_page(store: &LocalStore, mails: &[String]) -> Result<Option<(String, Page)>> {
+    let mut parts = Vec::new();
+    for key in mails {
+        let mail = store.get_as::<Mail>(&node::topic_space(TOPIC), key)?;
+        parts.extend(mail.and_then(|mail| Part::deserialize(&mail.body).ok()));
+    }
+    let Some((start, (_, page))) = batch::from_parts(parts).and_then(|mut units| units.pop_first()) else {
+        return Ok(None);
+    };
+    Ok(Some((
+        start,
+        serde_json::from_value(page).map_err(UserError::bad_reply)?,
+    )))
+}
+
 /// Any of the firm's computers can send mail, but only the root key makes copies.
-fn read_copy(deal: u32, text: &str, firm: &Party, network: Hash) -> Result<ArchivedRecord> {
+fn read_copy(text: &str, firm: &Party, network: Hash) -> Result<Record> {
     let record = Record::parse(text.as_bytes()).map_err(UserError::bad_reply)?;
     let is_ours = record.party() == firm && record.key() == firm.root_key() && record.network() == network;
     match is_ours && brought::is_brought(&record) && record.verify_signature().is_ok() {
-        true => Ok(ArchivedRecord { record, deal }),
+        true => Ok(record),
         false => Err(ErrorCode::MoveDiffers.into()),
     }
 }

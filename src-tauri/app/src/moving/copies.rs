@@ -4,6 +4,7 @@ use super::renaming::Renaming;
 use crate::sign_again::references::update_fields;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Commitment, Hash, Opening, Record, RecordDraft};
+use node::SpooledRecord;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
@@ -13,6 +14,14 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::{SaltedFields, record_openings};
 
 const HASH_DIGITS: usize = 64;
+
+/// A record of the old ledger with its copy.
+pub(crate) struct Pair {
+    pub(super) original: Hash,
+    pub(super) copy: SpooledRecord,
+    /// Whether the alliance has the copy, or the archive that this computer has received.
+    pub(super) is_confirmed: bool,
+}
 
 /// The new ids of records and the new hashes of commitments, by the old ones; and the new party, if it changes.
 #[derive(Default)]
@@ -76,18 +85,22 @@ impl Copies {
     }
 
     /// The salts stay, because other fields quote them, as an invoice does that of its bank account.
-    fn fields(&self, old: &Workspace, record: &Record) -> Result<SaltedFields> {
-        let mut fields = SaltedFields::new();
-        for opening in old.private.stored_openings(&record.id())? {
-            require_committed(&opening, record)?;
-            fields.push((opening.name, opening.salt, opening.value));
-        }
+    fn fields(&self, openings: Vec<Opening>) -> Result<SaltedFields> {
+        let fields: SaltedFields = openings
+            .into_iter()
+            .map(|opening| (opening.name, opening.salt, opening.value))
+            .collect();
         update_fields(&fields, |text| self.rewrite(text))
     }
 
     /// Like [`Self::envelope`], committing to the rewritten private fields. An erased field keeps its commitment.
     pub(crate) fn draft(&self, old: &Workspace, record: &Record, network: Hash) -> Result<RecordDraft> {
-        let (mut draft, mut fields) = (self.envelope(record, network)?, self.fields(old, record)?);
+        let mut draft = self.envelope(record, network)?;
+        let openings = old.private.stored_openings(&record.id())?;
+        openings
+            .iter()
+            .try_for_each(|opening| require_committed(opening, record))?;
+        let mut fields = self.fields(openings)?;
         if self.1.is_some() {
             // An attachment names its readers. Its opening is rewritten with the local store.
             for node::Attachment { opening, .. } in old.attached_to(&record.id())? {
@@ -103,11 +116,16 @@ impl Copies {
     }
 
     /// The openings of a copy's private fields.
-    pub(crate) fn openings(&self, old: &Workspace, original: &Record, copy: &Record) -> Result<Vec<Opening>> {
-        let openings = record_openings(copy.id(), self.fields(old, original)?);
+    pub(crate) fn openings(&self, old: &Workspace, pair: &Pair) -> Result<Vec<Opening>> {
+        let stored = old.private.stored_openings(&pair.original)?;
+        if stored.is_empty() {
+            return Ok(stored);
+        }
+        let copy = pair.copy.read()?;
+        let openings = record_openings(copy.id(), self.fields(stored)?);
         openings
             .iter()
-            .try_for_each(|opening| require_committed(opening, copy))?;
+            .try_for_each(|opening| require_committed(opening, &copy))?;
         Ok(openings)
     }
 }

@@ -4,6 +4,7 @@ pub(crate) mod archive;
 #[cfg(test)]
 mod archive_tests;
 pub(crate) mod calls;
+mod comparison;
 mod copies;
 mod finished;
 pub(crate) mod plan;

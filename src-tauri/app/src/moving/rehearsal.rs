@@ -1,10 +1,12 @@
-//! Runs copies through the rules of an alliance, in memory.
+//! Runs copies through the rules of an alliance, without a ledger.
 
 use super::root_key::new_party;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
-use ledger::{Hash, Record, Subject, Time, Validator, ValidatorSet};
+use ledger::{Record, Subject, Time, Validator, ValidatorSet};
+use node::{EntrySpool, SpooledRecord};
 use std::collections::{BTreeMap, HashMap};
+use systems::brought::{self, Prefix};
 use systems::{Alliance, BlockContext, Context, Entry, Payload, RuleSet, ValidatedPayload};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -14,8 +16,8 @@ pub(super) struct Rehearsal {
     alliance: Alliance,
     language: Language,
     time: Time,
-    entries: HashMap<Subject, Entry>,
-    records: HashMap<Hash, Record>,
+    entries: EntrySpool,
+    records: HashMap<Prefix, SpooledRecord>,
 }
 
 impl Rehearsal {
@@ -35,21 +37,31 @@ impl Rehearsal {
             },
             language: settings::language(&old.local_store)?,
             time: old.clock.now(),
-            entries: HashMap::new(),
+            entries: EntrySpool::new()?,
             records: HashMap::new(),
         })
     }
 
     /// Checks the next record, and applies it even if it is refused, so that those after it are judged on their own.
-    pub(super) fn play(&mut self, record: &Record) -> Result<()> {
-        let payload = ValidatedPayload::parse(record)?;
+    /// Returns why it is refused, if it is.
+    pub(super) fn play(&mut self, record: &Record, spooled: &SpooledRecord) -> Result<Option<UserError>> {
+        let payload = match ValidatedPayload::parse(record) {
+            Ok(payload) => payload,
+            Err(violation) => return Ok(Some(violation.into())),
+        };
         let author = Subject::party(record.party());
-        let named = record.subjects().iter().chain(record.reads()).chain([&author]);
-        let entries: BTreeMap<Subject, Entry> = named
-            .filter_map(|subject| Some((subject.clone(), self.entries.get(subject)?.clone())))
-            .collect();
-        let earlier = payload.records_to_read(record).iter();
-        let records: Vec<Record> = earlier.filter_map(|id| self.records.get(id).cloned()).collect();
+        let mut entries = BTreeMap::new();
+        for subject in record.subjects().iter().chain(record.reads()).chain([&author]) {
+            if let Some(entry) = self.entries.get(subject)? {
+                entries.insert(subject.clone(), entry);
+            }
+        }
+        let mut records = Vec::new();
+        for id in payload.records_to_read(record) {
+            if let Some(earlier) = self.records.get(&brought::prefix(id)) {
+                records.push(earlier.read()?);
+            }
+        }
         let (height, time, alliance) = (self.records.len() as u64 + 1, self.time, &self.alliance);
         let context = Context {
             height,
@@ -63,13 +75,13 @@ impl Rehearsal {
         let at = BlockContext { height, time, alliance };
         for subject in record.subjects() {
             let entry = Entry::after(entries.get(subject), subject, record, &payload, &at);
-            self.entries.insert(subject.clone(), entry);
+            self.entries.put(subject, entry)?;
         }
-        self.records.insert(record.id(), record.clone());
-        verdict.map_err(|violation| {
+        self.records.insert(brought::prefix(&record.id()), spooled.clone());
+        Ok(verdict.err().map(|violation| {
             self.newer_rules_error(payload.payload())
                 .unwrap_or_else(|| violation.into())
-        })
+        }))
     }
 
     /// Names the kind of a refused record, if it needs a later rule set than the alliance has.

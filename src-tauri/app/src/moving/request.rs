@@ -75,8 +75,8 @@ pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<S
         validator: None,
     };
     let contact = offer.checked_contact()?.unwrap_or_default();
-    let preview = plan::preview(workspace, &parse_invitation(&invitation)?)?;
-    if let Some(obstacle) = preview.obstacles.into_iter().next() {
+    let obstacles = plan::obstacles(workspace, &parse_invitation(&invitation)?)?;
+    if let Some(obstacle) = obstacles.into_iter().next() {
         return Err(obstacle.why);
     }
     let party = new_party(workspace)?;

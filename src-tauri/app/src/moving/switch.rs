@@ -1,7 +1,7 @@
 //! Prepares the folder's data for the alliance's ledger, and ends the move after the switch.
 
 use super::archive;
-use super::copies::Copies;
+use super::copies::Pair;
 use super::plan::{self, Plan};
 use super::request::{self, FORMER_KEY, NAMESPACE};
 use super::root_key::new_party;
@@ -10,7 +10,7 @@ use goods::labels::former::FormerNames;
 use goods::passport::{did_web, published};
 use ledger::{Hash, Record, Subject};
 use membership::alliance::local_state;
-use node::{Keystore, LocalStore, PrivateFields};
+use node::{Keystore, LocalStore, PrivateFields, RecordSpool};
 use serde_json::json;
 use std::sync::Arc;
 use systems::parties::records::Updated;
@@ -54,14 +54,11 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
         return Ok(());
     }
     let (unsent, party) = (sign_unsent(old, &mut plan, network)?, new_party(old)?);
-    let mut archive = plan.archive.take().ok_or(ErrorCode::KeysPartyUnseen)?;
+    let archive = plan.archive.take().ok_or(ErrorCode::KeysPartyUnseen)?;
     let identity = old.identity();
     let signer = Signer::new(old, &identity);
-    for one in archive.records.iter_mut().filter(|one| one.deal > 0 && !follows) {
-        one.record = signer.sign(Copies::default().envelope(&one.record, network)?)?;
-    }
+    archive.write(&old.path.join(node::MOVING_DIR), (!follows).then_some(&signer))?;
     drop(signer);
-    archive.write(&old.path.join(node::MOVING_DIR))?;
     let vote = old
         .keys()
         .as_mut()
@@ -85,9 +82,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
         store.use_storage_key(old.local_store.storage_key());
         let fields = PrivateFields::new(party, Arc::new(store));
         for page in plan.confirmed.chunks(1_000) {
-            let openings = page
-                .iter()
-                .map(|(original, copy)| plan.copies.openings(old, original, copy));
+            let openings = page.iter().map(|pair| plan.copies.openings(old, pair));
             fields.save_own(&party, openings.collect::<Result<Vec<_>>>()?.concat())?;
         }
         Ok(())
@@ -102,6 +97,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
 
 /// Signs a colleague's outbox for the new network. It is judged there like any work that was done offline.
 fn sign_unsent(old: &Workspace, plan: &mut Plan, network: Hash) -> Result<Vec<Record>> {
+    let spool = RecordSpool::new()?;
     let mut unsent = Vec::new();
     for record in old.node.outbox()? {
         if plan.copies.0.contains_key(&brought::prefix(&record.id())) {
@@ -110,7 +106,11 @@ fn sign_unsent(old: &Workspace, plan: &mut Plan, network: Hash) -> Result<Vec<Re
         plan.copies.derive(old, &record, None)?;
         for copy in sign_all(old, &old.identity(), &[plan.copies.draft(old, &record, network)?])? {
             plan.copies.add(&record, &copy);
-            plan.confirmed.push((record.clone(), copy.clone()));
+            plan.confirmed.push(Pair {
+                original: record.id(),
+                copy: spool.write(&copy)?,
+                is_confirmed: false,
+            });
             unsent.push(copy);
         }
     }

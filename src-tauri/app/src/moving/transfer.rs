@@ -1,14 +1,14 @@
 //! A second node, in the alliance, which applies and submits the copies while the firm works on in its old ledger.
 
 use super::archive::Archive;
-use super::copies::Copies;
+use super::copies::{Copies, Pair};
 use super::plan::{self, Plan};
 use super::request::{self, Request};
 use super::root_key::new_party;
 use super::types::{MoveStage, MoveStatus};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
-use ledger::{Record, Subject};
+use ledger::Subject;
 use membership::alliance::connect::{self, NodeOptions};
 use node::{
     ApplicationAnswer, AttachmentIndex, BatchTicket, BlobStore, DataFolder, Invitation, Keystore, LocalStore, Network,
@@ -32,9 +32,9 @@ pub(crate) struct Transfer {
     node: Arc<Node>,
     store: Arc<LocalStore>,
     /// Originals with their unsigned copies.
-    queue: VecDeque<(Record, Record)>,
+    queue: VecDeque<Pair>,
     /// Those that were submitted last.
-    batch: Vec<(Record, Record)>,
+    batch: Vec<Pair>,
     ticket: Option<BatchTicket>,
     collects_mail: bool,
     folder: DataFolder,
@@ -118,7 +118,7 @@ impl Transfer {
             return if has_ended { self.follow(old, status) } else { Ok(None) };
         }
         status.stage = self.apply()?;
-        if status.stage != MoveStage::Copying || !self.is_batch_confirmed(status)? {
+        if status.stage != MoveStage::Copying || !self.is_batch_confirmed(old, status)? {
             return Ok(None);
         }
         if self.queue.is_empty() {
@@ -134,7 +134,7 @@ impl Transfer {
         let drafts = self
             .batch
             .iter()
-            .map(|(_, copy)| Copies::default().envelope(copy, copy.network()));
+            .map(|pair| Copies::default().envelope(&pair.copy.read()?, self.node.network()));
         let records = sign_all(old, &old.identity(), &drafts.collect::<Result<Vec<_>>>()?)?;
         self.ticket = Some(self.node.submit_batch(records)?);
         Ok(None)
@@ -169,15 +169,15 @@ impl Transfer {
         )
     }
 
-    fn is_batch_confirmed(&mut self, status: &mut MoveStatus) -> Result<bool> {
+    fn is_batch_confirmed(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<bool> {
         if let Some(ticket) = &self.ticket {
             let receipts = ticket.wait_for(Duration::from_millis(100))?;
             self.network.notify_outbox();
             let Some(receipts) = receipts else { return Ok(false) };
             self.ticket = None;
-            for (receipt, (original, _)) in receipts.into_iter().zip(&self.batch) {
+            for (receipt, pair) in receipts.into_iter().zip(&self.batch) {
                 if let Outcome::Refused(why) = receipt.outcome {
-                    status.obstacle = Some(plan::obstacle(original, why.into()));
+                    status.obstacle = Some(plan::pair_obstacle(old, pair, why.into())?);
                     return Ok(false);
                 }
             }
@@ -190,9 +190,10 @@ impl Transfer {
             // The next attempt signs it anew.
             self.node.dismiss_rejected(one.record.id())?;
         }
-        for (original, copy) in std::mem::take(&mut self.batch) {
+        for pair in std::mem::take(&mut self.batch) {
+            let copy = pair.copy.read()?;
             if let Some(one) = rejected.iter().find(|one| one.record.id() == copy.id()) {
-                status.obstacle = Some(plan::obstacle(&original, reason(&one.violation)?));
+                status.obstacle = Some(plan::pair_obstacle(old, &pair, reason(&one.violation)?)?);
                 return Ok(false);
             }
             status.copied += 1;
@@ -218,15 +219,18 @@ impl Transfer {
         let Some(plan) = self.plan(old, status, Some(archive))? else {
             return Ok(None);
         };
-        let Some((original, copy)) = plan.missing.first() else {
+        let Some(pair) = plan.missing.first() else {
             return Ok(Some(plan));
         };
+        let copy = pair.copy.read()?;
         let mut is_absent = !plan::follows(old)?;
         for subject in copy.subjects() {
             is_absent &= self.node.synced_height(subject)?.is_some();
         }
         self.node.follow(copy.subjects().to_vec())?;
-        status.obstacle = is_absent.then(|| plan::obstacle(original, ErrorCode::MoveDiffers.into()));
+        if is_absent {
+            status.obstacle = Some(plan::pair_obstacle(old, pair, ErrorCode::MoveDiffers.into())?);
+        }
         Ok(None)
     }
 

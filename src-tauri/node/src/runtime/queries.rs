@@ -358,6 +358,31 @@ impl Node {
         })
     }
 
+    /// Calls `each` with the records that are confirmed now, oldest first. Only a page of them is in memory.
+    ///
+    /// # Errors
+    /// On storage errors, or the first error of `each`.
+    pub fn for_each_record<E: From<NodeError>>(
+        &self,
+        mut each: impl FnMut(StoredRecord) -> Result<(), E>,
+    ) -> Result<(), E> {
+        const PAGE_RECORDS: usize = 500;
+        let numbers: Vec<u64> = self.read(|store| {
+            if store.light {
+                let (newest_first, _) = store.positioned_between(None, None, None, 0, u32::MAX)?;
+                return Ok(newest_first.into_iter().rev().collect());
+            }
+            let (first, end) = store.numbers_between(None, None, None)?;
+            Ok((first..end).collect())
+        })?;
+        for page in numbers.chunks(PAGE_RECORDS) {
+            for stored in self.read(|store| store.stored_records(page))? {
+                each(stored)?;
+            }
+        }
+        Ok(())
+    }
+
     /// The validator set at a height, according to the stored blocks.
     ///
     /// # Errors

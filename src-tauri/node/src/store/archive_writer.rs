@@ -1,93 +1,142 @@
 //! Writes `archive.db`.
 
 use super::archive::{ArchivedRecord, advance};
+use super::spool::EntrySpool;
 use crate::error::{NodeError, Result};
 use crate::folder::rename_durably;
 use crate::folder_move::ARCHIVE_FILE;
 use crate::store::{Sql, StoredRecord, to_sql_int};
-use ledger::{Genesis, Subject};
+use ledger::{Genesis, Record, Subject};
 use rusqlite::{Connection, params};
-use std::collections::BTreeMap;
-use std::path::Path;
+use std::collections::HashMap;
+use std::path::{Path, PathBuf};
 use systems::Entry;
 
-/// Puts an archive into a folder whose node is closed. `origin` is the confirmed copy of the firm's registration.
-///
-/// # Errors
-/// If it cannot be written. The folder is then as it was.
-pub fn write_archive(folder: &Path, genesis: &Genesis, origin: &StoredRecord, all: &[ArchivedRecord]) -> Result<()> {
-    let draft = folder.join("archive.part");
-    crate::fs::remove_file(&draft).map_err(NodeError::io_at("remove", &draft))?;
-    let mut file = Connection::open(&draft)?;
-    crate::fs::restrict_to_owner(&draft);
-    crate::store::flush_drive_cache(&file)?;
-    // Smaller pages would hold one record each.
-    file.pragma_update(None, "page_size", 16_384)?;
-    file.pragma_update(None, "journal_mode", "MEMORY")?;
-    let transaction = file.transaction()?;
-    transaction.execute_batch(include_str!("archive.sql"))?;
-    let block = params![
-        genesis.network().0,
-        to_sql_int(origin.height),
-        origin.witnessed.millis()
-    ];
-    transaction.execute("INSERT INTO origin VALUES(?1, ?2, ?3)", block)?;
-    let mut subjects = index_deals(&transaction, all)?;
-    for (number, ArchivedRecord { record, deal }) in (0_i64..).zip(all) {
-        let row = params![number, record.id().0, deal, record.bytes()];
-        transaction.execute_cached("INSERT INTO records VALUES(?1, ?2, ?3, ?4)", row)?;
-        for subject in record.subjects() {
-            let Some((id, entry)) = subjects.get_mut(subject) else {
-                continue;
-            };
-            let place = entry.as_ref().map_or(0, |entry| to_sql_int(entry.count));
-            transaction.execute_cached("INSERT INTO touches VALUES(?1, ?2, ?3)", [*id, place, number])?;
-            *entry = Some(advance(
-                entry.as_ref(),
-                subject,
-                record,
-                (origin.height, record.until().plus_millis(1)),
-                genesis,
-            )?);
-        }
-    }
-    for (subject, (id, entry)) in subjects {
-        let Some(Entry { state, count, turn, .. }) = entry else {
-            continue;
-        };
-        let row = params![
-            id,
-            subject.as_str(),
-            to_sql_int(count),
-            to_sql_int(turn),
-            state.to_canonical()
-        ];
-        transaction.execute_cached("INSERT INTO subjects VALUES(?1, ?2, ?3, ?4, ?5)", row)?;
-    }
-    transaction.commit()?;
-    drop(file);
-    rename_durably(&draft, &folder.join(ARCHIVE_FILE))
+/// The archive while it is written.
+pub const ARCHIVE_DRAFT_FILE: &str = "archive.part";
+const PAGE_CACHE_KIB: i64 = 16_384;
+
+/// Puts an archive into a folder whose node is closed. It counts only after [`Self::finish`].
+pub struct ArchiveWriter {
+    folder: PathBuf,
+    file: Connection,
+    records: i64,
+    /// The numbers of the subjects that finished deals write.
+    subjects: HashMap<Subject, i64>,
 }
 
-/// Fills `deals`, and numbers the subjects that they write. The credit file stays the alliance's: copies earn nothing.
-fn index_deals<'a>(
-    file: &Connection,
-    all: &'a [ArchivedRecord],
-) -> Result<BTreeMap<&'a Subject, (i64, Option<Entry>)>> {
-    let mut subjects = BTreeMap::new();
-    for ArchivedRecord { record, deal } in all.iter().filter(|one| one.deal > 0) {
+impl ArchiveWriter {
+    /// Starts an empty archive.
+    ///
+    /// # Errors
+    /// If it cannot be written.
+    pub fn create(folder: &Path) -> Result<Self> {
+        let draft = folder.join(ARCHIVE_DRAFT_FILE);
+        crate::fs::remove_file(&draft).map_err(NodeError::io_at("remove", &draft))?;
+        let file = Connection::open(&draft)?;
+        crate::fs::restrict_to_owner(&draft);
+        crate::store::flush_drive_cache(&file)?;
+        // Smaller pages would hold one record each.
+        file.pragma_update(None, "page_size", 16_384)?;
+        file.pragma_update(None, "cache_size", -PAGE_CACHE_KIB)?;
+        file.pragma_update(None, "journal_mode", "MEMORY")?;
+        file.execute_batch("BEGIN")?;
+        file.execute_batch(include_str!("archive.sql"))?;
+        Ok(Self {
+            folder: folder.to_path_buf(),
+            file,
+            records: 0,
+            subjects: HashMap::new(),
+        })
+    }
+
+    /// Appends the next copy.
+    ///
+    /// # Errors
+    /// If it cannot be written.
+    pub fn append(&mut self, ArchivedRecord { record, deal }: &ArchivedRecord) -> Result<()> {
+        self.file.execute_cached(
+            "INSERT INTO records VALUES(?1, ?2, ?3, ?4)",
+            params![self.records, record.id().0, deal, record.bytes()],
+        )?;
+        self.records += 1;
+        if *deal == 0 {
+            return Ok(());
+        }
+        // The credit file stays the alliance's: copies earn nothing.
         let written = record.subjects().iter().filter(|subject| !systems::is_sink(subject));
         for subject in written.clone() {
-            let next = to_sql_int(subjects.len() as u64);
-            subjects.entry(subject).or_insert((next, None));
+            let next = to_sql_int(self.subjects.len() as u64);
+            self.subjects.entry(subject.clone()).or_insert(next);
         }
         let products = record.reads().iter().filter(|read| read.type_name() == "product");
         for subject in written.filter(|subject| subject.owner().is_some()).chain(products) {
-            file.execute_cached(
+            self.file.execute_cached(
                 "INSERT OR IGNORE INTO deals VALUES(?1, ?2)",
                 params![subject.as_str(), deal],
             )?;
         }
+        Ok(())
     }
-    Ok(subjects)
+
+    /// Puts the archive in place. `origin` is the confirmed copy of the firm's registration.
+    ///
+    /// # Errors
+    /// If it cannot be written.
+    pub fn finish(self, genesis: &Genesis, origin: &StoredRecord) -> Result<()> {
+        let block = params![
+            genesis.network().0,
+            to_sql_int(origin.height),
+            origin.witnessed.millis()
+        ];
+        self.file.execute("INSERT INTO origin VALUES(?1, ?2, ?3)", block)?;
+        let entries = self.replay(genesis, origin.height)?;
+        self.write_subjects(entries)?;
+        self.file.execute_batch("COMMIT")?;
+        drop(self.file);
+        rename_durably(&self.folder.join(ARCHIVE_DRAFT_FILE), &self.folder.join(ARCHIVE_FILE))
+    }
+
+    /// Fills `touches`. This is a second pass, because a lot is made before any deal shows that it is needed.
+    fn replay(&self, genesis: &Genesis, height: u64) -> Result<EntrySpool> {
+        let mut entries = EntrySpool::new()?;
+        for number in 0..self.records {
+            let body: Vec<u8> = self
+                .file
+                .query_value("SELECT body FROM records WHERE number = ?1", [number])?;
+            let record = Record::parse(&body).map_err(|error| NodeError::damaged(ARCHIVE_DRAFT_FILE, error))?;
+            let block = (height, record.until().plus_millis(1));
+            for subject in record.subjects() {
+                let Some(id) = self.subjects.get(subject) else {
+                    continue;
+                };
+                let before = entries.get(subject)?;
+                let place = before.as_ref().map_or(0, |entry| to_sql_int(entry.count));
+                self.file
+                    .execute_cached("INSERT INTO touches VALUES(?1, ?2, ?3)", [*id, place, number])?;
+                entries.put(subject, advance(before.as_ref(), subject, &record, block, genesis)?)?;
+            }
+        }
+        Ok(entries)
+    }
+
+    fn write_subjects(&self, mut entries: EntrySpool) -> Result<()> {
+        let mut subjects = Vec::from_iter(&self.subjects);
+        subjects.sort_unstable_by_key(|(_, id)| **id);
+        for (subject, id) in subjects {
+            let Some(Entry { state, count, turn, .. }) = entries.get(subject)? else {
+                continue;
+            };
+            let row = params![
+                id,
+                subject.as_str(),
+                to_sql_int(count),
+                to_sql_int(turn),
+                state.to_canonical()
+            ];
+            self.file
+                .execute_cached("INSERT INTO subjects VALUES(?1, ?2, ?3, ?4, ?5)", row)?;
+        }
+        Ok(())
+    }
 }

@@ -23,6 +23,7 @@ pub mod protection;
 mod recent_hashes;
 mod rule_sets;
 pub mod scrub;
+pub mod spool;
 mod sql;
 mod subjects;
 mod tree;
