@@ -1,6 +1,7 @@
 //! Benchmarks the pages of a trading firm through the calls of the UI, on its ledger and on one a tenth of the size.
 
 mod fill;
+mod move_phases;
 pub mod moving;
 mod purchases;
 

@@ -1,17 +1,28 @@
 //! `bench move`: moves a trading firm into an alliance of one validator, and compares its lists before and after.
+//! The firm moves in a process of its own, so that its memory includes neither the filling nor the validator.
 
+use super::move_phases::{self, Phase};
 use super::{LISTS, fill, in_folder, list};
 use crate::BenchArgs;
 use crate::app_calls::{PASSPHRASE, call, open, timed};
-use crate::measure::{peak_resident_bytes, round_to_thousandths};
+use crate::measure::{in_own_process, round_to_thousandths};
 use crate::network::bench_error;
 use app::{App, UserError};
 use serde_json::{Value, json};
 use std::path::Path;
+use std::sync::mpsc::{self, Sender};
 use std::time::{Duration, Instant};
+use workspace::read_model;
+
+const FIRM_FOLDER: &str = "firm";
+/// Passes the invitation to the firm's process.
+const INVITATION_FILE: &str = "invitation.base64";
 
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
-    in_folder(bench, "move", measure)
+    match &bench.folder {
+        Some(folder) => measure_desktop(folder),
+        None => in_folder(bench, "move", measure),
+    }
 }
 
 fn sign(app: &App, kind: &str, body: &Value) -> Result<(), UserError> {
@@ -26,18 +37,35 @@ fn sign(app: &App, kind: &str, body: &Value) -> Result<(), UserError> {
     .map(drop)
 }
 
-/// Repeats a call until a member of its reply has this value.
-fn wait(app: &App, name: &str, member: &str, value: &Value) -> Result<Value, UserError> {
-    loop {
-        let reply = call(app, json!({ "call": name }))?;
-        if reply["obstacle"].is_object() {
-            return Err(bench_error(reply));
-        }
-        if reply[member] == *value {
-            return Ok(reply);
-        }
+fn wait_until(is_done: impl Fn() -> Result<bool, UserError>) -> Result<(), UserError> {
+    while !is_done()? {
         std::thread::sleep(Duration::from_millis(250));
     }
+    Ok(())
+}
+
+fn wait_until_sent(app: &App) -> Result<(), UserError> {
+    wait_until(|| Ok(call(app, json!({ "call": "session" }))?["unsent"] == 0))
+}
+
+fn move_status(app: &App) -> Result<Value, UserError> {
+    let status = call(app, json!({ "call": "move-status" }))?;
+    match status["obstacle"].is_object() {
+        true => Err(bench_error(status)),
+        false => Ok(status),
+    }
+}
+
+/// Whether the archive and the old private fields are queued for the mailbox. No call tells.
+fn is_history_queued(firm: &App) -> Result<bool, UserError> {
+    let workspace = firm.workspace()?;
+    let has_archive = workspace.local_store.get("moving", "archive-sent")?.is_some();
+    let has_fields = workspace.local_store.get("mail", "backfill")? == Some(Value::Null);
+    Ok(has_archive && has_fields)
+}
+
+fn seconds_since(start: Instant) -> f64 {
+    round_to_thousandths(start.elapsed().as_secs_f64())
 }
 
 /// The operator of an alliance that has admitted the firm, with an invitation.
@@ -55,7 +83,7 @@ fn alliance(folder: &Path, firm: &App) -> Result<(App, Value), UserError> {
     )?;
     let vote = json!({ "party": firm.workspace()?.party(), "standing": "admitted", "reason": "known to us" });
     sign(&operator, "alliance.member-voted.1", &vote)?;
-    wait(&operator, "session", "unsent", &json!(0))?;
+    wait_until_sent(&operator)?;
     let invitation = call(&operator, json!({ "call": "invite" }))?["file"]["content"].take();
     Ok((operator, invitation))
 }
@@ -63,7 +91,9 @@ fn alliance(folder: &Path, firm: &App) -> Result<(App, Value), UserError> {
 /// The counts and first page of each list but that of the firms, which gains the operator.
 fn lists(firm: &App) -> Result<Vec<Value>, UserError> {
     firm.workspace()?.node.wait_for_views();
-    call(firm, json!({ "call": "home" }))?;
+    // Lists leave out some figures while the read model is far behind.
+    wait_until(|| Ok(read_model::current_or_backlog(&firm.workspace()?)? == 0))?;
+    call(firm, json!({ "call": "home", "limit": 10 }))?;
     let tables = LISTS.iter().filter(|(table, _)| *table != "parties");
     let pages = tables.map(|(table, _)| call(firm, list(table, "number", false)));
     pages
@@ -72,29 +102,75 @@ fn lists(firm: &App) -> Result<Vec<Value>, UserError> {
 }
 
 fn measure(folder: &Path, orders: usize) -> Result<Value, UserError> {
-    let (firm, mut start) = (open(&folder.join("firm"))?, Instant::now());
-    let mut lap = || round_to_thousandths(std::mem::replace(&mut start, Instant::now()).elapsed().as_secs_f64());
+    let firm = open(&folder.join(FIRM_FOLDER))?;
+    let start = Instant::now();
     fill::fill(&firm, orders, true)?;
-    let (before, fill_s) = (lists(&firm)?, lap());
+    let before = lists(&firm)?;
+    let fill_s = seconds_since(start);
     let (_operator, invitation) = alliance(&folder.join("operator"), &firm)?;
+    drop(firm);
+    std::fs::write(folder.join(INVITATION_FILE), invitation.as_str().unwrap_or_default()).map_err(bench_error)?;
+    let mut report = in_own_process(&["move"], folder)?;
+    let after = report.as_object_mut().and_then(|members| members.remove("lists"));
+    let ratio = report["move_s"]
+        .as_f64()
+        .map(|move_s| round_to_thousandths(move_s / fill_s));
+    report["orders"] = json!(orders);
+    report["same_lists"] = json!(after == Some(Value::Array(before)));
+    report["fill_s"] = json!(fill_s);
+    report["ratio"] = json!(ratio);
+    Ok(report)
+}
+
+/// The firm's own process.
+fn measure_desktop(folder: &Path) -> Result<Value, UserError> {
+    let (announcer, announced) = mpsc::channel();
+    let watched = folder.join(FIRM_FOLDER);
+    let watcher = std::thread::spawn(move || move_phases::watch(&watched, &announced));
+    let report = move_firm(folder, &announcer);
+    drop(announcer);
+    let phases = watcher
+        .join()
+        .map_err(|_| bench_error("the phases were not measured"))?;
+    let mut report = report?;
+    report["peak_mb"] = json!(phases.iter().map(|phase| phase.peak_mb).fold(0.0, f64::max));
+    report["phases"] = json!(phases);
+    Ok(report)
+}
+
+fn move_firm(folder: &Path, announcer: &Sender<Phase>) -> Result<Value, UserError> {
+    let begin = |phase: Phase| announcer.send(phase).map(|()| Instant::now()).map_err(bench_error);
+    let invitation = std::fs::read_to_string(folder.join(INVITATION_FILE)).map_err(bench_error)?;
+    let firm = open(&folder.join(FIRM_FOLDER))?;
+    call(&firm, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
+
+    begin(Phase::Preview)?;
     let (preview, preview_ms) = timed(&firm, json!({ "call": "move-preview", "invitation": invitation }))?;
-    lap();
+
+    let start = begin(Phase::Plan)?;
     call(&firm, json!({ "call": "move-start", "invitation": invitation }))?;
-    wait(&firm, "move-status", "stage", &json!("done"))?;
-    let (is_same, move_s) = (lists(&firm)? == before, lap());
-    wait(&firm, "session", "unsent", &json!(0))?;
-    let (lot, text, mail_s) = (
-        fill::subject(&firm.workspace()?.party(), "lot", 0)?,
-        json!({ "en": "Overheats" }),
-        lap(),
-    );
+    wait_until(|| move_status(&firm).map(|status| status["total"] != 0 || status["stage"] == "done"))?;
+    begin(Phase::Sending)?;
+    wait_until(|| Ok(move_status(&firm)?["stage"] == "done"))?;
+    begin(Phase::ReadModel)?;
+    let after = lists(&firm)?;
+    let move_s = seconds_since(start);
+
+    let start = begin(Phase::Mail)?;
+    wait_until(|| is_history_queued(&firm))?;
+    wait_until_sent(&firm)?;
+    let mail_s = seconds_since(start);
+
+    let start = begin(Phase::Recall)?;
+    let lot = fill::subject(&firm.workspace()?.party(), "lot", 0)?;
+    let text = json!({ "en": "Overheats" });
     let recall = json!({ "about": [lot], "hazard": "serious", "reason": text, "instruction": text });
     sign(&firm, "supply-chain.recalled.1", &recall)?;
-    wait(&firm, "session", "unsent", &json!(0))?;
+    wait_until_sent(&firm)?;
+    let recall_s = seconds_since(start);
+    let archived = firm.workspace()?.node.archived_deals()?;
     Ok(
-        json!({ "orders": orders, "archived": preview["archived"], "same_lists": is_same, "fill_s": fill_s,
-        "preview_ms": preview_ms, "move_s": move_s, "ratio": round_to_thousandths(move_s / fill_s), "mail_s": mail_s,
-        "recall_s": lap(), "archived_after_recall": firm.workspace()?.node.archived_deals()?,
-        "peak_mb": (peak_resident_bytes() / 1e6).round() }),
+        json!({ "archived": preview["archived"], "lists": after, "preview_ms": preview_ms, "move_s": move_s,
+        "mail_s": mail_s, "recall_s": recall_s, "archived_after_recall": archived }),
     )
 }
