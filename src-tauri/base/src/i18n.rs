@@ -138,6 +138,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "membership/open",
     "membership/parties",
     "membership/sealed",
+    "membership/tally",
     "parcels/after-sale",
     "parcels/batch",
     "parcels/booking",

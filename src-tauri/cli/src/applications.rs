@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::governance::{self, DECISION_TIMEOUT, POLL_INTERVAL, list_field, localized_name, text_field};
-use super::{CliContext, print_output};
+use super::{CliContext, print_output, tally};
 use crate::output::outln;
 use app::{ErrorCode, Result};
 use clap::Args;
@@ -52,13 +52,15 @@ pub(super) fn is_did_key(text: &str) -> bool {
     text.starts_with("did:key:")
 }
 
+/// Whether the name of an entry fits in any language; `fits` gets it in lower case.
+pub(super) fn has_name(entry: &Value, fits: &dyn Fn(&str) -> bool) -> bool {
+    let names = entry["name"].as_object().into_iter().flat_map(|names| names.values());
+    names.filter_map(Value::as_str).any(|name| fits(&name.to_lowercase()))
+}
+
 /// Finds the one entry that has this number, id, code or name, or else this part of a name.
 fn find<'a>(entries: &[&'a Value], who: &str) -> Result<&'a Value> {
     let wanted = who.trim().to_lowercase();
-    let has_name = |entry: &Value, fits: &dyn Fn(&str) -> bool| {
-        let names = entry["name"].as_object().into_iter().flat_map(|names| names.values());
-        names.filter_map(Value::as_str).any(|name| fits(&name.to_lowercase()))
-    };
     let is_number = wanted.parse::<u32>().is_ok();
     let bare = |text: &str| text.replace(' ', "");
     let by_handle =
@@ -66,16 +68,51 @@ fn find<'a>(entries: &[&'a Value], who: &str) -> Result<&'a Value> {
     // An applicant may have chosen a number as its name.
     let by_name = |entry: &Value| !is_number && has_name(entry, &|name| name == wanted);
     let by_part = |entry: &Value| !is_number && has_name(entry, &|name| name.contains(&wanted));
-    let tests: [&dyn Fn(&Value) -> bool; 3] = [&by_handle, &by_name, &by_part];
+    let by_offer = |entry: &Value| entry["offers"].is_array() && bare(&text_field(entry, "code")) == bare(&wanted);
+    let tests: [&dyn Fn(&Value) -> bool; 4] = [&by_handle, &by_offer, &by_name, &by_part];
     for test in tests.into_iter().filter(|_| !wanted.is_empty()) {
         let found: Vec<&'a Value> = entries.iter().copied().filter(|entry| test(entry)).collect();
         match found.as_slice() {
             [] => {}
-            [only] => return Ok(*only),
+            // Operators who accept an offer at the same time each propose it. Votes must gather on one of these.
+            [oldest, others @ ..] if others.iter().all(|other| has_same_offers(oldest, other)) => return Ok(*oldest),
             _ => return Err(ErrorCode::ApplyAmbiguous.with("value", who)),
         }
     }
     Err(ErrorCode::ApplyGone.with("value", who))
+}
+
+fn has_same_offers(one: &Value, other: &Value) -> bool {
+    one["offers"].is_array() && one["offers"] == other["offers"]
+}
+
+/// The entries that a command is about. A firm's name or code means its whole application: its admission, and the
+/// proposal of its validator if that changes nothing else. A number means one entry.
+fn choose<'a>(entries: &[&'a Value], who: &[String], answer: &str) -> Result<Vec<&'a Value>> {
+    let mut chosen: Vec<&'a Value> = Vec::new();
+    let mut codes: Vec<&Value> = Vec::new();
+    for one in who {
+        let entry = find(entries, one)?;
+        if entry["kind"] == "member" && answer != "member-only" && text_field(entry, "number") != one.trim() {
+            codes.push(&entry["code"]);
+        }
+        chosen.push(entry);
+    }
+    for &entry in entries {
+        let is_offered = entry["offers"].is_array() && list_field(entry, "offers").all(|code| codes.contains(&code));
+        let is_repeated_no = answer == "no" && entry["voted"] == true && entry["own_approval"].is_null();
+        if is_offered && !is_repeated_no && !chosen.iter().any(|other| has_same_offers(entry, other)) {
+            chosen.push(entry);
+        }
+    }
+    Ok(chosen)
+}
+
+/// The id of our confirmed vote for an open proposal.
+pub(super) fn own_approval(client: &Client, proposal: &str) -> Result<Option<Value>> {
+    let page = client.request("applications")?;
+    let entry = list_field(&page, "pending").find(|entry| entry["id"] == proposal);
+    Ok(entry.and_then(|entry| entry.get("own_approval")).cloned())
 }
 
 fn fresh_page(client: &Client) -> Result<Value> {
@@ -128,6 +165,9 @@ fn print_page(context: &CliContext, client: &Client, as_json: bool) -> Result<u8
             context.print("terminal.pending-none", &[]);
         }
         print_entries(context, page);
+        if page["own"].is_null() {
+            tally::print_warnings(context, &tally::fetch_results(context, client, &[]));
+        }
     })
 }
 
@@ -193,30 +233,98 @@ pub(super) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
         .collect::<Result<_>>()?;
     for party in parties {
         let receipt = governance::submit_member_vote(&client, &party, standing, &reason)?;
-        governance::print_receipt(context, &receipt, *json)?;
+        tally::print_vote(context, &client, receipt, *json)?;
     }
     Ok(0)
 }
 
-/// Gives one answer to pending entries, and prints the status of the last record that this signed.
+/// Gives one answer to pending entries, and prints the status of the last record and the tallies.
 pub(super) fn decide(context: &CliContext, args: &EntryArgs, answer: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let page = fresh_page(&client)?;
     let entries: Vec<&Value> = list_field(&page, "pending").collect();
-    let chosen: Vec<&Value> = args.who.iter().map(|who| find(&entries, who)).collect::<Result<_>>()?;
+    let mut chosen = choose(&entries, &args.who, answer)?;
+    let mut records: Vec<Value> = Vec::new();
+    if answer == "yes" {
+        records.extend(chosen.iter().filter_map(|entry| entry.get("own_approval")).cloned());
+    }
+    let mut receipt = records.last().map(governance::confirmed_receipt);
+    // Admitting a firm by name may have cast the vote for its validator, so casting that again is no error.
+    if receipt.is_some() {
+        chosen.retain(|entry| !is_approved(entry));
+    }
     let ids: Vec<&Value> = chosen.iter().map(|entry| &entry["id"]).collect();
-    let signed = client.call(json!({ "call": "decide", "ids": ids, "answer": answer }))?;
-    match list_field(&signed, "records").last() {
-        Some(record) => governance::print_receipt(context, &governance::await_receipt(&client, record)?, args.json),
-        None => print_output(&json!({ "declined": ids }), args.json, |_| {
+    if !ids.is_empty() {
+        let signed = client.call(json!({ "call": "decide", "ids": ids, "answer": answer }))?;
+        records.extend(list_field(&signed, "records").map(|record| record[0].clone()));
+        if let Some(last) = list_field(&signed, "records").last() {
+            receipt = Some(governance::await_receipt(&client, last)?);
+        }
+    }
+    let Some(receipt) = receipt else {
+        return print_output(&json!({ "declined": ids }), args.json, |_| {
             context.print("terminal.declined", &[]);
-        }),
+        });
+    };
+    tally::print_votes(context, &client, receipt, &records, args.json)?;
+    if !args.json {
+        print_unanswered_proposals(context, &client.request("applications")?);
+    }
+    Ok(0)
+}
+
+/// Whether we have voted for an entry.
+fn is_approved(entry: &Value) -> bool {
+    entry["voted"] == true && (entry["kind"] != "proposal" || entry["own_approval"].is_string())
+}
+
+fn print_unanswered_proposals(context: &CliContext, page: &Value) {
+    for entry in list_field(page, "pending").filter(|entry| entry["kind"] == "proposal" && entry["voted"] == false) {
+        let name = localized_name(context, entry);
+        context.eprint(
+            "tally.unanswered",
+            &[("number", &text_field(entry, "number")), ("name", &name)],
+        );
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn name_means_the_admission_and_the_oldest_proposal_of_exactly_that_offer() {
+        let member = |number: u32, name: &str, code: &str| json!({ "number": number, "id": code, "code": code, "kind": "member", "name": { "en": name } });
+        let proposal = |number: u32, name: &str, offers: Value| json!({ "number": number, "kind": "proposal", "name": { "en": name }, "code": offers[0], "offers": offers });
+        let list = [
+            member(1, "Wien", "aa"),
+            member(2, "Graz", "bb"),
+            member(3, "Linz", "cc"),
+            proposal(4, "+ Wien, − Bern", Value::Null),
+            proposal(5, "+ Wien", json!(["aa"])),
+            proposal(6, "+ Wien", json!(["aa"])),
+            proposal(7, "+ Graz, + Linz", json!(["bb", "cc"])),
+            proposal(8, "+ Chur", json!(["dd"])),
+            proposal(9, "+ Chur", json!(["dd"])),
+        ];
+        let entries: Vec<&Value> = list.iter().collect();
+        for (who, answer, expected) in [
+            ("Wien", "yes", "1 5"),
+            ("aa", "no", "1 5"),
+            ("Wien", "member-only", "1"),
+            ("1", "yes", "1"),
+            ("Wien 6", "yes", "1 6"),
+            ("Graz", "yes", "2"),
+            ("Graz Linz", "yes", "2 3 7"),
+            ("Chur", "yes", "8"),
+            ("dd", "yes", "8"),
+        ] {
+            let who: Vec<String> = who.split(' ').map(str::to_owned).collect();
+            let chosen = choose(&entries, &who, answer).unwrap();
+            let numbers: Vec<String> = chosen.iter().map(|entry| text_field(entry, "number")).collect();
+            assert_eq!(numbers.join(" "), expected, "{who:?} {answer}");
+        }
+    }
 
     #[test]
     fn entry_is_found_only_if_it_is_unambiguous() {

@@ -1,12 +1,12 @@
-//! `sealroad status` and the governance commands: votes on members, validators and rule sets.
+//! The governance commands: votes on members, validators and rule sets.
 
 use super::client::Client;
-use super::{CliContext, applications, maintenance, print_json, print_output, read_file};
+use super::{CliContext, applications, maintenance, print_json, print_output, read_file, status, tally};
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use membership::alliance::local_state::parse_validator_file;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
@@ -56,7 +56,7 @@ pub(super) struct ValidatorChangeArgs {
     /// `network know`.
     #[arg(long, value_name = "SEAT.json", group = "what")]
     add: Vec<PathBuf>,
-    /// Remove the validator with this vote key; repeatable.
+    /// Remove the validator with this vote key or operator's name; repeatable.
     #[arg(long, value_name = "KEY", group = "what")]
     remove: Vec<String>,
     /// KEY=W changes a validator's weight; W alone is the weight of those added; repeatable.
@@ -65,6 +65,9 @@ pub(super) struct ValidatorChangeArgs {
     /// Vote on this proposal: its id, or its number in `network pending`.
     #[arg(long, num_args = 2, value_names = ["PROPOSAL", "yes|no"], conflicts_with_all = ["add", "remove", "weight"], group = "what")]
     vote: Vec<String>,
+    /// Propose again what is outstanding of this lapsed proposal.
+    #[arg(long, value_name = "PROPOSAL", conflicts_with_all = ["add", "remove", "weight", "vote"], group = "what")]
+    again: Option<String>,
     /// The reason; visible to all members.
     #[arg(long, default_value = "")]
     reason: String,
@@ -87,8 +90,12 @@ pub(super) struct DifficultyArgs {
 pub(super) fn difficulty(context: &CliContext, args: &DifficultyArgs) -> Result<u8> {
     if let Some(difficulty) = args.vote {
         let payload = json!({ "kind": "alliance.difficulty-voted.1", "body": { "difficulty": difficulty } });
-        let receipt = submit(&Client::open_unlocked(context)?, payload)?;
-        return print_receipt(context, &receipt, args.json);
+        let client = Client::open_unlocked(context)?;
+        tally::print_vote(context, &client, submit(&client, payload)?, args.json)?;
+        if !args.json {
+            tally::print_difficulty(context, &client.request("network")?["stamps"]);
+        }
+        return Ok(0);
     }
     let (client, _copy) = maintenance::open_existing(context)?;
     let page = client.request("network")?;
@@ -98,15 +105,7 @@ pub(super) fn difficulty(context: &CliContext, args: &DifficultyArgs) -> Result<
         ErrorCode::AllianceNotOpen
     };
     let stamps = page.get("stamps").ok_or(missing)?;
-    print_output(stamps, args.json, |stamps| print_stamps(context, stamps))
-}
-
-fn print_stamps(context: &CliContext, stamps: &Value) {
-    context.print_fields("terminal.stamps", stamps, &["difficulty", "millis"]);
-    for vote in list_field(stamps, "votes") {
-        let (name, difficulty) = (localized_name(context, vote), text_field(vote, "difficulty"));
-        context.print("open.vote-of", &[("name", &name), ("difficulty", &difficulty)]);
-    }
+    print_output(stamps, args.json, |stamps| status::print_stamps(context, stamps))
 }
 
 /// Prints our own party.
@@ -117,36 +116,18 @@ pub(super) fn print_party(context: &CliContext) -> Result<u8> {
     Ok(0)
 }
 
-/// Prints the ledger's height, its validators and which of them are reachable.
-pub(super) fn show_status(context: &CliContext, json: bool) -> Result<u8> {
-    let (client, _copy) = maintenance::open_existing(context)?;
-    let page = client.request("network")?;
-    print_output(&page, json, |page| print_status(context, page))
-}
-
 /// Approves the newest rule set for our validator and prints the upgrade's progress.
 pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let page = client.request("approve-rules")?;
     match json {
         true => print_json(&page["rules"])?,
-        false => print_rules(context, &page),
+        false => {
+            status::print_rules(context, &page);
+            tally::print_rule_approvals(context, &page);
+        }
     }
     Ok(0)
-}
-
-fn print_rules(context: &CliContext, page: &Value) {
-    // A node that still runs the first release has no rule sets to report.
-    let Some(rules) = page.get("rules") else { return };
-    let code = match (
-        text_field(rules, "current") == text_field(rules, "newest"),
-        rules["approved"] == true,
-    ) {
-        (true, _) => "terminal.rules-current",
-        (false, true) => "terminal.rules-approved",
-        (false, false) => "terminal.rules-available",
-    };
-    context.print_fields(code, rules, &["current", "newest"]);
 }
 
 pub(super) fn text_field(value: &Value, name: &str) -> String {
@@ -170,100 +151,12 @@ pub(super) fn localized_name(context: &CliContext, value: &Value) -> String {
     name.unwrap_or_default().to_owned()
 }
 
-fn print_status(context: &CliContext, page: &Value) {
-    context.print_fields("terminal.status", page, &["name", "height", "time", "unsent"]);
-    match page.get("catching_up") {
-        Some(of) => context.print(
-            "terminal.status-catching-up",
-            &[("height", &text_field(page, "height")), ("of", &of.to_string())],
-        ),
-        None if page.get("height") == Some(&json!(0)) => context.print("terminal.status-no-block", &[]),
-        None => {}
-    }
-    if let Some(halt) = page["halted"].as_str() {
-        context.print(halt, &[]);
-    }
-    context.print_fields("terminal.status-quorum", &page["quorum"], &["weight", "of", "needed"]);
-    for validator in list_field(page, "validators") {
-        let agreed = validator["agreed"] == true;
-        outln!(
-            "  {} {}  {}  {}",
-            if agreed { "✓" } else { "–" },
-            localized_name(context, validator),
-            text_field(validator, "weight"),
-            text_field(validator, "key")
-        );
-    }
-    for proposal in list_field(page, "proposals") {
-        let (yes, no) = (text_field(proposal, "yes_weight"), text_field(proposal, "no_weight"));
-        let values = [
-            ("id", &*text_field(proposal, "id")),
-            ("reason", &text_field(proposal, "reason")),
-            ("yes", &yes),
-            ("no", &no),
-        ];
-        context.print("terminal.status-proposal", &values);
-    }
-    print_rules(context, page);
-    if let Some(stamps) = page.get("stamps") {
-        print_stamps(context, stamps);
-    }
-    print_members(context, page);
-    for peer in list_field(page, "peers") {
-        print_peer(context, peer);
-    }
-}
-
-fn print_members(context: &CliContext, page: &Value) {
-    if let Some(pending) = page["pending"].as_array() {
-        let count = pending.len().to_string();
-        context.print("terminal.status-pending", &[("count", &count)]);
-    }
-    for member in list_field(page, "members") {
-        let code = match text_field(member, "standing").as_str() {
-            "admitted" => "terminal.member-admitted",
-            "suspended" => "terminal.member-suspended",
-            "authority" => "terminal.member-authority",
-            _ => "terminal.member-proposed",
-        };
-        outln!(
-            "  {}  {}  {}",
-            context.translate(code, &[]),
-            localized_name(context, member),
-            text_field(member, "party")
-        );
-    }
-}
-
-fn print_peer(context: &CliContext, peer: &Value) {
-    let seen = peer["seen"].as_u64();
-    let seen = seen.map_or_else(
-        || context.translate("terminal.peer-unseen", &[]),
-        |seconds| context.translate("terminal.peer-seen", &[("seconds", &seconds.to_string())]),
-    );
-    let refusals = ["refused_by_us", "refused_by_them"].map(|side| match peer[side].as_object() {
-        Some(codes) if !codes.is_empty() => format!("  {side}: {}", format_counts(codes)),
-        _ => String::new(),
-    });
-    outln!(
-        "  {}  {}  {seen}{}",
-        text_field(peer, "name"),
-        text_field(peer, "key"),
-        refusals.concat()
-    );
-}
-
-fn format_counts(codes: &Map<String, Value>) -> String {
-    let each: Vec<String> = codes.iter().map(|(code, times)| format!("{code} {times}")).collect();
-    each.join(", ")
-}
-
 /// Votes on a party's membership and prints the vote's status.
 pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let party = applications::resolve_party(&client, &member.party)?;
     let receipt = submit_member_vote(&client, &party, membership, &member.reason)?;
-    print_receipt(context, &receipt, member.json)
+    tally::print_vote(context, &client, receipt, member.json)
 }
 
 /// States in which roles we vouch for a party, and prints the record's status.
@@ -318,24 +211,51 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
                 Ok(_) => proposal.clone(),
                 Err(_) => applications::pending_field(&client, "proposal", proposal, "id")?,
             };
+            if approve && let Some(record) = applications::own_approval(&client, &proposal)? {
+                return tally::print_vote(context, &client, confirmed_receipt(&record), change.json);
+            }
             json!({ "kind": "alliance.validators-voted.1", "body": { "proposal": proposal, "approve": approve } })
         }
-        _ => {
-            let changes = build_changes(&client, change)?;
-            json!({ "kind": "alliance.validators-proposed.1", "body": { "changes": changes, "reason": change.reason } })
-        }
+        _ => json!({ "kind": "alliance.validators-proposed.1", "body": proposal_body(context, &client, change)? }),
     };
     let receipt = submit(&client, payload)?;
-    print_receipt(context, &receipt, change.json)
+    tally::print_vote(context, &client, receipt, change.json)
+}
+
+fn proposal_body(context: &CliContext, client: &Client, change: &ValidatorChangeArgs) -> Result<Value> {
+    let mut body = match &change.again {
+        Some(id) => {
+            let results = client.call(json!({ "call": "vote-results", "records": [] }))?;
+            let lapsed = list_field(&results, "lapsed").find(|result| result["id"] == id.as_str());
+            let lapsed = lapsed.ok_or_else(|| ErrorCode::ApplyGone.with("value", id))?;
+            json!({ "changes": lapsed["outstanding"], "reason": lapsed["reason"] })
+        }
+        None => {
+            json!({ "changes": build_changes(client, change)?, "reason": context.translate("joining.reason", &[]) })
+        }
+    };
+    if !change.reason.is_empty() {
+        body["reason"] = json!(change.reason);
+    }
+    Ok(body)
+}
+
+/// The change that gives a weight to the one validator with this vote key or operator's name.
+fn weight_change(page: &Value, who: &str, weight: u64) -> Result<Value> {
+    let wanted = who.trim().to_lowercase();
+    let is_meant = |validator: &&Value| match applications::is_did_key(who) {
+        true => validator["key"] == who,
+        false => applications::has_name(validator, &|name| name == wanted),
+    };
+    let found: Vec<&Value> = list_field(page, "validators").filter(is_meant).collect();
+    match found.as_slice() {
+        [only] => Ok(json!({ "key": only["key"], "party": only["party"], "weight": weight })),
+        _ => Err(ErrorCode::AllianceValidatorUnknown.with("value", who)),
+    }
 }
 
 fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>> {
     let page = client.request("network")?;
-    let operator = |key: &str| -> Result<Value> {
-        let found = list_field(&page, "validators").find(|validator| text_field(validator, "key") == key);
-        let party = found.and_then(|validator| validator.get("party")).cloned();
-        party.ok_or_else(|| ErrorCode::AllianceValidatorUnknown.with("value", key))
-    };
     let bad = |text: &str| ErrorCode::BadWeight.with("value", text);
     let number = |text: &str| text.parse::<u64>().map_err(|_| bad(text));
     let mut changes = Vec::new();
@@ -344,7 +264,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
         match text.split_once('=') {
             None => added = number(text)?,
             Some((key, weight)) => {
-                changes.push(json!({ "key": key, "party": operator(key)?, "weight": number(weight)? }));
+                changes.push(weight_change(&page, key, number(weight)?)?);
             }
         }
     }
@@ -357,7 +277,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
         }));
     }
     for key in &change.remove {
-        changes.push(json!({ "key": key, "party": operator(key)?, "weight": 0 }));
+        changes.push(weight_change(&page, key, 0)?);
     }
     changes.sort_by_key(|change| text_field(change, "key"));
     Ok(changes)
@@ -381,6 +301,11 @@ pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
     }
     let signed = client.call(json!({ "call": "sign", "review": text_field(review, "review"), "draft": null }))?;
     await_receipt(client, &signed["records"][0])
+}
+
+/// The receipt of a record that is known to be confirmed.
+pub(super) fn confirmed_receipt(record: &Value) -> Value {
+    json!({ "record": record, "status": "confirmed" })
 }
 
 /// Waits briefly for a signed record, given as its id and status, to be confirmed.

@@ -47,7 +47,9 @@ mod serve_epcis;
 mod shipments;
 mod show;
 mod sign_again;
+mod status;
 mod story;
+mod tally;
 mod trace;
 mod update;
 mod validator;
@@ -280,7 +282,7 @@ enum Command {
         /// For a validator that lost its votes: confirm that it signed nothing later than what the others have.
         #[arg(long)]
         nothing_later: bool,
-        /// Serve /health and /metrics on this port of 127.0.0.1; 0 for any.
+        /// Serve /health, /ready and /metrics on this port of 127.0.0.1; 0 for any.
         #[arg(long, value_name = "PORT")]
         metrics_port: Option<u16>,
     },
@@ -485,7 +487,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             };
             validator::run(context, options, nothing_later, metrics_port)
         }
-        Command::Status { json } => governance::show_status(context, json),
+        Command::Status { json } => status::show(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore(args) => maintenance::restore(context, &args),
         Command::Update { command } => update::run(context, &command),

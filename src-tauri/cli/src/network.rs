@@ -3,7 +3,7 @@
 use super::applications::{self, AdmitArgs, EntryArgs, OfferArgs};
 use super::client::Client;
 use super::{
-    CliContext, client, governance, maintenance, migrate, moving, print_json, read_file, sign_again, validator,
+    CliContext, client, governance, maintenance, migrate, moving, print_json, read_file, sign_again, status, validator,
     write_file,
 };
 use crate::output::outln;
@@ -270,7 +270,7 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Join(join) => join_network(context, &join),
         NetworkCommand::Bring(args) => migrate::run(context, &args),
         NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
-        NetworkCommand::Status(JsonFlag { json }) => governance::show_status(context, json),
+        NetworkCommand::Status(JsonFlag { json }) => status::show(context, json),
         NetworkCommand::Invite { out, device, json } => invite(context, &out, device, json),
         NetworkCommand::Trust { file } => trust_invitation(context, &file),
         NetworkCommand::SignAgain(args) => sign_again::run(context, &args),

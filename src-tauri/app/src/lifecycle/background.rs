@@ -11,6 +11,7 @@ use goods::sightings;
 use ledger::{DoubleVote, Subject};
 use membership::alliance::connect::NodeOptions;
 use membership::alliance::local_state::{NAMESPACE, PROFILE_KEY};
+use membership::alliance::readiness::ReadinessLog;
 use membership::alliance::{application, validator_watch, validators};
 use membership::colleagues::invitations;
 use membership::sealed;
@@ -51,6 +52,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
     let (mut last_news, mut sharing_failed) = (None, false);
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
     let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
+    let mut readiness_log = ReadinessLog::default();
     while shutdown.recv_timeout(TICK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
         let Some(workspace) = workspace.upgrade() else { return };
         if !registered {
@@ -68,6 +70,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             let refreshed = validator_watch::refresh_validators(&workspace, node_options);
             let refreshed = refreshed.and(application::advance(&workspace, node_options));
             let refreshed = refreshed.and(invitations::admit(&workspace));
+            let refreshed = refreshed.and(readiness_log.update(&workspace));
             // A lasting failure is logged once.
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
                 warn_on_error("follow validator changes", refreshed);

@@ -10,6 +10,7 @@ use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Party, Subject};
 use membership::alliance::application::{self, MAX_LABEL_CHARS, Offer};
+use membership::alliance::readiness::readiness;
 use membership::alliance::setup::{self, JoinAs};
 use membership::alliance::{stamps, validators};
 use membership::colleagues;
@@ -435,6 +436,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     // A damaged note of the letter must not keep anybody from unlocking, which mends it.
     session.number_letter = numbering::own_letter(workspace).unwrap_or_default();
     session.shared = workspace.is_alliance();
+    session.no_quorum = (session.shared && !readiness(workspace)?.has_quorum()).then_some(true);
     session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     // Damaged tables must not keep the window from opening; it then hides nothing.
     session.works_alone = colleagues::works_alone(workspace).ok().filter(|is_alone| *is_alone);

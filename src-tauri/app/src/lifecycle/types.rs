@@ -49,6 +49,10 @@ pub struct Session {
     pub time: Option<String>,
     /// The number of reachable validators, and the total.
     pub validators: (u32, u32),
+    /// True in an alliance in which at most two thirds of the validators' weight is reachable.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub no_quorum: Option<bool>,
     /// Whether the ledger is an alliance, whatever its validators.
     pub shared: bool,
     /// True if the only validator is another computer of our own firm.

@@ -12,6 +12,7 @@ mod guide;
 mod https_port;
 mod keys;
 mod monitoring;
+mod operators;
 mod proxy;
 mod solo_to_alliance;
 

@@ -8,7 +8,7 @@ use std::path::Path;
 use test_support::TempFolder;
 
 /// Returns the status code and body of a GET request to the metrics port.
-fn http_get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String) {
+pub fn http_get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String) {
     let url = validator.ready["metrics"].as_str().unwrap();
     let address = url.strip_prefix("http://").unwrap();
     assert!(address.starts_with("127.0.0.1:"), "{url}");
@@ -25,7 +25,7 @@ fn http_get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, St
     (head[9..12].parse().unwrap(), body.to_owned())
 }
 
-fn read_logs(data: &str) -> String {
+pub fn read_logs(data: &str) -> String {
     let files = std::fs::read_dir(Path::new(data).join("logs")).unwrap();
     files
         .map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap())
@@ -68,6 +68,7 @@ fn validator_reports_health_and_metrics() {
         (status, body.as_str()),
         (503, r#"{"code":"halt.votes-missing","status":"halted"}"#)
     );
+    assert_eq!(http_get(&validator, "/ready", None).0, 503);
     assert!(
         http_get(&validator, "/metrics", None)
             .1

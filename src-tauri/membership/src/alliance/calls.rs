@@ -1,9 +1,10 @@
 //! The calls of `alliance`.
 
 use super::joining_types::{ApplicationsPage, DecisionAnswer};
+use super::tally_types::VoteResults;
 use super::types::{InvitationReply, NetworkPage};
 use super::vouching::{PartyVouching, party_vouching};
-use super::{admission, decisions, page, upgrade};
+use super::{admission, decisions, page, tally, upgrade};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -69,5 +70,14 @@ calls!(
             inspector: vouch_inspector == Some(true),
         };
         admission::decide(workspace, &ids, answer, vouching)
+    }
+
+    /// Where votes stand, and which proposals have lapsed.
+    fn vote_results(
+        workspace: &Workspace,
+        /// RecordIds of votes or proposals.
+        records: Vec<String>,
+    ) -> Result<VoteResults> {
+        tally::vote_results(workspace, &records)
     }
 );

@@ -1,12 +1,13 @@
 //! Lists what awaits our firm's decision: applicants, votes on members, and proposed changes of validators.
 
 use super::joining_types::{ApplicationsPage, DecisionKind, PendingDecision};
-use super::page::{member_subjects, party_name};
+use super::page::member_subjects;
+use super::proposals::ProposalHistory;
 use super::validator_watch::descriptor_from_change;
-use super::validators::{admission_weight, current_validators, quorum_weight, weight_of};
-use super::{application, stamps};
+use super::validators::{current_validators, member_vote_weight, quorum_weight, weight_of};
+use super::{application, stamps, tally};
 use crate::colleagues::invitations::proof_of;
-use base::convert::{any_language, saturating_u32};
+use base::convert::saturating_u32;
 use base::error::Result;
 use ledger::{Hash, Party, PublicKey, Subject, ValidatorSet};
 use node::{Applicant, ApplyResponse, Purpose, ValidatorDescriptor, short_code};
@@ -61,6 +62,8 @@ impl Decision {
             votes: 0,
             needed: 0,
             voted: false,
+            offers: None,
+            own_approval: None,
         };
         Self {
             line,
@@ -115,21 +118,11 @@ impl Governance<'_> {
         Ok(state)
     }
 
-    /// The party's name, or else the end of its id.
-    fn name(&self, party: &Party, fallback: Option<&str>) -> Result<LocalText> {
-        let id = party.to_string();
-        let short = format!("…{}", id.get(id.len().saturating_sub(8)..).unwrap_or_default());
-        party_name(self.workspace, party, Some(fallback.unwrap_or(&short)))
-    }
-
     fn count_member_votes(&self, decision: &mut Decision, party: Party, member: &MemberState, standing: MemberVote) {
         let wants = |operator: &Party| member.vote_of(operator) == Some(standing);
         let line = &mut decision.line;
         line.votes = saturating_u32(weight_of(&self.set, wants));
-        line.needed = saturating_u32(match standing {
-            MemberVote::Admitted => admission_weight(&self.set),
-            MemberVote::Suspended | MemberVote::Authority => quorum_weight(&self.set),
-        });
+        line.needed = saturating_u32(member_vote_weight(&self.set, standing));
         line.voted = wants(&self.workspace.party());
         line.member = member.standing.may_submit();
         decision.member_vote = (!line.voted).then_some((party, standing));
@@ -181,13 +174,10 @@ impl Governance<'_> {
     fn on_member(&self, party: Party) -> Result<Vec<Decision>> {
         let member = self.member(&party)?;
         let mut decisions = Vec::new();
-        for (standing, kind) in [
-            (MemberVote::Admitted, DecisionKind::Member),
-            (MemberVote::Suspended, DecisionKind::Suspension),
-            (MemberVote::Authority, DecisionKind::Authority),
-        ] {
+        for standing in [MemberVote::Admitted, MemberVote::Suspended, MemberVote::Authority] {
             if member.votes.iter().any(|vote| vote.standing == standing) {
-                let mut decision = Decision::new(vote_id(&party, standing), kind, self.name(&party, None)?, &party);
+                let name = tally::display_name(self.workspace, &party, None)?;
+                let mut decision = Decision::new(vote_id(&party, standing), standing.into(), name, &party);
                 self.count_member_votes(&mut decision, party, &member, standing);
                 decisions.push(decision);
             }
@@ -195,7 +185,12 @@ impl Governance<'_> {
         Ok(decisions)
     }
 
-    fn on_proposal(&self, proposal: &Proposal, applicants: &[Applicant]) -> Result<Decision> {
+    fn on_proposal(
+        &self,
+        proposal: &Proposal,
+        applicants: &[Applicant],
+        history: &ProposalHistory,
+    ) -> Result<Decision> {
         let id = proposal.id.to_string();
         let mut decision = Decision::new(id, DecisionKind::Proposal, LocalText::default(), &proposal.by);
         // Only the record has the addresses.
@@ -204,16 +199,9 @@ impl Governance<'_> {
             Some(Payload::ValidatorsProposed(proposed)) => proposed.changes,
             _ => proposal.changes.clone(),
         };
-        let (mut parts, mut codes) = (Vec::new(), Vec::new());
+        let mut codes = Vec::new();
         for change in &changes {
-            let name = self.name(&change.party, change.seat.as_ref().map(|seat| seat.name.as_str()))?;
-            let (name, is_new) = (any_language(&name), self.set.get(&change.key).is_none());
-            parts.push(match (change.weight, is_new) {
-                (0, _) => format!("− {name}"),
-                (1, true) => format!("+ {name}"),
-                (weight, true) => format!("+ {name} × {weight}"),
-                (weight, false) => format!("{name} × {weight}"),
-            });
+            let is_new = self.set.get(&change.key).is_none();
             if let Some(candidate) = descriptor_from_change(change).filter(|_| is_new) {
                 let offers =
                     |one: &&Applicant| one.party == change.party && one.application.validator() == Some(&candidate);
@@ -223,8 +211,14 @@ impl Governance<'_> {
             }
         }
         let line = &mut decision.line;
-        line.name = LocalText::in_all_languages(&parts.join(", "));
+        line.name = tally::describe_changes(self.workspace, &self.set, &changes)?;
         line.code = (!codes.is_empty()).then(|| codes.join(", "));
+        let is_as_offered = codes.len() == changes.len() && changes.iter().all(|change| change.weight == 1);
+        line.offers = is_as_offered.then_some(codes);
+        let approval = history.find(&proposal.id).and_then(|tracked| tracked.own_approval);
+        // A later vote against it may still be in the outbox.
+        let approval = approval.filter(|_| proposal.vote_of(&self.workspace.party()) == Some(true));
+        line.own_approval = approval.map(|record| record.to_string());
         line.votes = saturating_u32(proposal.tally(&self.set).0);
         line.needed = saturating_u32(quorum_weight(&self.set));
         line.voted = proposal.vote_of(&self.workspace.party()).is_some();
@@ -270,8 +264,9 @@ fn pending_among(workspace: &Workspace, members: impl FnOnce() -> Result<Vec<Sub
             }
         }
     }
+    let history = ProposalHistory::read(workspace)?;
     for proposal in &validators.proposals {
-        decisions.push(governance.on_proposal(proposal, &applicants)?);
+        decisions.push(governance.on_proposal(proposal, &applicants, &history)?);
     }
     Ok(decisions)
 }
@@ -342,5 +337,6 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         entry.names.insert("party".to_owned(), line.name);
         home.now.push(entry);
     }
+    tally::add_home_entries(workspace, home)?;
     stamps::add_home_entry(workspace, home)
 }

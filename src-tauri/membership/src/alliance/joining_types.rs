@@ -1,6 +1,7 @@
 //! Types of the calls about applications to join and the votes that are pending.
 
 use serde::{Deserialize, Serialize};
+use systems::alliance::records::MemberVote;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
@@ -29,6 +30,16 @@ pub enum DecisionKind {
     Authority,
     /// A proposed change of validators.
     Proposal,
+}
+
+impl From<MemberVote> for DecisionKind {
+    fn from(vote: MemberVote) -> Self {
+        match vote {
+            MemberVote::Admitted => Self::Member,
+            MemberVote::Suspended => Self::Suspension,
+            MemberVote::Authority => Self::Authority,
+        }
+    }
 }
 
 /// Where our application stands.
@@ -101,6 +112,14 @@ pub struct PendingDecision {
     pub needed: u32,
     /// Whether we have voted.
     pub voted: bool,
+    /// For a proposal that does nothing but add validators as applicants offered them: the codes of these applications.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub offers: Option<Vec<String>>,
+    /// For a proposal that we support: the RecordId of our confirmed vote.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub own_approval: Option<String>,
 }
 
 /// Our firm's answer to a pending decision.

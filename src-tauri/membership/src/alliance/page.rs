@@ -1,11 +1,13 @@
 //! Builds the network status page and invitations.
 
 use super::local_state::read_validator_file;
+use super::proposals::ProposalHistory;
+use super::readiness::readiness;
 use super::types::{
     InvitationReply, LightNodeStatus, MemberLine, MemberVouchers, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
 use super::validators::{current_validators, is_reachable, quorum_weight};
-use super::{stamps, upgrade};
+use super::{stamps, tally, upgrade};
 use crate::colleagues::address;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
@@ -47,12 +49,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let lines = set.validators().iter();
     let lines = lines.map(|validator| validator_line(workspace, &descriptors, validator, certificate));
     let records = timeline::history(workspace, &Subject::validators())?;
-    let state = workspace.try_state(&Subject::validators())?;
-    let state = match state.as_deref() {
-        Some(State::Validators(state)) => Some(state),
-        _ => None,
-    };
-    let governed = view::validators_view(&set, state, &as_committed(&records), time.unwrap_or(now));
+    let governed = validators_view(workspace, &set, &records)?;
     let seen = workspace.network().map(node::Network::status);
     let following = workspace.node.light_status()?;
     let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
@@ -74,8 +71,10 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         validators: lines.collect::<Result<_, _>>()?,
         removed: removed_offenders(workspace, &descriptors, &set, &records)?,
         quorum: certificate_quorum(&signing, certificate),
+        readiness: readiness(workspace)?,
         pending: governed.pending,
         proposals: governed.proposals,
+        proposal_results: tally::proposal_results(workspace, &ProposalHistory::read(workspace)?)?,
         members: member_lines(workspace, &set)?,
         peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
         faults: faults
@@ -94,6 +93,25 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         has_archive: workspace.node.archived_records(0, 1)?.first().map(|_| true),
         stamps: stamps::status(workspace)?,
     })
+}
+
+/// The decided set and the open proposals. These expire by the clock, even while no block is made.
+fn validators_view(
+    workspace: &Workspace,
+    set: &ValidatorSet,
+    records: &[DecodedRecord],
+) -> Result<view::ValidatorsView> {
+    let state = workspace.try_state(&Subject::validators())?;
+    let state = match state.as_deref() {
+        Some(State::Validators(state)) => Some(state),
+        _ => None,
+    };
+    Ok(view::validators_view(
+        set,
+        state,
+        &as_committed(records),
+        workspace.clock.now(),
+    ))
 }
 
 fn profile_name(workspace: &Workspace, invitation: Option<&Invitation>) -> Result<&'static str> {

@@ -1,7 +1,7 @@
 //! Previews the effects of signing a vote or a change of the validator set.
 
 use super::stamps::millis_per_record;
-use super::validators::current_validators;
+use super::validators::{current_validators, endangers_quorum};
 use base::error::Result;
 use ledger::Validator;
 use systems::Payload;
@@ -15,9 +15,7 @@ use workspace::signing::types::SigningEffect;
 /// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
-        Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
-            effect_message("consequence.new-needed", [])
-        }
+        Payload::ValidatorsProposed(proposed) => return proposal_effects(signing.workspace, &proposed.changes),
         Payload::DifficultyVoted(vote) => {
             let millis = LocalText::in_all_languages(&millis_per_record(vote.difficulty).to_string());
             effect_message("consequence.difficulty", [("millis", millis)])
@@ -25,6 +23,17 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::MemberVouched(record) => return Ok(vouching_effects(record)),
         _ => return Ok(Vec::new()),
     }])
+}
+
+fn proposal_effects(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<Vec<SigningEffect>> {
+    let mut effects = Vec::new();
+    if quorum_needs_new_validators(workspace, changes)? {
+        effects.push(effect_message("consequence.new-needed", []));
+    }
+    if endangers_quorum(workspace, &current_validators(&workspace.node)?, changes) {
+        effects.push(effect_message("consequence.quorum-endangered", []));
+    }
+    Ok(effects)
 }
 
 /// A statement replaces the one before it, so the review names both roles.

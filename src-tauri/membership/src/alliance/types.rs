@@ -1,5 +1,7 @@
 //! Reply types of the network page and invitations.
 
+use super::readiness::Readiness;
+use super::tally_types::ProposalResult;
 use base::replies::GeneratedFile;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -43,10 +45,14 @@ pub struct NetworkPage {
     pub removed: Vec<ValidatorLine>,
     /// The weight that signed the newest certificate.
     pub quorum: Quorum,
+    /// Whether records can be confirmed now.
+    pub readiness: Readiness,
     /// A set that was decided and is in force two blocks later.
     pub pending: Option<Vec<ValidatorView>>,
     /// Proposals that can be voted on, oldest first.
     pub proposals: Vec<ProposalView>,
+    /// The open proposals and those that ended in the last 30 days, with their outcomes, oldest first.
+    pub proposal_results: Vec<ProposalResult>,
     /// Parties that were voted on, sorted by party.
     pub members: Vec<MemberLine>,
     /// Known peers, sorted by key.

@@ -5,7 +5,8 @@ use base::error::Result;
 use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
 use node::transport::Presence;
 use node::{Node, ValidatorDescriptor};
-use systems::alliance::records::{ValidatorChange, ValidatorEndpoint};
+use std::collections::BTreeMap;
+use systems::alliance::records::{MemberVote, ValidatorChange, ValidatorEndpoint};
 use workspace::open_ledger::Workspace;
 
 /// Maximum difference between a block's time and our clock, in milliseconds.
@@ -46,6 +47,34 @@ pub(crate) fn admission_weight(set: &ValidatorSet) -> u64 {
 /// The weight of a quorum: more than two thirds.
 pub(crate) fn quorum_weight(set: &ValidatorSet) -> u64 {
     set.weight() * 2 / 3 + 1
+}
+
+/// The weight that gives a member this standing.
+pub(super) fn member_vote_weight(set: &ValidatorSet, standing: MemberVote) -> u64 {
+    match standing {
+        MemberVote::Admitted => admission_weight(set),
+        MemberVote::Suspended | MemberVote::Authority => quorum_weight(set),
+    }
+}
+
+/// Whether the validators that are known to be down would have a third of the weight after these changes. The others
+/// could then not even vote to undo them.
+pub(super) fn endangers_quorum(workspace: &Workspace, set: &ValidatorSet, changes: &[ValidatorChange]) -> bool {
+    let Some(network) = workspace.network() else {
+        return false;
+    };
+    let mut weights: BTreeMap<PublicKey, u64> = set.validators().iter().map(|one| (one.key, one.weight)).collect();
+    weights.extend(changes.iter().map(|change| (change.key, change.weight)));
+    let is_down = |key: &PublicKey| {
+        set.get(key).is_some() && network.presence(key) != Presence::Untried && !is_reachable(workspace, None, key)
+    };
+    let down: u64 = weights
+        .iter()
+        .filter(|(key, _)| is_down(key))
+        .map(|(_, weight)| weight)
+        .sum();
+    let total: u64 = weights.values().sum();
+    down > 0 && down * 3 >= total
 }
 
 /// The change that gives a validator this weight and publishes its address.

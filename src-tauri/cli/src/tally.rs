@@ -1,0 +1,110 @@
+//! Reports where a vote stands after it is cast. The report goes to standard error, since scripts read the record's id
+//! from standard output.
+
+use super::CliContext;
+use super::client::Client;
+use super::governance::{list_field, localized_name, print_receipt, text_field};
+use super::status::readiness_text;
+use crate::output::errln;
+use app::Result;
+use serde_json::{Value, json};
+
+/// The tallies of these records and the lapsed proposals. A failure is only reported: the votes are signed already, and
+/// the running instance may be of an earlier version.
+pub(super) fn fetch_results(context: &CliContext, client: &Client, records: &[Value]) -> Value {
+    let results = client.call(json!({ "call": "vote-results", "records": records }));
+    results.unwrap_or_else(|error| {
+        context.eprint("tally.unavailable", &[("code", &error.code)]);
+        Value::Null
+    })
+}
+
+/// A tally in one line.
+pub(super) fn tally_text(context: &CliContext, tally: &Value) -> String {
+    let kind = context.translate(&format!("joining.kind.{}", text_field(tally, "kind")), &[]);
+    let outcome = context.translate(
+        &format!("tally.outcome.{}", text_field(tally, "outcome")),
+        &[
+            ("votes", &text_field(tally, "votes")),
+            ("needed", &text_field(tally, "needed")),
+        ],
+    );
+    let mut parts = vec![localized_name(context, tally), kind, outcome];
+    if tally["endangers_quorum"] == true {
+        parts.push(context.translate("consequences.quorum-endangered", &[]));
+    }
+    parts.join(" · ")
+}
+
+/// What has become of a proposal, with the command that renews it if it has lapsed.
+pub(super) fn result_text(context: &CliContext, result: &Value) -> String {
+    let tally = tally_text(context, &result["tally"]);
+    if list_field(result, "outstanding").next().is_none() {
+        return tally;
+    }
+    let advice = context.translate("tally.again-command", &[("id", &text_field(result, "id"))]);
+    format!("{tally} {advice}")
+}
+
+/// Reports the lapsed proposals, and why no vote can be confirmed if that is so.
+pub(super) fn print_warnings(context: &CliContext, results: &Value) {
+    for result in list_field(results, "lapsed") {
+        errln!("{}", result_text(context, result));
+    }
+    if results["readiness"]["status"] == "no-quorum" {
+        errln!("{}", readiness_text(context, &results["readiness"]));
+    }
+}
+
+/// Prints the receipt of one vote, and its tally.
+pub(super) fn print_vote(context: &CliContext, client: &Client, receipt: Value, as_json: bool) -> Result<u8> {
+    let records = [receipt["record"].clone()];
+    print_votes(context, client, receipt, &records, as_json)
+}
+
+/// Prints the receipt of the last of several votes, and the tallies of all.
+pub(super) fn print_votes(
+    context: &CliContext,
+    client: &Client,
+    mut receipt: Value,
+    records: &[Value],
+    as_json: bool,
+) -> Result<u8> {
+    let results = fetch_results(context, client, records);
+    if as_json {
+        receipt["results"] = results;
+        return print_receipt(context, &receipt, true);
+    }
+    print_receipt(context, &receipt, false)?;
+    for tally in list_field(&results, "tallies") {
+        errln!("{}", tally_text(context, tally));
+    }
+    if receipt["status"] != "confirmed" {
+        context.eprint("tally.not-counted", &[]);
+    }
+    print_warnings(context, &results);
+    Ok(0)
+}
+
+/// Reports the difficulty in force and the open votes on it.
+pub(super) fn print_difficulty(context: &CliContext, stamps: &Value) {
+    context.eprint("tally.difficulty", &[("difficulty", &text_field(stamps, "difficulty"))]);
+    for vote in list_field(stamps, "votes") {
+        let name = localized_name(context, vote);
+        context.eprint(
+            "open.vote-of",
+            &[("name", &name), ("difficulty", &text_field(vote, "difficulty"))],
+        );
+    }
+}
+
+/// Reports the weight that has approved a rule set that is not in force yet.
+pub(super) fn print_rule_approvals(context: &CliContext, page: &Value) {
+    if let Some(weight) = page["rules"]["approving_weight"].as_u64() {
+        let needed = text_field(&page["quorum"], "needed");
+        context.eprint(
+            "network.upgrade-progress",
+            &[("weight", &weight.to_string()), ("needed", &needed)],
+        );
+    }
+}
