@@ -1,6 +1,7 @@
 //! Executes records in order against the systems' rules, each on the state left by the previous ones, and tracks the
 //! changes.
 
+use super::state_cache::{CachedSubject, StateCache};
 use crate::error::Result;
 use crate::store::{ParsedBlock, Store, SubjectRow};
 use ledger::history::{self, Frontier};
@@ -13,8 +14,8 @@ use std::sync::Arc;
 use systems::shared::dating;
 use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation, Withheld};
 
-/// Subjects cached in memory between blocks.
-const CACHE_CAPACITY: NonZeroUsize = match NonZeroUsize::new(8_192) {
+/// Authority subjects that are remembered as absent.
+const ABSENT_CAPACITY: NonZeroUsize = match NonZeroUsize::new(8_192) {
     Some(capacity) => capacity,
     None => NonZeroUsize::MIN,
 };
@@ -57,7 +58,7 @@ impl Candidate {
 /// Subject states: a cache of committed ones, overlaid with the changes of the block being built.
 #[derive(Debug)]
 pub struct Overlay {
-    cache: LruCache<Subject, SubjectRow>,
+    pub(super) cache: StateCache,
     /// Negative cache. Every record looks up three authority subjects, two of which never exist in a solo ledger.
     absent: LruCache<Subject, ()>,
     /// States proved by evidence that the local ledger lacks or has only in older versions; used to validate pending
@@ -73,6 +74,8 @@ pub struct Overlay {
 #[derive(Clone, Debug)]
 pub struct ChangedSubject {
     pub row: SubjectRow,
+    /// The length of its canonical state, once the block is hashed.
+    pub state_len: usize,
     /// The newest record that wrote it.
     pub last_record: Record,
 }
@@ -81,8 +84,8 @@ impl Overlay {
     /// Creates an empty overlay; `newest_number` is the highest stored subject number.
     pub fn new(newest_number: u64) -> Self {
         Self {
-            cache: LruCache::new(CACHE_CAPACITY),
-            absent: LruCache::new(CACHE_CAPACITY),
+            cache: StateCache::new(),
+            absent: LruCache::new(ABSENT_CAPACITY),
             proved: BTreeMap::new(),
             changed: HashMap::default(),
             applied: Vec::new(),
@@ -92,14 +95,20 @@ impl Overlay {
 
     /// The subject's committed state.
     fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>> {
-        // `Err(None)` means that the subject does not exist.
-        let found = self.cache.try_get_or_insert_ref(subject, || {
-            let here = store.with_archive(|| store.subject(subject)).map_err(Some)?;
-            let known = here.as_ref().map_or(0, |row| row.entry.count);
-            let proved = self.proved.get(subject).filter(|row| row.entry.count > known).cloned();
-            proved.or(here).ok_or(None)
-        });
-        found.map(Some).or_else(|error| error.map_or(Ok(None), Err))
+        Ok(self.committed(store, subject)?.map(|cached| &cached.row))
+    }
+
+    fn committed(&mut self, store: &Store, subject: &Subject) -> Result<Option<&CachedSubject>> {
+        self.cache.get_or_load(subject, || {
+            let here = store.with_archive(|| store.subject_with_state_len(subject))?;
+            let known = here.as_ref().map_or(0, |(row, _)| row.entry.count);
+            let proved = self.proved.get(subject).filter(|row| row.entry.count > known);
+            let newest = proved.map(|row| (row.clone(), None)).or(here);
+            Ok(newest.map(|(row, stored_len)| CachedSubject {
+                state_len: stored_len.unwrap_or_else(|| row.entry.state.to_canonical().len()),
+                row,
+            }))
+        })
     }
 
     /// Adopts a state proved by evidence, unless a newer one was proved before. Not for nodes that build blocks.
@@ -259,8 +268,14 @@ impl Overlay {
             SubjectRow::new(self.newest_number, Arc::clone(&new.state))
         });
         let placed = advance(&mut row);
-        self.changed
-            .insert(new.subject, ChangedSubject { row, last_record: last });
+        self.changed.insert(
+            new.subject,
+            ChangedSubject {
+                row,
+                state_len: 0,
+                last_record: last,
+            },
+        );
         Ok(placed)
     }
 
@@ -290,14 +305,18 @@ impl Overlay {
         self.newest_number = newest_number;
         changed
             .into_iter()
-            .map(|(subject, ChangedSubject { row, last_record: last })| {
+            .map(|(subject, changed)| {
                 let touched = SubjectUpdate {
                     subject: subject.clone(),
-                    entry: row.entry.clone(),
-                    last_record: last,
+                    entry: changed.row.entry.clone(),
+                    last_record: changed.last_record,
                 };
                 self.absent.pop(&subject);
-                self.cache.put(subject, row);
+                let cached = CachedSubject {
+                    row: changed.row,
+                    state_len: changed.state_len,
+                };
+                self.cache.insert(subject, cached);
                 touched
             })
             .collect()
@@ -305,7 +324,7 @@ impl Overlay {
 
     /// Evicts a subject that was written without this overlay, so that it is reloaded.
     pub fn evict(&mut self, subject: &Subject) {
-        self.cache.pop(subject);
+        self.cache.remove(subject);
         self.absent.pop(subject);
     }
 

@@ -5,8 +5,9 @@ use crate::store::HashedSubject;
 use ledger::{Hash, Subject};
 
 impl HashedSubject {
-    fn new(subject: &Subject, changed: &ChangedSubject) -> Self {
+    fn new(subject: &Subject, changed: &mut ChangedSubject) -> Self {
         let state = changed.row.entry.state.to_canonical();
+        changed.state_len = state.len();
         Self {
             key: subject.index_key(),
             value: changed.row.index_value(Hash::of(&state)).hash(),
@@ -19,17 +20,17 @@ impl HashedSubject {
 const PARALLEL_THRESHOLD: usize = 1024;
 
 /// Hashes the changed subjects, on two threads if there are many.
-pub fn hash_changed(changed: &[(Subject, ChangedSubject)]) -> Vec<HashedSubject> {
-    let hash = |chunk: &[(Subject, ChangedSubject)]| -> Vec<HashedSubject> {
+pub fn hash_changed(changed: &mut [(Subject, ChangedSubject)]) -> Vec<HashedSubject> {
+    let hash = |chunk: &mut [(Subject, ChangedSubject)]| -> Vec<HashedSubject> {
         chunk
-            .iter()
+            .iter_mut()
             .map(|(subject, changed)| HashedSubject::new(subject, changed))
             .collect()
     };
     if changed.len() < PARALLEL_THRESHOLD {
         return hash(changed);
     }
-    let (one, other) = changed.split_at(changed.len() / 2);
+    let (one, other) = changed.split_at_mut(changed.len() / 2);
     std::thread::scope(|scope| {
         let worker = scope.spawn(|| hash(other));
         let mut hashed = hash(one);

@@ -12,6 +12,7 @@ mod members;
 mod pending_state;
 mod rule_sets;
 mod snapshot;
+mod state_cache;
 mod validation;
 mod voted;
 
@@ -28,7 +29,7 @@ use crate::types::{Head, Outcome};
 use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, number_by_name};
 use hashing::hash_changed;
 use ledger::index::UpdateBatch;
-use ledger::{CommitCertificate, Genesis, Hash, Header, Record, Subject, Time, ValidatorSet, merkle};
+use ledger::{CommitCertificate, Genesis, Hash, Header, Profile, Record, Subject, Time, ValidatorSet, merkle};
 use std::borrow::Borrow;
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -124,7 +125,20 @@ impl Chain {
             chain.recover_tree()?;
         }
         chain.next_validators = chain.load_next_validators()?;
+        chain.limit_state_cache();
         Ok(chain)
+    }
+
+    /// Only a node that executes the records of a whole alliance may take much memory for states.
+    fn limit_state_cache(&mut self) {
+        if self.store.light {
+            return;
+        }
+        let is_solo = self.genesis.profile() == Profile::Solo && self.validators.validators().len() == 1;
+        self.overlay.cache.set_limit(match is_solo {
+            true => state_cache::SOLO_LIMIT_BYTES,
+            false => state_cache::VALIDATOR_LIMIT_BYTES,
+        });
     }
 
     /// The network id.
@@ -301,7 +315,7 @@ impl Chain {
     ) -> Result<PreparedBlock> {
         let mut changed = self.overlay.take_changed();
         number_by_name(self.newest_subject, &mut changed, &mut subject_writes);
-        let hashed = hash_changed(&changed);
+        let hashed = hash_changed(&mut changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
         let batch = self.tree.compute_update(&self.store, &changes)?;
         let leaves: Vec<Hash> = records.iter().map(Record::leaf).collect();
@@ -368,6 +382,7 @@ impl Chain {
 
     fn write_block(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         let header = &prepared.header;
+        self.store.grow_page_cache(self.overlay.cache.capacity_bytes())?;
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
         self.store.save_touches(self.next_record, &prepared.subject_writes)?;
@@ -422,6 +437,7 @@ impl Chain {
         });
         if header.next_validators != header.validators {
             self.validators = self.next_validators.clone();
+            self.limit_state_cache();
             info!(
                 from_height = header.height + 1,
                 validators = self.validators.validators().len(),

@@ -81,6 +81,8 @@ const PAGE_BYTES: i64 = 8192;
 const SMALL_CACHE_KIB: i64 = 2_048;
 /// The page cache of a connection that writes whole blocks, so that one fits.
 const BLOCK_CACHE_KIB: i64 = 32_768;
+/// How far that cache grows with the states in use.
+const MAX_BLOCK_CACHE_KIB: i64 = 131_072;
 /// WAL size, in pages, at which a writer checkpoints automatically.
 const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
@@ -323,6 +325,15 @@ impl Store {
         Ok(self
             .connection
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
+    }
+
+    /// Makes room for the pages of so many bytes of states, so that rewriting one need not read its page first.
+    pub(crate) fn grow_page_cache(&self, state_bytes: usize) -> Result<()> {
+        let kib = to_sql_int(state_bytes as u64 / 1024).min(MAX_BLOCK_CACHE_KIB);
+        if kib > BLOCK_CACHE_KIB {
+            self.connection.pragma_update(None, "cache_size", -kib)?;
+        }
+        Ok(())
     }
 
     /// Begins a transaction; [`Store::commit`] or [`Store::roll_back`] ends it.

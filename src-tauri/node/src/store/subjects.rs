@@ -78,8 +78,13 @@ impl Store {
     }
 
     pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
+        Ok(self.subject_with_state_len(subject)?.map(|(row, _)| row))
+    }
+
+    /// Like [`Self::subject`], with the length of the stored state unless it is archived.
+    pub(crate) fn subject_with_state_len(&self, subject: &Subject) -> Result<Option<(SubjectRow, Option<usize>)>> {
         if let Some((archive, number)) = self.shown_archive().zip(self.archived_number(subject)?) {
-            return archive.subject(self, number).map(Some);
+            return archive.subject(self, number).map(|row| Some((row, None)));
         }
         match self.keys.is_current() {
             true => self.read_subject(subject),
@@ -87,7 +92,7 @@ impl Store {
         }
     }
 
-    fn read_subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
+    fn read_subject(&self, subject: &Subject) -> Result<Option<(SubjectRow, Option<usize>)>> {
         let Some(number) = self.subject_number(&subject.index_key())? else {
             return Ok(None);
         };
@@ -99,7 +104,7 @@ impl Store {
         let damaged = |part: &str| NodeError::damaged(LEDGER_FILE, format!("{part} of subject {subject}"));
         let frontier: Vec<u8> = row.get(4)?;
         let state = row.get_ref(5)?.as_blob().map_err(|_| damaged("state"))?;
-        Ok(Some(SubjectRow {
+        let found = SubjectRow {
             number: from_sql_int(row.get(0)?),
             entry: Entry {
                 state: Arc::new(State::parse(state).map_err(|_| damaged("state"))?),
@@ -108,7 +113,8 @@ impl Store {
                 changed: from_sql_int(row.get(3)?),
             },
             frontier: Frontier::from_bytes(&frontier).ok_or_else(|| damaged("frontier"))?,
-        }))
+        };
+        Ok(Some((found, Some(state.len()))))
     }
 
     /// A column of the row of the subject with an index key.
