@@ -52,6 +52,6 @@ pub use shared::context::{
     Access, AccessSet, Alliance, BlockContext, CommittedRecord, Context, Entry, Lookup, Rule, Violation, Write,
 };
 pub use shared::propagation::{is_optional_subscriber, is_sink};
-pub use state::{State, StateError, apply, preview};
+pub use state::{State, StateError, advance, apply, preview};
 
 pub(crate) use payload::covers_a_kind;

@@ -32,6 +32,7 @@ use crate::supply_chain::state::{LotState, ProductState, SerialState};
 use ledger::{Hash, Party, Record, Subject, Time};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::borrow::Borrow;
+use std::sync::Arc;
 
 macro_rules! states {
     ($($variant:ident($type:ty, $stored:ty) = $form:literal $subject:literal),+ $(,)?) => {
@@ -308,6 +309,15 @@ pub fn apply(
     let at = &BlockContext { time, ..*at };
     let next = transition(state, subject, &RecordMeta::from_record(record), payload, at);
     crate::brought::track_move(next, subject, record, at.alliance.rules)
+}
+
+/// Like [`apply`], for an existing state. A shared state that the record does not change keeps its allocation, by which
+/// the caller can tell.
+pub fn advance(state: &mut Arc<State>, subject: &Subject, record: &Record, payload: &Payload, at: &BlockContext<'_>) {
+    let next = apply(Some(&**state), subject, record, payload, at);
+    if next != **state {
+        *state = Arc::new(next);
+    }
 }
 
 /// The state of `subject` after a record that `party` has not signed yet, as far as it can be known. Callers that

@@ -73,9 +73,8 @@ pub struct Overlay {
 /// A subject that the block being built has changed.
 #[derive(Clone, Debug)]
 pub struct ChangedSubject {
-    pub row: SubjectRow,
-    /// The length of its canonical state, once the block is hashed.
-    pub state_len: usize,
+    /// What the cache will hold after the block.
+    pub next: CachedSubject,
     /// The newest record that wrote it.
     pub last_record: Record,
 }
@@ -104,9 +103,9 @@ impl Overlay {
             let known = here.as_ref().map_or(0, |(row, _)| row.entry.count);
             let proved = self.proved.get(subject).filter(|row| row.entry.count > known);
             let newest = proved.map(|row| (row.clone(), None)).or(here);
-            Ok(newest.map(|(row, stored_len)| CachedSubject {
-                state_len: stored_len.unwrap_or_else(|| row.entry.state.to_canonical().len()),
-                row,
+            Ok(newest.map(|(row, stored_len)| {
+                let state_len = stored_len.unwrap_or_else(|| row.entry.state.to_canonical().len());
+                CachedSubject::new(row, state_len)
             }))
         })
     }
@@ -135,7 +134,7 @@ impl Overlay {
     /// The subject's state in the block being built.
     pub fn entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>> {
         if let Some(changed) = self.changed.get(subject) {
-            return Ok(Some(changed.row.entry.clone()));
+            return Ok(Some(changed.next.row.entry.clone()));
         }
         Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
     }
@@ -242,40 +241,29 @@ impl Overlay {
         Ok(found)
     }
 
-    fn write(&mut self, store: &Store, record: &Record, at: &BlockContext<'_>, new: NewState) -> Result<(u64, u64)> {
-        let advance = |row: &mut SubjectRow| {
-            let place = row.entry.count;
-            row.entry = Entry {
-                state: Arc::clone(&new.state),
-                count: place.saturating_add(1),
-                turn: row.entry.turn.saturating_add(u64::from(new.moves_turn)),
-                changed: at.height,
-            };
-            row.frontier.push_leaf(new.history_leaf);
-            (row.number, place)
-        };
-        let last = record.clone();
-        if let Some(changed) = self.changed.get_mut(&new.subject) {
-            changed.last_record = last;
-            return Ok(advance(&mut changed.row));
+    fn write(
+        &mut self,
+        store: &Store,
+        record: &Record,
+        at: &BlockContext<'_>,
+        new: NewState<'_>,
+    ) -> Result<(u64, u64)> {
+        let last_record = record.clone();
+        if let Some(changed) = self.changed.get_mut(new.subject) {
+            changed.last_record = last_record;
+            return Ok(new.append_to(&mut changed.next, at.height));
         }
-        let settled = match new.creates {
+        let committed = match new.creates {
             true => None,
-            false => self.committed_row(store, &new.subject)?.cloned(),
+            false => self.committed(store, new.subject)?.cloned(),
         };
-        let mut row = settled.unwrap_or_else(|| {
+        let mut next = committed.unwrap_or_else(|| {
             self.newest_number += 1;
-            SubjectRow::new(self.newest_number, Arc::clone(&new.state))
+            CachedSubject::new(SubjectRow::new(self.newest_number, Arc::clone(&new.state)), 0)
         });
-        let placed = advance(&mut row);
-        self.changed.insert(
-            new.subject,
-            ChangedSubject {
-                row,
-                state_len: 0,
-                last_record: last,
-            },
-        );
+        let subject = new.subject.clone();
+        let placed = new.append_to(&mut next, at.height);
+        self.changed.insert(subject, ChangedSubject { next, last_record });
         Ok(placed)
     }
 
@@ -287,7 +275,10 @@ impl Overlay {
     /// All states that differ from the local ledger: those proved by evidence and those changed in the block being
     /// built.
     pub fn uncommitted_entries(&self) -> BTreeMap<Subject, Entry> {
-        let changed = self.changed.iter().map(|(subject, changed)| (subject, &changed.row));
+        let changed = self
+            .changed
+            .iter()
+            .map(|(subject, changed)| (subject, &changed.next.row));
         let all = self.proved.iter().chain(changed);
         all.map(|(subject, row)| (subject.clone(), row.entry.clone())).collect()
     }
@@ -308,15 +299,11 @@ impl Overlay {
             .map(|(subject, changed)| {
                 let touched = SubjectUpdate {
                     subject: subject.clone(),
-                    entry: changed.row.entry.clone(),
+                    entry: changed.next.row.entry.clone(),
                     last_record: changed.last_record,
                 };
                 self.absent.pop(&subject);
-                let cached = CachedSubject {
-                    row: changed.row,
-                    state_len: changed.state_len,
-                };
-                self.cache.insert(subject, cached);
+                self.cache.insert(subject, changed.next);
                 touched
             })
             .collect()
@@ -339,7 +326,7 @@ impl Overlay {
 /// Renumbers the subjects that a block creates, those above `newest`, in name order. Orders then share database pages
 /// with orders, so rewriting one does not rewrite products and lots, which seldom change.
 pub fn number_by_name(newest: u64, changed: &mut [(Subject, ChangedSubject)], subject_writes: &mut [Vec<(u64, u64)>]) {
-    let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.row.number);
+    let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.next.row.number);
     let created = numbers.filter(|number| **number > newest).zip(newest + 1..);
     let renumbered: HashMap<u64, u64, lru::DefaultHasher> = created
         .map(|(number, next)| (std::mem::replace(number, next), next))
@@ -368,13 +355,32 @@ pub struct SubjectUpdate {
     pub last_record: Record,
 }
 
-struct NewState {
-    subject: Subject,
+struct NewState<'a> {
+    subject: &'a Subject,
     state: Arc<State>,
     creates: bool,
     moves_turn: bool,
     /// The record as a leaf of the subject's history.
     history_leaf: Hash,
+}
+
+impl NewState<'_> {
+    /// Returns the subject's number and the record's position in its history.
+    fn append_to(self, subject: &mut CachedSubject, height: u64) -> (u64, u64) {
+        if !Arc::ptr_eq(&self.state, &subject.row.entry.state) {
+            subject.state_hash = None;
+        }
+        let row = &mut subject.row;
+        let place = row.entry.count;
+        row.entry = Entry {
+            state: self.state,
+            count: place.saturating_add(1),
+            turn: row.entry.turn.saturating_add(u64::from(self.moves_turn)),
+            changed: height,
+        };
+        row.frontier.push_leaf(self.history_leaf);
+        (row.number, place)
+    }
 }
 
 /// On a light node, the record's subjects that are withheld and that it can do without. Any outdated state of theirs is
@@ -398,23 +404,30 @@ fn take_withheld(
     Ok(withheld)
 }
 
-fn compute_new_states(
-    record: &Record,
+fn compute_new_states<'a>(
+    record: &'a Record,
     payload: &ValidatedPayload,
     (entries, withheld): (&BTreeMap<Subject, Entry>, &Withheld),
     at: &BlockContext<'_>,
-) -> Vec<NewState> {
+) -> Vec<NewState<'a>> {
     let written = record.subjects().iter().zip(payload.advances_turns());
     let history_leaf = history::leaf_hash(&record.id());
     written
         .filter(|(subject, _)| !withheld.contains_key(*subject))
         .map(|(subject, moves_turn)| {
-            let before = entries.get(subject).map(|entry| &*entry.state);
-            let state = systems::apply(before, subject, record, payload.payload(), at);
+            let before = entries.get(subject).map(|entry| Arc::clone(&entry.state));
+            let creates = before.is_none();
+            let state = match before {
+                Some(mut state) => {
+                    systems::advance(&mut state, subject, record, payload.payload(), at);
+                    state
+                }
+                None => Arc::new(systems::apply(None, subject, record, payload.payload(), at)),
+            };
             NewState {
-                subject: subject.clone(),
-                state: Arc::new(state),
-                creates: before.is_none(),
+                subject,
+                state,
+                creates,
                 moves_turn,
                 history_leaf,
             }

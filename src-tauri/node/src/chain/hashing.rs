@@ -1,16 +1,26 @@
 //! Encodes and hashes the subject states that a block changed, for storage and for the index.
 
 use crate::chain::execute::ChangedSubject;
+use crate::chain::state_cache::CachedSubject;
 use crate::store::HashedSubject;
 use ledger::{Hash, Subject};
 
 impl HashedSubject {
-    fn new(subject: &Subject, changed: &mut ChangedSubject) -> Self {
-        let state = changed.row.entry.state.to_canonical();
-        changed.state_len = state.len();
+    /// Most records that reach a subscriber extend only its history; its state then keeps its bytes and their hash.
+    fn new(subject: &Subject, next: &mut CachedSubject) -> Self {
+        let (state, state_hash) = match next.state_hash {
+            Some(unchanged) => (None, unchanged),
+            None => {
+                let bytes = next.row.entry.state.to_canonical();
+                let hash = Hash::of(&bytes);
+                next.state_len = bytes.len();
+                next.state_hash = Some(hash);
+                (Some(bytes), hash)
+            }
+        };
         Self {
-            key: subject.index_key(),
-            value: changed.row.index_value(Hash::of(&state)).hash(),
+            key: *next.key.get_or_insert_with(|| subject.index_key()),
+            value: next.row.index_value(state_hash).hash(),
             state,
         }
     }
@@ -24,7 +34,7 @@ pub fn hash_changed(changed: &mut [(Subject, ChangedSubject)]) -> Vec<HashedSubj
     let hash = |chunk: &mut [(Subject, ChangedSubject)]| -> Vec<HashedSubject> {
         chunk
             .iter_mut()
-            .map(|(subject, changed)| HashedSubject::new(subject, changed))
+            .map(|(subject, changed)| HashedSubject::new(subject, &mut changed.next))
             .collect()
     };
     if changed.len() < PARALLEL_THRESHOLD {

@@ -389,7 +389,7 @@ impl Chain {
         let changed = prepared.changed.iter().zip(&prepared.hashed);
         self.store.save_subjects(
             self.newest_subject,
-            changed.map(|((subject, changed), hashed)| (subject, &changed.row, hashed)),
+            changed.map(|((subject, changed), hashed)| (subject, &changed.next.row, hashed)),
         )?;
         self.store.insert_block(header, self.next_record, certificate)?;
         self.store.append_history(header.height, &header.id())?;
@@ -411,7 +411,7 @@ impl Chain {
         if self.recent_changes.len() >= MAX_RECENT_BLOCKS {
             self.recent_changes.clear();
         }
-        let highest_subject = changed.iter().map(|(_, changed)| changed.row.number).max();
+        let highest_subject = changed.iter().map(|(_, changed)| changed.next.row.number).max();
         self.newest_subject = self.newest_subject.max(highest_subject.unwrap_or(0));
         let validators_changed = changed.iter().any(|(subject, _)| *subject == Subject::validators());
         self.recent_changes.push(BlockChanges {

@@ -167,7 +167,7 @@ impl OfflineNode {
         let hashed = HashedSubject {
             key: subject.index_key(),
             value: row.index_value(Hash::of(&state)).hash(),
-            state,
+            state: Some(state),
         };
         self.driver.chain.import_records(subject, &row, &hashed, &[]).unwrap();
     }

@@ -2,7 +2,7 @@
 //! read again, so a node with little open business stays small.
 
 use crate::store::SubjectRow;
-use ledger::Subject;
+use ledger::{Hash, Subject};
 use lru::LruCache;
 
 /// The capacity at first, and always on a light node.
@@ -16,15 +16,28 @@ const OVERHEAD_BYTES: usize = 700;
 /// A miss adds room for this many states of its size, so that most of a growing working set is never read.
 const GROWTH_PER_MISS: usize = 8;
 
-/// A committed subject.
-#[derive(Debug)]
+/// A subject with what is known of its encoding.
+#[derive(Clone, Debug)]
 pub struct CachedSubject {
     pub row: SubjectRow,
     /// The length of its canonical state, which estimates the memory of the parsed one.
     pub state_len: usize,
+    /// Its key in the index, once it has been written.
+    pub key: Option<Hash>,
+    /// The hash of its state, if this process has encoded that state.
+    pub state_hash: Option<Hash>,
 }
 
 impl CachedSubject {
+    pub const fn new(row: SubjectRow, state_len: usize) -> Self {
+        Self {
+            row,
+            state_len,
+            key: None,
+            state_hash: None,
+        }
+    }
+
     const fn size(&self) -> usize {
         self.state_len + OVERHEAD_BYTES
     }
@@ -122,10 +135,7 @@ mod tests {
 
     fn sized(number: u64, bytes: usize) -> CachedSubject {
         let state = State::parse(br#"{"form":"member.1","links":[],"standing":"authority","votes":[]}"#).unwrap();
-        CachedSubject {
-            row: SubjectRow::new(number, Arc::new(state)),
-            state_len: bytes - OVERHEAD_BYTES,
-        }
+        CachedSubject::new(SubjectRow::new(number, Arc::new(state)), bytes - OVERHEAD_BYTES)
     }
 
     /// Reads subjects of one MiB each, and returns how many had to be loaded.

@@ -177,7 +177,7 @@ impl LightClient {
             let hashed = HashedSubject {
                 key: taken.subject.index_key(),
                 value: value.hash(),
-                state: state.bytes().to_vec(),
+                state: Some(state.bytes().to_vec()),
             };
             applied
                 .outcomes

@@ -143,7 +143,8 @@ impl Store {
         subjects: impl Iterator<Item = (&'a Subject, &'a SubjectRow, &'a HashedSubject)>,
     ) -> Result<()> {
         let mut update = self.connection.prepare_cached(
-            "UPDATE subjects SET count = ?2, turn = ?3, changed = ?4, frontier = ?5, state = ?6 WHERE number = ?1",
+            "UPDATE subjects SET count = ?2, turn = ?3, changed = ?4, frontier = ?5, state = coalesce(?6, state)
+             WHERE number = ?1",
         )?;
         let mut insert = self
             .connection
@@ -159,6 +160,9 @@ impl Store {
                 && update.execute(params![number, count, turn, changed, frontier, hashed.state])? > 0
             {
                 continue;
+            }
+            if hashed.state.is_none() {
+                return Err(NodeError::damaged(LEDGER_FILE, format!("subject {subject} is missing")));
             }
             let (key, name) = (hashed.key.as_bytes(), subject.as_str());
             insert.execute(params![number, count, turn, changed, frontier, hashed.state, key, name])?;
@@ -234,6 +238,7 @@ impl Store {
 /// A changed subject: its key, its state's canonical bytes, and the hash of its value in the index.
 pub struct HashedSubject {
     pub key: Hash,
-    pub state: Vec<u8>,
+    /// `None` if the stored ones stay.
+    pub state: Option<Vec<u8>>,
     pub value: Hash,
 }
