@@ -140,11 +140,10 @@ pub(crate) fn unshared_ledger(record: &Record, ctx: &Context<'_>) -> Option<(All
 }
 
 /// A move lasts from a brought registration to the party's first ordinary record.
-pub(crate) fn track_move(mut state: State, subject: &Subject, record: &Record, rules: RuleSet) -> State {
-    if let State::Party(party) = &mut state
+pub(crate) fn track_move(state: &mut State, subject: &Subject, record: &Record, rules: RuleSet) {
+    if let State::Party(party) = state
         && subject.owner() == Some(*record.party())
     {
         party.moving = applies(record, rules);
     }
-    state
 }

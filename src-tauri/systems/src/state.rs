@@ -31,7 +31,7 @@ use crate::supply_chain::captured::EventState;
 use crate::supply_chain::state::{LotState, ProductState, SerialState};
 use ledger::{Hash, Party, Record, Subject, Time};
 use serde::{Deserialize, Deserializer, Serialize, de};
-use std::borrow::Borrow;
+use std::borrow::{Borrow, BorrowMut};
 use std::sync::Arc;
 
 macro_rules! states {
@@ -75,6 +75,14 @@ macro_rules! states {
                     $(State::$variant(state) => {
                         let state: &$type = state.borrow();
                         State::$variant(<$type as SubjectState>::apply(state, subject, meta, payload, at).into())
+                    })+
+                }
+            }
+
+            fn apply_in_place(&mut self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) {
+                match self {
+                    $(State::$variant(state) => {
+                        <$stored as BorrowMut<$type>>::borrow_mut(state).apply_in_place(subject, meta, payload, at);
                     })+
                 }
             }
@@ -307,13 +315,21 @@ pub fn apply(
 ) -> State {
     let time = crate::shared::dating::effective_time(record, at.time);
     let at = &BlockContext { time, ..*at };
-    let next = transition(state, subject, &RecordMeta::from_record(record), payload, at);
-    crate::brought::track_move(next, subject, record, at.alliance.rules)
+    let mut next = transition(state, subject, &RecordMeta::from_record(record), payload, at);
+    crate::brought::track_move(&mut next, subject, record, at.alliance.rules);
+    next
 }
 
 /// Like [`apply`], for an existing state. A shared state that the record does not change keeps its allocation, by which
-/// the caller can tell.
+/// the caller can tell. One that is not shared is changed in place.
 pub fn advance(state: &mut Arc<State>, subject: &Subject, record: &Record, payload: &Payload, at: &BlockContext<'_>) {
+    if let Some(unshared) = Arc::get_mut(state).filter(|state| !state.is_vacant()) {
+        let time = crate::shared::dating::effective_time(record, at.time);
+        let at = &BlockContext { time, ..*at };
+        unshared.apply_in_place(subject, &RecordMeta::from_record(record), payload, at);
+        crate::brought::track_move(unshared, subject, record, at.alliance.rules);
+        return;
+    }
     let next = apply(Some(&**state), subject, record, payload, at);
     if next != **state {
         *state = Arc::new(next);

@@ -68,6 +68,18 @@ pub struct Overlay {
     /// The records of the block being built.
     applied: Vec<Record>,
     newest_number: u64,
+    pub(super) transitions: Transitions,
+}
+
+/// How a record changes a state that the block being built has already changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Transitions {
+    /// On a copy, so that a record that panics leaves no trace.
+    Copying,
+    /// In place, for a caller that can start again.
+    InPlace,
+    /// A record panicked and may have left a state half changed. The changes must be discarded.
+    Interrupted,
 }
 
 /// A subject that the block being built has changed.
@@ -89,6 +101,7 @@ impl Overlay {
             changed: HashMap::default(),
             applied: Vec::new(),
             newest_number,
+            transitions: Transitions::Copying,
         }
     }
 
@@ -167,22 +180,7 @@ impl Overlay {
         if let Some(violation) = envelope_violation(record, network, time) {
             return Ok(Err(violation));
         }
-        let mut entries = BTreeMap::from_iter(candidate.assumed.iter().cloned());
-        for subject in record.subjects().iter().chain(record.reads()) {
-            if let Some(entry) = self.entry(store, subject)? {
-                entries.insert(subject.clone(), entry);
-            }
-        }
-        for subject in systems::authority_subjects(record.party()) {
-            let known_absent = self.absent.get(&subject).is_some() && !self.changed.contains_key(&subject);
-            if known_absent || entries.contains_key(&subject) {
-                continue;
-            }
-            match self.entry(store, &subject)? {
-                Some(entry) => drop(entries.insert(subject, entry)),
-                None => drop(self.absent.put(subject, ())),
-            }
-        }
+        let mut entries = self.entries_for_rules(store, candidate)?;
         let withheld = take_withheld(store, record, payload, &mut entries)?;
         let records = self.records_for_rules(store, record, payload)?;
         let outcome = catch_unwind(AssertUnwindSafe(|| {
@@ -199,20 +197,86 @@ impl Overlay {
                 },
                 &withheld,
             )?;
-            Ok(compute_new_states(record, payload, (&entries, &withheld), at))
+            Ok(self.new_states(record, payload, entries, &withheld, at))
         }));
-        if matches!(outcome, Ok(Ok(_))) {
-            self.applied.push(record.clone());
+        let states = match outcome {
+            Ok(Ok(states)) => states,
+            Ok(Err(violation)) => return Ok(Err(violation)),
+            Err(_) => {
+                if self.transitions == Transitions::InPlace {
+                    self.transitions = Transitions::Interrupted;
+                }
+                return Ok(Err(panic_violation(record)));
+            }
+        };
+        self.applied.push(record.clone());
+        let written = states.into_iter().map(|new| self.write(store, record, at, new));
+        written.collect::<Result<_, _>>().map(Ok)
+    }
+
+    /// The [`Context::entries`] of a record.
+    fn entries_for_rules(&mut self, store: &Store, candidate: &Candidate) -> Result<BTreeMap<Subject, Entry>> {
+        let record = &candidate.record;
+        let mut entries = BTreeMap::from_iter(candidate.assumed.iter().cloned());
+        for subject in record.subjects().iter().chain(record.reads()) {
+            if let Some(entry) = self.entry(store, subject)? {
+                entries.insert(subject.clone(), entry);
+            }
         }
-        match outcome {
-            Ok(Ok(states)) => states
-                .into_iter()
-                .map(|new| self.write(store, record, at, new))
-                .collect::<Result<_, _>>()
-                .map(Ok),
-            Ok(Err(violation)) => Ok(Err(violation)),
-            Err(_) => Ok(Err(panic_violation(record))),
+        for subject in systems::authority_subjects(record.party()) {
+            let known_absent = self.absent.get(&subject).is_some() && !self.changed.contains_key(&subject);
+            if known_absent || entries.contains_key(&subject) {
+                continue;
+            }
+            match self.entry(store, &subject)? {
+                Some(entry) => drop(entries.insert(subject, entry)),
+                None => drop(self.absent.put(subject, ())),
+            }
         }
+        Ok(entries)
+    }
+
+    /// The states after a record that passed the rules on these `entries`.
+    fn new_states<'a>(
+        &mut self,
+        record: &'a Record,
+        payload: &ValidatedPayload,
+        mut entries: BTreeMap<Subject, Entry>,
+        withheld: &Withheld,
+        at: &BlockContext<'_>,
+    ) -> Vec<NewState<'a>> {
+        let history_leaf = history::leaf_hash(&record.id());
+        let advance = |state: &mut Arc<State>, subject: &Subject| {
+            systems::advance(state, subject, record, payload.payload(), at);
+        };
+        let mut states = Vec::with_capacity(record.subjects().len());
+        let written = record.subjects().iter().zip(payload.advances_turns());
+        for (subject, moves_turn) in written.filter(|(subject, _)| !withheld.contains_key(*subject)) {
+            let before = entries.remove(subject).map(|entry| entry.state);
+            let creates = before.is_none();
+            // A state that still has its hash is the committed one.
+            let state = if self.transitions == Transitions::InPlace
+                && let Some(changed) = self.changed.get_mut(subject)
+                && changed.next.state_hash.is_none()
+            {
+                drop(before);
+                advance(&mut changed.next.row.entry.state, subject);
+                Arc::clone(&changed.next.row.entry.state)
+            } else if let Some(mut state) = before {
+                advance(&mut state, subject);
+                state
+            } else {
+                Arc::new(systems::apply(None, subject, record, payload.payload(), at))
+            };
+            states.push(NewState {
+                subject,
+                state,
+                creates,
+                moves_turn,
+                history_leaf,
+            });
+        }
+        states
     }
 
     /// The [`Context::records`] of a record.
@@ -317,6 +381,7 @@ impl Overlay {
 
     /// Discards the uncommitted changes.
     pub fn discard(&mut self, newest_number: u64) {
+        self.transitions = Transitions::Copying;
         self.changed.clear();
         self.applied.clear();
         self.newest_number = newest_number;
@@ -402,37 +467,6 @@ fn take_withheld(
         }
     }
     Ok(withheld)
-}
-
-fn compute_new_states<'a>(
-    record: &'a Record,
-    payload: &ValidatedPayload,
-    (entries, withheld): (&BTreeMap<Subject, Entry>, &Withheld),
-    at: &BlockContext<'_>,
-) -> Vec<NewState<'a>> {
-    let written = record.subjects().iter().zip(payload.advances_turns());
-    let history_leaf = history::leaf_hash(&record.id());
-    written
-        .filter(|(subject, _)| !withheld.contains_key(*subject))
-        .map(|(subject, moves_turn)| {
-            let before = entries.get(subject).map(|entry| Arc::clone(&entry.state));
-            let creates = before.is_none();
-            let state = match before {
-                Some(mut state) => {
-                    systems::advance(&mut state, subject, record, payload.payload(), at);
-                    state
-                }
-                None => Arc::new(systems::apply(None, subject, record, payload.payload(), at)),
-            };
-            NewState {
-                subject,
-                state,
-                creates,
-                moves_turn,
-                history_leaf,
-            }
-        })
-        .collect()
 }
 
 /// Checks the envelope: the record must be for this network and not expired.

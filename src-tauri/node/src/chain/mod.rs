@@ -26,7 +26,7 @@ use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
 use crate::store::{HashedSubject, LEDGER_FILE, ParsedBlock, Store, TreeCache};
 use crate::types::{Head, Outcome};
-use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, number_by_name};
+use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, Transitions, number_by_name};
 use hashing::hash_changed;
 use ledger::index::UpdateBatch;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Profile, Record, Subject, Time, ValidatorSet, merkle};
@@ -246,7 +246,13 @@ impl Chain {
         if owns_transaction {
             self.store.begin()?;
         }
-        let built = self.execute(rules, time, candidates, empty);
+        self.overlay.transitions = Transitions::InPlace;
+        let mut built = self.execute(rules, time, candidates, empty);
+        if self.overlay.transitions == Transitions::Interrupted {
+            // The second pass copies, so that many such records cost no more than one.
+            self.overlay.discard(self.newest_subject);
+            built = self.execute(rules, time, candidates, empty);
+        }
         self.overlay.discard(self.newest_subject);
         if owns_transaction {
             self.store.roll_back()?;
@@ -297,6 +303,7 @@ impl Chain {
                         index,
                     });
                 }
+                Err(_) if self.overlay.transitions == Transitions::Interrupted => return Ok((outcomes, None)),
                 Err(violation) => outcomes.push(Outcome::Refused(violation)),
             }
         }

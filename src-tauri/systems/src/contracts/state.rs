@@ -376,54 +376,62 @@ impl SubjectState for ContractState {
         }
     }
 
-    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
+        next.apply_in_place(subject, meta, payload, at);
+        next
+    }
+
+    fn apply_in_place(&mut self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) {
         match payload {
-            Payload::ContractAccepted(_) => next.stage = Stage::Binding,
-            Payload::ContractDeclined(_) => next.stage = Stage::Declined,
+            Payload::ContractAccepted(_) => self.stage = Stage::Binding,
+            Payload::ContractDeclined(_) => self.stage = Stage::Declined,
             Payload::CertificateShown(record) => {
-                if let Some(term) = next.term_mut(record.clause) {
+                if let Some(term) = self.term_mut(record.clause) {
                     term.shown = Some(meta.id);
                 }
             }
-            Payload::ContractClaimed(record) => next.apply_claim(meta, record, at.time),
+            Payload::ContractClaimed(record) => self.apply_claim(meta, record, at.time),
             Payload::ClaimDisputed(record) => {
-                if let Some(claim) = next.claim_mut(|claim| claim.record == record.claim) {
+                if let Some(claim) = self.claim_mut(|claim| claim.record == record.claim) {
                     claim.disputed = true;
                 }
             }
             Payload::SettlementOffered(record) => {
                 let by = self.side_of(meta.party);
-                let claim = next.claim_mut(|claim| claim.record == record.claim);
+                let claim = self.claim_mut(|claim| claim.record == record.claim);
                 if let Some((claim, by)) = claim.zip(by) {
                     let (record, share) = (meta.id, record.share);
                     claim.offer = Some(SettlementProposal { by, record, share });
                 }
             }
-            Payload::SettlementAccepted(record) => next.apply_settlement(&record.offer),
-            Payload::ObligationMet(record) => next.apply_obligation_met(record.clause, at.time),
-            Payload::GuaranteePayment(payment) => next.count_guarantee_payment(payment, u32::saturating_add),
+            Payload::SettlementAccepted(record) => self.apply_settlement(&record.offer),
+            Payload::ObligationMet(record) => self.apply_obligation_met(record.clause, at.time),
+            Payload::GuaranteePayment(payment) => self.count_guarantee_payment(payment, u32::saturating_add),
             Payload::ClaimReferred(record) => {
-                if let Some(claim) = next.claim_mut(|claim| claim.record == record.claim) {
+                if let Some(claim) = self.claim_mut(|claim| claim.record == record.claim) {
                     claim.referred = Some(record.third_party.deadline(at.time));
                 }
             }
-            Payload::DisputeAnswered(record) => next.apply_ruling(record),
+            Payload::DisputeAnswered(record) => self.apply_ruling(record),
             Payload::AmendmentOffered(offer) => {
                 let (record, terms) = (meta.id, offer.digest());
-                next.amendment = self.side_of(meta.party).map(|by| OpenAmendment { by, record, terms });
+                self.amendment = self.side_of(meta.party).map(|by| OpenAmendment { by, record, terms });
             }
             Payload::AmendmentAnswered(record) => match &record.agreed {
-                Some(agreed) => next = self.amended(agreed, at.time),
-                None => next.amendment = None,
+                Some(agreed) => *self = self.amended(agreed, at.time),
+                None => self.amendment = None,
             },
-            Payload::FactsStated(record) => next = self.with_facts(&record.earlier).unwrap_or(next),
+            Payload::FactsStated(record) => {
+                if let Some(informed) = self.with_facts(&record.earlier) {
+                    *self = informed;
+                }
+            }
             _ => {
-                next.observe(meta, payload, at.time, at.alliance.rules);
-                next.reevaluate_claims(at.time);
+                self.observe(meta, payload, at.time, at.alliance.rules);
+                self.reevaluate_claims(at.time);
             }
         }
-        next
     }
 
     fn links(&self) -> &[Subject] {

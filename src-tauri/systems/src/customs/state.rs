@@ -349,32 +349,37 @@ impl SubjectState for FilingState {
 
     fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
+        next.apply_in_place(subject, meta, payload, at);
+        next
+    }
+
+    fn apply_in_place(&mut self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) {
         // A shipment propagates the decisions on each filing to all its other filings.
         if referenced_filing(payload).is_some_and(|filing| filing != subject) {
-            return next;
+            return;
         }
         match payload {
-            Payload::FilingAmended(record) => next.set_declaration(meta, &record.declaration),
+            Payload::FilingAmended(record) => self.set_declaration(meta, &record.declaration),
             Payload::FilingWithdrawn(_) => {
-                next.withdrawn = Some(at.time);
-                next.requests.clear();
+                self.withdrawn = Some(at.time);
+                self.requests.clear();
             }
-            Payload::DocumentRequested(record) => next.requests.push(OpenRequest {
+            Payload::DocumentRequested(record) => self.requests.push(OpenRequest {
                 record: meta.id,
                 until: record.until,
             }),
             Payload::DocumentSupplied(record) => {
-                next.requests.retain(|open| open.record != record.request);
-                next.link_certificates(record.certificates.iter());
+                self.requests.retain(|open| open.record != record.request);
+                self.link_certificates(record.certificates.iter());
             }
-            Payload::CustomsDecided(record) => next.apply_decision(meta, record, at),
+            Payload::CustomsDecided(record) => self.apply_decision(meta, record, at),
             Payload::DecisionAppealed(record) => {
-                if let Some(entry) = next.decision_mut(&record.decision) {
+                if let Some(entry) = self.decision_mut(&record.decision) {
                     entry.appeal = Some(meta.id);
                 }
             }
             Payload::AppealAnswered(record) => {
-                if let Some(entry) = next.decision_mut(&record.decision) {
+                if let Some(entry) = self.decision_mut(&record.decision) {
                     entry.answered = true;
                     if record.upheld {
                         entry.at_fault = false;
@@ -382,9 +387,8 @@ impl SubjectState for FilingState {
                     }
                 }
             }
-            _ => next.apply_shipment_event(meta, payload),
+            _ => self.apply_shipment_event(meta, payload),
         }
-        next
     }
 
     fn links(&self) -> &[Subject] {

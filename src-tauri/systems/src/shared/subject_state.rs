@@ -23,6 +23,14 @@ pub(crate) trait SubjectState {
     where
         Self: Sized;
 
+    /// Like [`SubjectState::apply`]. Subscribers, which most records of a trade write, do this without a copy.
+    fn apply_in_place(&mut self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>)
+    where
+        Self: Sized,
+    {
+        *self = self.apply(subject, meta, payload, at);
+    }
+
     /// The subjects that evidence for this one must include; sorted, at most 128.
     fn links(&self) -> &[Subject];
 

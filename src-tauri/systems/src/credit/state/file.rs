@@ -74,17 +74,21 @@ impl SubjectState for CreditState {
         Some(file.apply(subject, meta, payload, at))
     }
 
-    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
+        next.apply_in_place(subject, meta, payload, at);
+        next
+    }
+
+    fn apply_in_place(&mut self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) {
         match payload {
-            Payload::CreditInquired(record) => next.add_inquiry(meta.party, record.until, at.time),
-            Payload::CreditAnswered(record) => next.asked.retain(|inquiry| !owned_by(&record.inquiry, &inquiry.by)),
-            Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => next.since = next.since.or(Some(at.time)),
-            _ if settles(payload) => next.settled += 1,
-            _ if payload.voided().is_some_and(settles) => next.settled = next.settled.saturating_sub(1),
+            Payload::CreditInquired(record) => self.add_inquiry(meta.party, record.until, at.time),
+            Payload::CreditAnswered(record) => self.asked.retain(|inquiry| !owned_by(&record.inquiry, &inquiry.by)),
+            Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => self.since = self.since.or(Some(at.time)),
+            _ if settles(payload) => self.settled += 1,
+            _ if payload.voided().is_some_and(settles) => self.settled = self.settled.saturating_sub(1),
             _ => {}
         }
-        next
     }
 
     fn links(&self) -> &[Subject] {

@@ -360,41 +360,47 @@ impl SubjectState for OrderState {
 
     fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
+        next.apply_in_place(subject, meta, payload, at);
+        next
+    }
+
+    fn apply_in_place(&mut self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) {
+        let stated_before = self.stated.filter(|_| !self.outdates_facts(payload));
         match payload {
             Payload::Quoted(record) => {
-                next.set_lines(&record.lines);
-                next.delivery = stored_terms(&record.delivery);
-                next.stage = OrderStage::Quoted;
-                (next.offer, next.prices) = (Some(meta.id), meta.commitment("prices"));
-                (next.periods, next.until) = (record.periods, Some(record.until));
+                self.set_lines(&record.lines);
+                self.delivery = stored_terms(&record.delivery);
+                self.stage = OrderStage::Quoted;
+                (self.offer, self.prices) = (Some(meta.id), meta.commitment("prices"));
+                (self.periods, self.until) = (record.periods, Some(record.until));
             }
             // The order accepts a quotation, whose terms stay unchanged.
             Payload::Ordered(record) => {
-                next.stage = OrderStage::Ordered;
-                (next.offer, next.until) = (Some(meta.id), record.until);
+                self.stage = OrderStage::Ordered;
+                (self.offer, self.until) = (Some(meta.id), record.until);
                 if record.order.is_some() {
-                    next.subscribe_credit_file(meta.party);
+                    self.subscribe_credit_file(meta.party);
                 }
             }
-            Payload::OrderEntered(record) => next = Self::entered(meta, record),
+            Payload::OrderEntered(record) => *self = Self::entered(meta, record),
             _ if matches!(payload.voided(), Some(Payload::OrderEntered(_))) => {
-                (next.stage, next.void, next.closed) = (OrderStage::Cancelled, true, false);
-                (next.awaiting, next.change) = (Vec::new(), None);
+                (self.stage, self.void, self.closed) = (OrderStage::Cancelled, true, false);
+                (self.awaiting, self.change) = (Vec::new(), None);
             }
             Payload::MarketplaceVoided(void) if return_order(&void.original) == Some(subject) => {
-                next.apply_return_void(void)
+                self.apply_return_void(void)
             }
             Payload::OrderAccepted(_) => {
-                next.stage = OrderStage::Agreed;
-                next.until = None;
-                next.subscribe_credit_file(meta.party);
+                self.stage = OrderStage::Agreed;
+                self.until = None;
+                self.subscribe_credit_file(meta.party);
             }
-            Payload::OrderDeclined(_) if self.stage == OrderStage::Agreed => next.stage = OrderStage::Cancelled,
-            Payload::OrderDeclined(_) => next.stage = OrderStage::Declined,
-            Payload::OrderConfirmed(_) => next.confirm_partner(meta.party),
+            Payload::OrderDeclined(_) if self.stage == OrderStage::Agreed => self.stage = OrderStage::Cancelled,
+            Payload::OrderDeclined(_) => self.stage = OrderStage::Declined,
+            Payload::OrderConfirmed(_) => self.confirm_partner(meta.party),
             Payload::ChangeOffered(record) => {
                 let parts = record.parts.as_ref().and_then(|closing| closing.lines.as_ref());
-                next.change = Some(OpenChange {
+                self.change = Some(OpenChange {
                     by: *meta.party,
                     change: parts.map_or_else(|| change_hash(&record.change), |parts| parts.digest),
                     prices: meta.commitment("prices"),
@@ -402,33 +408,32 @@ impl SubjectState for OrderState {
                 });
             }
             Payload::ChangeAnswered(record) => {
-                let prices = next.change.take().and_then(|open| open.prices);
+                let prices = self.change.take().and_then(|open| open.prices);
                 record
                     .agreed
                     .iter()
-                    .for_each(|change| next.apply_change(change, prices));
+                    .for_each(|change| self.apply_change(change, prices));
             }
-            Payload::GoodsReceived(record) => next.apply_receipt(record, at),
-            Payload::ReturnAsked(record) => next.apply_return_requested(meta, record, at),
-            Payload::ReturnAnswered(record) => next.apply_return_answered(record),
-            Payload::ReturnClosed(record) => next.apply_return_closed(record),
-            Payload::RefundAnswered(record) => next.apply_refund_answered(record),
+            Payload::GoodsReceived(record) => self.apply_receipt(record, at),
+            Payload::ReturnAsked(record) => self.apply_return_requested(meta, record, at),
+            Payload::ReturnAnswered(record) => self.apply_return_answered(record),
+            Payload::ReturnClosed(record) => self.apply_return_closed(record),
+            Payload::RefundAnswered(record) => self.apply_refund_answered(record),
             Payload::ContractAccepted(record) if record.order == *subject && self.contract.is_none() => {
-                next.contract = Some(record.contract.clone());
-                insert_link(&mut next.tells, record.contract.clone());
+                self.contract = Some(record.contract.clone());
+                insert_link(&mut self.tells, record.contract.clone());
             }
-            _ => next.apply_shipment_event(subject, meta, payload, at),
+            _ => self.apply_shipment_event(subject, meta, payload, at),
         }
-        next.stated = match payload {
+        self.stated = match payload {
             Payload::FactsStated(stated) => Some(StatedFacts {
                 contract: short_mark(&stated.contract),
                 record: meta.id,
             }),
-            _ => self.stated.filter(|_| !self.outdates_facts(payload)),
+            _ => stated_before,
         };
-        next.apply_closing(subject, payload);
-        next.compact_shipments();
-        next
+        self.apply_closing(subject, payload);
+        self.compact_shipments();
     }
 
     fn is_vacant(&self) -> bool {
