@@ -347,11 +347,16 @@ impl Overlay {
         all.map(|(subject, row)| (subject.clone(), row.entry.clone())).collect()
     }
 
-    /// Drains the changes of the block being built, sorted by subject.
-    pub fn take_changed(&mut self) -> Vec<(Subject, ChangedSubject)> {
+    /// Drains the changes of the block being built, in the order of their rows: stored subjects by number, then those
+    /// above `newest` by type and creation.
+    pub fn take_changed(&mut self, newest: u64) -> Vec<(Subject, ChangedSubject)> {
         self.applied.clear();
         let mut changed: Vec<_> = self.changed.drain().collect();
-        changed.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
+        changed.sort_by_cached_key(|(subject, changed)| {
+            let number = changed.next.row.number;
+            let new_type = (number > newest).then(|| subject.type_name().to_owned());
+            (new_type, number)
+        });
         changed
     }
 
@@ -388,9 +393,13 @@ impl Overlay {
     }
 }
 
-/// Renumbers the subjects that a block creates, those above `newest`, in name order. Orders then share database pages
-/// with orders, so rewriting one does not rewrite products and lots, which seldom change.
-pub fn number_by_name(newest: u64, changed: &mut [(Subject, ChangedSubject)], subject_writes: &mut [Vec<(u64, u64)>]) {
+/// Renumbers the subjects that a block creates, those above `newest`, in the given order. Orders then share database
+/// pages with orders, so rewriting one does not rewrite products and lots, which seldom change.
+pub fn renumber_created(
+    newest: u64,
+    changed: &mut [(Subject, ChangedSubject)],
+    subject_writes: &mut [Vec<(u64, u64)>],
+) {
     let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.next.row.number);
     let created = numbers.filter(|number| **number > newest).zip(newest + 1..);
     let renumbered: HashMap<u64, u64, lru::DefaultHasher> = created
@@ -406,7 +415,6 @@ pub fn number_by_name(newest: u64, changed: &mut [(Subject, ChangedSubject)], su
 pub struct BlockChanges {
     pub height: u64,
     pub time: Time,
-    /// Sorted by subject.
     pub touched: Vec<SubjectUpdate>,
     pub parsed: ParsedBlock,
 }

@@ -26,7 +26,7 @@ use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};
 use crate::store::{HashedSubject, LEDGER_FILE, ParsedBlock, Store, TreeCache};
 use crate::types::{Head, Outcome};
-use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, Transitions, number_by_name};
+use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, Transitions, renumber_created};
 use hashing::hash_changed;
 use ledger::index::UpdateBatch;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Profile, Record, Subject, Time, ValidatorSet, merkle};
@@ -53,7 +53,7 @@ pub struct PreparedBlock {
     pub records: Arc<Vec<Record>>,
     /// For each record, the subjects it writes: subject number and position in that subject's history.
     subject_writes: Vec<Vec<(u64, u64)>>,
-    /// Sorted by subject.
+    /// Sorted by number.
     changed: Vec<(Subject, ChangedSubject)>,
     hashed: Vec<HashedSubject>,
     batch: UpdateBatch,
@@ -320,8 +320,8 @@ impl Chain {
         records: Vec<Record>,
         mut subject_writes: Vec<Vec<(u64, u64)>>,
     ) -> Result<PreparedBlock> {
-        let mut changed = self.overlay.take_changed();
-        number_by_name(self.newest_subject, &mut changed, &mut subject_writes);
+        let mut changed = self.overlay.take_changed(self.newest_subject);
+        renumber_created(self.newest_subject, &mut changed, &mut subject_writes);
         let hashed = hash_changed(&mut changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
         let batch = self.tree.compute_update(&self.store, &changes)?;
