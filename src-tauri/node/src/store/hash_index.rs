@@ -6,6 +6,7 @@
 
 use super::bloom::BloomFilter;
 use super::recent_hashes::{Copies, RecentHashes};
+use super::sql::insert_rows;
 use super::{from_sql_int, to_sql_int};
 use ledger::Hash;
 use parking_lot::RwLock;
@@ -27,12 +28,12 @@ pub(crate) fn hash_prefix(hash: &Hash) -> i64 {
 /// A table sorted by prefix, a table of recent entries sorted by number, and an in-memory copy of the latter.
 #[derive(Debug)]
 pub(crate) struct HashIndex {
+    sorted_table: String,
+    recent_table: String,
     lookup_sql: String,
     select_recent_sql: String,
     recent_range_sql: String,
-    add: String,
     prefix_sql: String,
-    merge: String,
     clear_recent_sql: String,
     sorted_prefixes_sql: String,
     recent_prefixes_sql: String,
@@ -70,16 +71,16 @@ impl HashIndex {
     /// `sole_writer`: only this connection writes these tables.
     pub(super) fn new(sorted: &str, recent: &str, sole_writer: bool, copies: Copies) -> Self {
         Self {
+            sorted_table: sorted.to_owned(),
+            recent_table: recent.to_owned(),
             lookup_sql: format!("SELECT number FROM {sorted} WHERE prefix = ?1"),
             select_recent_sql: format!(
                 "SELECT number, prefix FROM {recent} WHERE number BETWEEN ?1 AND ?2 ORDER BY number"
             ),
             recent_range_sql: format!("SELECT (SELECT min(number) FROM {recent}), (SELECT max(number) FROM {recent})"),
-            add: format!("INSERT INTO {recent} VALUES(?1, ?2)"),
             prefix_sql: format!(
                 "SELECT prefix FROM {recent} WHERE number = ?1 UNION ALL SELECT prefix FROM {sorted} WHERE number = ?1 LIMIT 1"
             ),
-            merge: format!("INSERT INTO {sorted} VALUES(?1, ?2)"),
             clear_recent_sql: format!("DELETE FROM {recent}"),
             sorted_prefixes_sql: format!("SELECT prefix FROM {sorted}"),
             recent_prefixes_sql: format!("SELECT prefix FROM {recent}"),
@@ -113,10 +114,10 @@ impl HashIndex {
         {
             self.clear_cache();
         }
-        let mut add = file.prepare_cached(&self.add)?;
-        for (hash, number) in new {
-            add.execute([to_sql_int(*number), hash_prefix(hash)])?;
-        }
+        let rows = new
+            .iter()
+            .map(|(hash, number)| [to_sql_int(*number), hash_prefix(hash)]);
+        insert_rows(file, &self.recent_table, &rows.collect::<Vec<_>>())?;
         self.merge(file, greatest + 1)
     }
 
@@ -131,13 +132,10 @@ impl HashIndex {
                 filter.add(file, &self.recent_prefixes_sql)?;
             }
             let mut newest = file.prepare_cached(&self.select_recent_sql)?;
-            let rows = newest.query_map([i64::MIN, i64::MAX], |row| Ok((row.get(1)?, row.get(0)?)))?;
-            let mut rows = rows.collect::<rusqlite::Result<Vec<(i64, i64)>>>()?;
+            let rows = newest.query_map([i64::MIN, i64::MAX], |row| Ok([row.get(1)?, row.get(0)?]))?;
+            let mut rows = rows.collect::<rusqlite::Result<Vec<[i64; 2]>>>()?;
             rows.sort_unstable(); // neighbours share pages
-            let mut insert = file.prepare_cached(&self.merge)?;
-            for (prefix, number) in rows {
-                insert.execute([prefix, number])?;
-            }
+            insert_rows(file, &self.sorted_table, &rows)?;
             file.execute(&self.clear_recent_sql, [])?;
             self.clear_cache();
         }

@@ -3,7 +3,10 @@
 use super::from_sql_int;
 use crate::error::NodeError;
 use rusqlite::types::FromSql;
-use rusqlite::{Connection, OptionalExtension, Params, Result, Row};
+use rusqlite::{Connection, OptionalExtension, Params, Result, Row, params_from_iter};
+
+/// Rows inserted per statement; the overhead of a statement exceeds the cost of a row of integers.
+const INSERT_BATCH_ROWS: usize = 64;
 
 /// Queries through a connection's statement cache.
 pub(crate) trait Sql {
@@ -40,6 +43,24 @@ pub(crate) trait Sql {
     fn query_u64(&self, sql: &str, params: impl Params) -> Result<u64, NodeError> {
         Ok(from_sql_int(self.query_value(sql, params)?))
     }
+}
+
+/// Inserts rows of integers within the caller's transaction, which must be rolled back after an error.
+pub(super) fn insert_rows<const N: usize>(file: &Connection, table: &str, rows: &[[i64; N]]) -> Result<()> {
+    let placeholders = format!("({})", ["?"; N].join(","));
+    let (many, rest) = rows.split_at(rows.len() - rows.len() % INSERT_BATCH_ROWS);
+    for (rows, each) in [(many, INSERT_BATCH_ROWS), (rest, 1)] {
+        if rows.is_empty() {
+            continue;
+        }
+        // OR FAIL avoids the statement journal, which copies changed pages so that one statement can be rolled back.
+        let values = vec![placeholders.as_str(); each].join(",");
+        let mut insert = file.prepare_cached(&format!("INSERT OR FAIL INTO {table} VALUES {values}"))?;
+        for batch in rows.chunks(each) {
+            insert.execute(params_from_iter(batch.as_flattened()))?;
+        }
+    }
+    Ok(())
 }
 
 impl Sql for Connection {

@@ -1,18 +1,16 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
 use super::archive::is_archived;
+use super::sql::insert_rows;
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use crate::inputs::{self, Input};
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
-use rusqlite::{OptionalExtension, params, params_from_iter};
+use rusqlite::{OptionalExtension, params};
 use std::sync::Arc;
 use systems::{Entry, State};
-
-/// Rows of `touches` inserted per statement; the overhead of a statement exceeds the cost of one row.
-const INSERT_BATCH_ROWS: usize = 32;
 
 /// A subject as stored.
 #[derive(Clone, Debug)]
@@ -183,19 +181,7 @@ impl Store {
             })
             .collect();
         sorted.sort_unstable(); // neighbours share pages
-        let (many, rest) = sorted.split_at(sorted.len() - sorted.len() % INSERT_BATCH_ROWS);
-        for (rows, each) in [(many, INSERT_BATCH_ROWS), (rest, 1)] {
-            // OR FAIL avoids the statement journal, which copies changed pages so that one statement can be rolled
-            // back. A failed block is rolled back as a whole.
-            let values = vec!["(?, ?, ?)"; each].join(",");
-            let mut insert = self
-                .connection
-                .prepare_cached(&format!("INSERT OR FAIL INTO touches VALUES {values}"))?;
-            for rows in rows.chunks(each) {
-                insert.execute(params_from_iter(rows.as_flattened()))?;
-            }
-        }
-        Ok(())
+        Ok(insert_rows(&self.connection, "touches", &sorted)?)
     }
 
     /// Sequence numbers of a subject's records, oldest first.
