@@ -9,6 +9,7 @@ use crate::hash::Hash;
 use crate::limits::SIBLINGS;
 use crate::text::{integer, positive};
 
+mod range_hashes;
 mod tree;
 pub use tree::{IndexStore, Lookup, NibblePath, Node, NodeError, UpdateBatch, prove, root, update};
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use super::range_hashes::RangeHashes;
 use super::{EMPTY, IndexProof, OtherLeaf, inner_hash, leaf_hash};
 use crate::hash::Hash;
 
@@ -61,9 +62,8 @@ pub struct Node {
     leaves: u16,
     /// In child order: key and value of a leaf, or the root of an inner child.
     hashes: Vec<Hash>,
-    /// Cached root of each group of four children; not persisted. Most blocks change one child per node, which then
-    /// costs six hashes instead of fifteen.
-    quarters: [Option<Hash>; 4],
+    /// Not persisted.
+    cached: RangeHashes,
 }
 
 impl PartialEq for Node {
@@ -113,9 +113,7 @@ impl Node {
     }
 
     fn range_hash(&self, range: Range<u8>) -> Hash {
-        if range.len() == 4
-            && let Some(known) = self.quarters[usize::from(range.start / 4)]
-        {
+        if let Some(known) = self.cached.get(&range) {
             return known;
         }
         match self.subtree(&range) {
@@ -132,12 +130,27 @@ impl Node {
         }
     }
 
-    /// Like [`Node::hash`], but also fills the cache of quarter roots.
-    fn hash_and_cache(&mut self) -> Hash {
-        for quarter in 0..4 {
-            self.quarters[usize::from(quarter)] = Some(self.range_hash(4 * quarter..4 * quarter + 4));
+    /// Like [`Node::range_hash`], but caches each hash that it calculates.
+    fn hash_and_cache(&mut self, range: Range<u8>) -> Hash {
+        if let Some(known) = self.cached.get(&range) {
+            return known;
         }
-        self.hash()
+        let hash = match self.subtree(&range) {
+            Subtree::Empty => return EMPTY,
+            Subtree::Inner if range.len() == 1 => return self.hashes[self.hash_offset(range.start)],
+            Subtree::Leaf { key, value } => leaf_hash(&key, &value),
+            Subtree::Inner => {
+                let middle = range.start.midpoint(range.end);
+                let left = self.hash_and_cache(range.start..middle);
+                let right = self.hash_and_cache(middle..range.end);
+                inner_hash(&left, &right)
+            }
+        };
+        // The parent holds the root of the whole node.
+        if range.len() < 16 {
+            self.cached.set(&range, hash);
+        }
+        hash
     }
 
     /// Sets a child to a leaf (key and value) or an inner node (its root).
@@ -153,7 +166,7 @@ impl Node {
         } else {
             self.leaves & !bit
         };
-        self.quarters[usize::from(at / 4)] = None;
+        self.cached.invalidate(at);
     }
 
     /// The length of [`Node::to_bytes`].
@@ -183,7 +196,7 @@ impl Node {
             occupied: u16::from_be_bytes([*a, *b]),
             leaves: u16::from_be_bytes([*c, *d]),
             hashes: hashes.iter().map(|hash| Hash(*hash)).collect(),
-            quarters: [None; 4],
+            cached: RangeHashes::default(),
         };
         let fits = node.leaves & !node.occupied == 0 && node.hash_offset(16) == hashes.len() && remainder.is_empty();
         fits.then_some(node).ok_or(NodeError)
@@ -284,7 +297,7 @@ fn apply_changes<S: IndexStore>(
             }
         }
     }
-    let hash = node.hash_and_cache();
+    let hash = node.hash_and_cache(0..16);
     nodes.push((path, node));
     Ok(hash)
 }
