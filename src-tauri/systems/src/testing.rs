@@ -440,6 +440,11 @@ impl World {
                 &payload,
                 &at,
             );
+            if let Some(before) = before {
+                let mut unshared = Arc::new(State::clone(&before.state));
+                crate::advance(&mut unshared, &write.subject, &record, &payload, &at);
+                assert_eq!(*unshared, state, "in place");
+            }
             let figures = before.and_then(|entry| entry.state.figures(&payload));
             if let Some((before, after)) = figures.zip(state.figures(&payload)) {
                 self.overwritten

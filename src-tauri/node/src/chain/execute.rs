@@ -276,6 +276,8 @@ impl Overlay {
                 history_leaf,
             });
         }
+        #[cfg(test)]
+        super::cache_tests::panic_if_marked(record);
         states
     }
 

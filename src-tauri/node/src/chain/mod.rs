@@ -1,6 +1,8 @@
 //! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
 //! is independent of how blocks are decided.
 
+#[cfg(test)]
+mod cache_tests;
 mod creations;
 mod dry_run;
 pub mod evidence;
