@@ -225,3 +225,51 @@ fn work_of_a_key_that_the_kit_has_replaced_waits_to_be_signed_again() {
     assert_eq!(ask(&colleague, "sign-again")["records"][0]["problem"], Value::Null);
     wait_for_shipment(&main, "S2");
 }
+
+/// The calls of the window, in its order.
+#[test]
+fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
+    let mut dead = main_computer();
+    let words = super::protection::new_kit(dead.app(), &dead.folder);
+    let colleague = add_colleague(&dead, "Li Na");
+    let drive = TestFolder::new();
+    for computer in [&dead, &colleague] {
+        computer.call(json!({ "call": "set-daily-backup", "folder": drive.0 }));
+        computer.call(json!({ "call": "set-daily-backup", "folder": null }));
+    }
+    make_lot_with_report(&dead);
+    ship(&dead, "S2");
+    wait_for_shipment(&colleague, "S2");
+    wait_for_report(&colleague);
+    dead.stop();
+    ship(&colleague, "S3");
+
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let found = call_ok(&app, json!({ "call": "backups-in", "folder": drive.0 }));
+    let found = found.as_array().unwrap();
+    assert!(found.iter().any(|backup| backup["of_colleague"] == true));
+    let backup = found.iter().find(|backup| backup["of_colleague"].is_null()).unwrap();
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup["path"], "words": words }),
+    );
+    let main = Machine::new(app, folder);
+    let recover = json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE });
+    main.call(recover.clone());
+    ask(&main, "confirm-votes-lost");
+    let invitation = main.call(json!({ "call": "invite", "device": true }));
+    colleague.call(json!({ "call": "trust", "invitation": invitation["file"]["content"] }));
+    colleague.wait_until(&json!({ "call": "session" }), "the report", |session| {
+        session["restore_notice"]["returns"][0].is_object()
+    });
+    let review = main.call(recover);
+    main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    for number in ["S1", "S2", "S3"] {
+        wait_for_shipment(&main, number);
+    }
+    wait_for_report(&main);
+    ship(&main, "S4");
+    wait_for_shipment(&colleague, "S4");
+    assert_in_step(&main, &colleague);
+}

@@ -17,7 +17,10 @@ calls!(
         workspace: &Workspace,
         /// An absolute path; null stops them.
         folder: Option<String>,
+        /// Another program copies the folder off this computer, so Home does not warn if it is on the data's drive.
+        #[ts(optional)]
+        synchronised: Option<bool>,
     ) -> Result<DailyBackup> {
-        daily::choose(workspace, folder.as_deref())
+        daily::choose(workspace, folder.as_deref(), synchronised)
     }
 );

@@ -1,10 +1,10 @@
-//! Writes a backup each day, and on closing, into a folder that the user has chosen.
+//! Writes a backup each day, on closing and after a new key, into a folder that the user has chosen.
 
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
-use super::{losses, passphrase_file};
+use super::{drive, losses, passphrase_file};
 use crate::open_ledger::Workspace;
-use crate::protection;
+use crate::{keys, protection};
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
@@ -23,6 +23,8 @@ const KEY: &str = "daily-backup";
 const REVISION_KEY: &str = "daily-backup-revision";
 /// How often the thread looks whether today's backup exists. A terminal command ends before the first look.
 const CHECK_INTERVAL: Duration = Duration::from_secs(120);
+/// How often it looks whether the firm has a new key.
+const KEYS_INTERVAL: Duration = Duration::from_secs(10);
 /// The pause after finding the drive full, since each attempt reads all data.
 const FULL_DRIVE_INTERVAL: Duration = Duration::from_secs(3_600);
 
@@ -60,7 +62,7 @@ fn save(workspace: &Workspace, state: &DailyBackup) -> Result<DailyBackup> {
 }
 
 /// Chooses the folder, or none to stop. It counts only once today's backup is in it.
-pub fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<DailyBackup> {
+pub fn choose(workspace: &Workspace, folder: Option<&str>, synchronised: Option<bool>) -> Result<DailyBackup> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
     let Some(folder) = folder.map(str::trim).filter(|folder| !folder.is_empty()) else {
@@ -76,6 +78,8 @@ pub fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<DailyBackup
     let chosen = DailyBackup {
         folder: Some(folder.to_owned()),
         written: Some(now.to_string()),
+        on_same_drive: drive::is_same(path, &workspace.path),
+        synchronised,
         ..DailyBackup::default()
     };
     save(workspace, &chosen)
@@ -120,7 +124,12 @@ fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     match write_if_due(workspace, Path::new(&folder), now, must_be_current) {
         Ok(false) if status.failed.is_none() => return Ok(()),
         Ok(false) => status.failed = None,
-        Ok(true) => (status.written, status.failed) = (Some(now.to_string()), None),
+        Ok(true) => {
+            status.written = Some(now.to_string());
+            status.failed = None;
+            // A drive that is no longer mounted leaves its folder behind on this one.
+            status.on_same_drive = drive::is_same(Path::new(&folder), &workspace.path);
+        }
         Err(error) => status.failed = Some(error),
     }
     save(workspace, &status).map(drop)
@@ -138,7 +147,8 @@ fn revision(workspace: &Workspace) -> Result<serde_json::Value> {
 
 /// Returns whether it wrote one.
 fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current: bool) -> Result<bool> {
-    let (rotation, store) = (Rotation::new(workspace, folder), &workspace.local_store);
+    let rotation = Rotation::new(workspace, folder)?;
+    let store = &workspace.local_store;
     let mut to = rotation.first_of_day(now);
     if to.exists() {
         if !must_be_current || store.get(NAMESPACE, REVISION_KEY)? == Some(revision(workspace)?) {
@@ -154,13 +164,32 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     Ok(true)
 }
 
+/// How many keys the firm has ever had; none while that cannot be read.
+fn key_count(workspace: &Workspace) -> Option<usize> {
+    let firm = keys::party_state(workspace, &workspace.party()).ok()??;
+    Some(firm.keys.len())
+}
+
 /// Starts the thread.
 pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
+    let mut known_keys = workspace.upgrade().and_then(|workspace| key_count(&workspace));
     BackgroundTask::spawn("backup", move |shutdown| {
         let mut pause = CHECK_INTERVAL;
-        while shutdown.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
+        while shutdown.recv_timeout(KEYS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
-            warn_on_error("record the daily backup", run_if_due(&workspace, workspace.clock.now()));
+            // An older backup knows neither a new recovery kit nor a new colleague.
+            let count = key_count(&workspace);
+            // The first key is that of the registration.
+            let has_new_key = count > known_keys.or(Some(1));
+            known_keys = known_keys.max(count);
+            pause = pause.saturating_sub(KEYS_INTERVAL);
+            if !has_new_key && !pause.is_zero() {
+                continue;
+            }
+            warn_on_error(
+                "record the daily backup",
+                run(&workspace, workspace.clock.now(), has_new_key),
+            );
             pause = match load(&workspace.local_store).failed {
                 Some(error) if error.code == ErrorCode::BackupDriveFull => FULL_DRIVE_INTERVAL,
                 _ => CHECK_INTERVAL,

@@ -2,6 +2,7 @@
 
 pub mod calls;
 pub mod daily;
+mod drive;
 pub mod losses;
 pub mod restore;
 pub mod rotation;

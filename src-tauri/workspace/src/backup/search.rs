@@ -1,6 +1,7 @@
 //! Finds the backups in a folder, for a user who knows only their drive.
 
 use super::EXTENSION;
+use super::rotation::is_of_colleague;
 use super::types::FoundBackup;
 use base::error::{ErrorCode, Result};
 use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, Utc};
@@ -52,6 +53,7 @@ pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
         found.push(FoundBackup {
             path: path.display().to_string(),
             encrypted: matches!(node::EncryptedBackup::open(path), Ok(Some(_))),
+            of_colleague: is_of_colleague(path).then_some(true),
             written: time.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
         });
     }

@@ -19,6 +19,14 @@ pub struct DailyBackup {
     pub losses: Losses,
     /// The file with the passphrase of the keys, which is in no backup.
     pub passphrase_file: Option<String>,
+    /// Whether the newest is on the same drive as the data; absent if that is not known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub on_same_drive: Option<bool>,
+    /// Whether the user has said that another program copies the folder off this computer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub synchronised: Option<bool>,
 }
 
 /// Local data that is damaged or missing.
@@ -70,6 +78,10 @@ pub struct FoundBackup {
     pub path: String,
     /// Whether it needs the passphrase or the recovery kit.
     pub encrypted: bool,
+    /// Present on a daily backup of a colleague's computer, which cannot replace the main computer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub of_colleague: Option<bool>,
     /// When it was written.
     pub written: Option<String>,
 }

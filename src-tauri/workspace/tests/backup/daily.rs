@@ -13,7 +13,12 @@ fn closing_backs_up_only_after_a_change_and_keeps_one_such_backup() {
     let (data, target, restored) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
     let app = app_with_firm(&data);
     let workspace = app.workspace().unwrap();
-    call_ok(&app, json!({ "call": "set-daily-backup", "folder": target.0 }));
+    let chosen = call_ok(
+        &app,
+        json!({ "call": "set-daily-backup", "folder": target.0, "synchronised": true }),
+    );
+    assert_eq!(chosen["on_same_drive"], true);
+    assert_eq!(chosen["synchronised"], true);
     let close_at = |hour: u8| {
         run_on_closing(&workspace, format!("2099-01-02T{hour}:00:00.000Z").parse().unwrap()).unwrap();
         let names = list_folder(&target.0).unwrap().into_iter().map(|(name, _)| name);
