@@ -9,6 +9,7 @@ Exit codes: 0 accepted, 1 refused, 2 unreadable, 3 consistent (section 10). --ba
 import argparse
 import json
 import sys
+from datetime import datetime, timedelta
 
 import sealroad_disclosure as disclosure
 import sealroad_forms as forms
@@ -19,6 +20,7 @@ from sealroad_forms import need
 from sealroad_trees import block_holds, digest, history_holds, history_root, index_holds, leaf_hash
 
 EXIT = {"accepted": 0, "refused": 1, "unreadable": 2, "consistent": 3}
+LAST_MILLISECOND = 253_402_300_799_999
 
 
 def hash_of(value):
@@ -92,12 +94,33 @@ def _entry_is_formed(entry):
     return type(entry["key"]) is str and _is_whole(entry["from"]) and revoked and until
 
 
+def _entry_of_row(row, scopes):
+    """Section 3: the entry that a row of a table stands for, or None."""
+    if type(row) is not list or len(row) < 5:
+        return None
+    key, scope, granted, revoked, until = row[:5]
+    if type(key) is not str or not _is_whole(scope) or scope >= len(scopes) or type(scopes[scope]) is not dict:
+        return None
+    if until is not None:
+        if not _is_whole(until) or until > LAST_MILLISECOND:
+            return None
+        until = (datetime(1970, 1, 1) + timedelta(milliseconds=until)).isoformat(timespec="milliseconds") + "Z"
+    kinds = scopes[scope].get("kinds")
+    return {"from": granted, "key": "did:key:" + key, "kinds": kinds, "revoked": revoked, "until": until}
+
+
+def _entries(keys):
+    if type(keys) is dict and type(keys.get("rows")) is list and type(keys.get("scopes")) is list:
+        return [_entry_of_row(row, keys["scopes"]) for row in keys["rows"]]
+    return keys if type(keys) is list else []
+
+
 def mandated(keys, record, header):
     """Section 3: whether some entry of the party's `keys` lets the record's key speak in this block."""
     signer, height = forms.signer(record["proof"]), header["height"]
     system, kind, _ = record["kind"].split(".")
     kinds = {"*", f"{system}.{kind}", f"{system}.*"}
-    for entry in keys if type(keys) is list else ():
+    for entry in _entries(keys):
         if not _entry_is_formed(entry) or entry["key"] != signer:
             continue
         founds = entry["from"] == height and signer == record["party"]

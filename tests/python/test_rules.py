@@ -1,6 +1,8 @@
 """Rules that no vector isolates: what a dishonest ledger could certify, and the bounds of mandates and quorum."""
 
+import json
 import unittest
+from pathlib import Path
 
 import sealroad_trees as trees
 import small_ledger as small
@@ -87,6 +89,14 @@ class Mandates(unittest.TestCase):
         of_other_party = ORIGIN | {"party": small.VOTER.key}
         self.assertTrue(self.holds(of_other_party, **{"from": 3}))
         self.assertFalse(self.holds(of_other_party, **{"from": 4}))
+
+    def test_rows_of_a_table(self):
+        file = json.loads((Path(__file__).parent.parent / "fixtures/mandate-rows.json").read_bytes())
+        record = ORIGIN | {"kind": file["kind"], "party": small.VOTER.key}
+        header = {"height": file["height"], "time": file["time"]}
+        for case in file["cases"]:
+            keys = {"rows": [None, case["row"]], "scopes": file["scopes"]}
+            self.assertEqual(mandated(keys, record, header), case["holds"], case)
 
     def test_kinds(self):
         for kind in ("*", "supply-chain.origin", "supply-chain.*"):

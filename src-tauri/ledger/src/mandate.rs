@@ -6,6 +6,9 @@ use serde_json::Value;
 use crate::ids::{Kind, Party, Time};
 use crate::keys::PublicKey;
 
+/// What the keys in a table of mandates leave out.
+pub const KEY_PREFIX: &str = "did:key:";
+
 /// The mandate members of one entry of `keys` in a party's state; other members are ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Entry {
@@ -24,6 +27,22 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// The entry that a row of a table stands for, if it is well-formed.
+    fn from_row(row: &Value, scopes: &Value) -> Option<Self> {
+        let [key, scope, from, revoked, until, ..] = row.as_array()?.as_slice() else {
+            return None;
+        };
+        let scope = scopes.get(usize::deserialize(scope).ok()?)?;
+        let until = Option::<i64>::deserialize(until).ok()?;
+        Some(Self {
+            key: format!("{KEY_PREFIX}{}", key.as_str()?).parse().ok()?,
+            kinds: Vec::deserialize(scope.get("kinds")?).ok()?,
+            from: from.as_u64()?,
+            until: until.map(Time::from_millis).transpose().ok()?,
+            revoked: Option::deserialize(revoked).ok()?,
+        })
+    }
+
     /// Whether this entry lets `key` sign a record of `kind` for `party` in the block of `height` and `time`.
     #[must_use]
     pub fn holds(&self, key: &PublicKey, party: &Party, kind: &Kind, height: u64, time: Time) -> bool {
@@ -39,11 +58,22 @@ impl Entry {
 /// without the five well-typed members grants nothing and does not affect the others.
 #[must_use]
 pub fn holds(party_state: &Value, key: &PublicKey, party: &Party, kind: &Kind, height: u64, time: Time) -> bool {
-    let entries = party_state.get("keys").and_then(Value::as_array);
+    let keys = &party_state["keys"];
+    let authorises = |entry: Entry| entry.holds(key, party, kind, height, time);
+    if let Some(rows) = keys["rows"].as_array() {
+        // Parsing a key checks its point, which is too slow for every row.
+        let signer = key.to_string();
+        let of_signer = rows
+            .iter()
+            .filter(|row| row[0].as_str() == signer.strip_prefix(KEY_PREFIX));
+        return of_signer
+            .filter_map(|row| Entry::from_row(row, &keys["scopes"]))
+            .any(authorises);
+    }
+    let entries = keys.as_array().into_iter().flatten();
     entries
-        .into_iter()
-        .flatten()
-        .any(|entry| Entry::deserialize(entry).is_ok_and(|entry| entry.holds(key, party, kind, height, time)))
+        .filter_map(|entry| Entry::deserialize(entry).ok())
+        .any(authorises)
 }
 
 #[cfg(test)]

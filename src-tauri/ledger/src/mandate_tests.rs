@@ -75,3 +75,20 @@ fn mandate_holds_only_for_its_period_and_kinds() {
         time(0)
     ));
 }
+
+#[test]
+fn rows_of_a_table_count_as_in_the_other_verifiers() {
+    let file: Value = serde_json::from_str(include_str!("../../../tests/fixtures/mandate-rows.json")).unwrap();
+    let signer = file["signer"].as_str().unwrap().parse().unwrap();
+    let kind = file["kind"].as_str().unwrap().parse().unwrap();
+    let at = file["time"].as_str().unwrap().parse().unwrap();
+    let height = file["height"].as_u64().unwrap();
+    for case in file["cases"].as_array().unwrap() {
+        let state = json!({ "keys": { "rows": [null, case["row"]], "scopes": file["scopes"] } });
+        assert_eq!(
+            case["holds"],
+            holds(&state, &signer, &party("root"), &kind, height, at),
+            "{case}"
+        );
+    }
+}

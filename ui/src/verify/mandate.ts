@@ -5,6 +5,8 @@ import type { LedgerRecord } from "./record";
 import { ensure } from "./refusal";
 import { isTime } from "./schema";
 
+const LAST_MILLISECOND = Date.parse("9999-12-31T23:59:59.999Z");
+
 /** Refuses a record whose signing key holds no mandate in the party's state (protocol, section 3). */
 export function checkMandate(
   record: LedgerRecord,
@@ -13,9 +15,34 @@ export function checkMandate(
   time: string,
   where: string,
 ): void {
-  const entries = state.get("keys") ?? null;
-  const authorised = isArray(entries) && entries.some((entry) => authorises(entry, record, height, time));
+  const entries = entriesOf(state.get("keys") ?? null);
+  const authorised = entries.some((entry) => authorises(entry, record, height, time));
   ensure(authorised, "no-mandate", where);
+}
+
+/** The entries of a list or a table of mandates. */
+function entriesOf(keys: Json): readonly Json[] {
+  if (!isObject(keys)) return isArray(keys) ? keys : [];
+  const rows = keys.get("rows") ?? null;
+  const scopes = keys.get("scopes") ?? null;
+  return isArray(rows) && isArray(scopes) ? rows.map((row) => entryOfRow(row, scopes)) : [];
+}
+
+/** The entry that a row stands for, or null. */
+function entryOfRow(row: Json, scopes: readonly Json[]): Json {
+  if (!isArray(row) || row.length < 5) return null;
+  const [key, position = null, from = null, revoked = null, until = null] = row;
+  const scope = isCount(position) ? (scopes[position] ?? null) : null;
+  if (typeof key !== "string" || !isObject(scope)) return null;
+  const expiry = isCount(until) && until <= LAST_MILLISECOND ? new Date(until).toISOString() : null;
+  if (until !== null && expiry === null) return null;
+  return new Map<string, Json>([
+    ["from", from],
+    ["key", `did:key:${key}`],
+    ["kinds", scope.get("kinds") ?? null],
+    ["revoked", revoked],
+    ["until", expiry],
+  ]);
 }
 
 /** Whether a mandate entry authorises the record. An entry with a missing or mistyped member authorises nothing. */

@@ -28,7 +28,9 @@
 //! Council Directive 2006/112/EC, Article 215 (VAT numbers); Commission Delegated Regulation (EU) 2015/2446 (EORI);
 //! requirements R26, R53 and R67.
 
+pub mod capacity;
 pub mod introductions;
+mod mandate_table;
 pub mod merge;
 pub mod records;
 pub mod rules;

@@ -1,5 +1,6 @@
 //! Stateful validation of party records, and the mandate check that every record must pass.
 
+use super::capacity::Budget;
 use super::records::{MandateGranted, MandateRevoked, PartnerLinked, RecoveryNamed, RootReplaced};
 use super::sealed::{PROFILE_FIELD, profile_of};
 use super::state::{Mandate, PartyState};
@@ -7,17 +8,6 @@ use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{Kind, PublicKey, Record, Subject};
-
-/// Byte budget for all of a party's mandates after a grant to a clerk or device. The profile needs another 2,600 of the
-/// state's 16,384 bytes.
-const MAX_BYTES_AFTER_GRANT: usize = 11_000;
-/// The budget after naming a recovery kit; three kits fit however many clerks there are.
-const MAX_BYTES_AFTER_KIT: usize = 12_300;
-/// The budget after replacing the root key; three more replacements fit however many clerks and kits there are.
-const MAX_BYTES_AFTER_ROTATION: usize = 13_500;
-/// Bytes reserved for the last two replacements, which only the kit may sign, so a party that rotates its key yearly
-/// can still recover from a loss.
-const KIT_RESERVED_BYTES: usize = 640;
 
 fn author_state<'a>(meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Option<&'a PartyState> {
     party_state(&Subject::party(meta.party), ctx)
@@ -113,14 +103,15 @@ fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &C
         "key",
     )?;
     require(before.all(Mandate::is_granted), "parties.key-used", "key")?;
-    let kinds: usize = record.kinds.iter().map(|kind| kind.len() + 3).sum();
-    require_capacity(party, 310 + kinds + 2 * record.label.len(), MAX_BYTES_AFTER_GRANT)
+    require_room(party, &Mandate::from_grant(record, ctx.height), Budget::GRANT, ctx)
 }
 
-/// Requires that the mandates plus `extra` bytes stay within `max`.
-fn require_capacity(party: &PartyState, extra: usize, max: usize) -> Result<()> {
-    let bytes: usize = party.keys.iter().map(Mandate::max_size).sum();
-    require(bytes + extra <= max, "parties.mandates-full", "key")
+fn require_room(party: &PartyState, new: &Mandate, budget: Budget, ctx: &Context<'_>) -> Result<()> {
+    require(
+        budget.room(party, new, ctx.alliance.rules) > 0,
+        "parties.mandates-full",
+        "key",
+    )
 }
 
 /// Requires a key that this party never used, so a root key or kit is not confused with another mandate.
@@ -155,11 +146,8 @@ fn check_root_replaced(meta: &RecordMeta<'_>, record: &RootReplaced, ctx: &Conte
     require(entitled, "parties.root-only", "proof")?;
     require_unused_key(party, &record.key)?;
     let by_kit = party.kit_key() == Some(meta.key);
-    require_capacity(
-        party,
-        320,
-        MAX_BYTES_AFTER_ROTATION - if by_kit { 0 } else { KIT_RESERVED_BYTES },
-    )
+    let budget = if by_kit { Budget::RECOVERY } else { Budget::ROTATION };
+    require_room(party, &Mandate::for_root_key(record.key, ctx.height), budget, ctx)
 }
 
 fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Context<'_>) -> Result<()> {
@@ -168,7 +156,7 @@ fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Con
     };
     require(party.root_key() == Some(meta.key), "parties.root-only", "proof")?;
     require_unused_key(party, &record.key)?;
-    require_capacity(party, 340, MAX_BYTES_AFTER_KIT)
+    require_room(party, &Mandate::for_recovery_kit(record, ctx.height), Budget::KIT, ctx)
 }
 
 fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<()> {

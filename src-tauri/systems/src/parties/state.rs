@@ -16,6 +16,7 @@ pub struct PartyState {
     /// Country of establishment, ISO 3166-1 alpha-2.
     pub country: String,
     /// Mandates in the order they were granted; none is ever removed, since old records rest on them.
+    #[serde(with = "super::mandate_table")]
     pub keys: Vec<Mandate>,
     /// Always empty.
     pub links: Vec<Subject>,
@@ -72,21 +73,21 @@ impl Mandate {
     }
 
     /// A recovery kit's mandate: it can only replace the root key.
-    fn for_recovery_kit(record: &RecoveryNamed, at: &BlockContext<'_>) -> Self {
+    pub(super) fn for_recovery_kit(record: &RecoveryNamed, from: u64) -> Self {
         Self {
             holder: Some(Holder::Kit),
             kinds: vec![RECOVERY_KIT_KINDS.to_owned()],
-            ..Self::for_root_key(record.key, at.height)
+            ..Self::for_root_key(record.key, from)
         }
     }
 
-    fn from_grant(record: &MandateGranted, at: &BlockContext<'_>) -> Self {
+    pub(super) fn from_grant(record: &MandateGranted, from: u64) -> Self {
         Self {
             holder: Some(record.holder),
             kinds: record.kinds.clone(),
             label: record.label.clone(),
             until: record.until,
-            ..Self::for_root_key(record.key, at.height)
+            ..Self::for_root_key(record.key, from)
         }
     }
 
@@ -112,12 +113,6 @@ impl Mandate {
     #[must_use]
     pub fn is_active(&self, time: Time) -> bool {
         self.revoked.is_none() && self.until.is_none_or(|until| time <= until)
-    }
-
-    /// An upper bound on its canonical size, including after revocation.
-    pub(crate) fn max_size(&self) -> usize {
-        let kinds: usize = self.kinds.iter().map(|kind| kind.len() + 3).sum();
-        310 + kinds + 2 * self.label.len()
     }
 }
 
@@ -238,7 +233,7 @@ impl PartyState {
             .find(|mandate| mandate.is_renewed_by(record, at.time))
         {
             Some(mandate) => mandate.until = record.until,
-            None => self.keys.push(Mandate::from_grant(record, at)),
+            None => self.keys.push(Mandate::from_grant(record, at.height)),
         }
     }
 
@@ -337,7 +332,7 @@ pub(crate) fn next_party_state(before: &PartyState, payload: &crate::Payload, at
         Payload::RootReplaced(record) => next.replace_root(record, at),
         Payload::RecoveryNamed(record) => {
             next.revoke_matching(None, at, |mandate| mandate.holder == Some(Holder::Kit));
-            next.keys.push(Mandate::for_recovery_kit(record, at));
+            next.keys.push(Mandate::for_recovery_kit(record, at.height));
         }
         _ => {}
     }

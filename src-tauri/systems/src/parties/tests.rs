@@ -1,5 +1,6 @@
 //! Scenario tests for profiles, mandates and partners.
 
+mod capacity;
 mod keys;
 mod sealed;
 
@@ -270,7 +271,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         mandate_scenario(),
         partner_scenario(),
         merge_scenario(),
-        mandate_size_limit(),
+        capacity::fill_table(0),
         sealed::scenario(),
     ];
     all.extend(keys::scenarios());

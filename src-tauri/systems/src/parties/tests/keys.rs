@@ -9,12 +9,12 @@ use crate::testing::{Scenario, Step, World, party, run_scenario_in, secret_key};
 use ledger::{Kind, Time};
 use serde_json::{Value, json};
 
-fn replace_root_step(who: &'static str, new: &str, rule: &'static str) -> Step {
+pub(super) fn replace_root_step(who: &'static str, new: &str, rule: &'static str) -> Step {
     let body = json!({"key": format!("@{new}"), "reason": "planned"});
     Step("", who, "parties.root-replaced", body, rule)
 }
 
-fn name_kit_step(who: &'static str, kit: &str, rule: &'static str) -> Step {
+pub(super) fn name_kit_step(who: &'static str, kit: &str, rule: &'static str) -> Step {
     let body = json!({"key": format!("@{kit}")});
     Step("", who, "parties.recovery-named", body, rule)
 }
@@ -309,7 +309,7 @@ fn kit_scenarios() -> Vec<Scenario> {
 }
 
 /// The root key can be replaced however many clerks there are, within the state size limit.
-fn rotation_with_full_state() -> Scenario {
+pub(super) fn rotation_with_full_state() -> Scenario {
     let mut steps = Vec::new();
     let kinds = [
         "logistics.exception-resolved",
@@ -345,7 +345,7 @@ fn rotation_with_full_state() -> Scenario {
 }
 
 pub(super) fn scenarios() -> Vec<Scenario> {
-    let mut all = [
+    [
         rotation_scenarios(),
         key_succession(),
         theft_scenarios(),
@@ -355,12 +355,10 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     ]
     .into_iter()
     .flatten()
-    .collect::<Vec<_>>();
-    all.push(rotation_with_full_state());
-    all
+    .collect()
 }
 
-fn state_of_m(world: &World) -> &PartyState {
+pub(super) fn state_of_m(world: &World) -> &PartyState {
     match world.state("party:@M:self") {
         State::Party(party) => party,
         other => panic!("{other:?}"),
