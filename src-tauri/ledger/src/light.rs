@@ -10,7 +10,7 @@ use crate::anchor::Anchor;
 use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::{CommitCertificate, CommitError};
 use crate::hash::Hash;
-use crate::ids::Time;
+use crate::ids::{Party, Time};
 use crate::limits::{DRIFT_MILLIS, TRUSTING_MILLIS};
 use crate::set_change::{SetChange, SetChangeError};
 use crate::validators::{Genesis, ValidatorSet};
@@ -245,7 +245,15 @@ impl Trusted {
     /// # Errors
     /// The first failed check.
     pub fn change(&self, change: &SetChange, now: Time) -> Result<Self, LightError> {
-        self.check_header(&change.header, &change.commit, now)?;
+        self.change_as(None, change, now)
+    }
+
+    /// Like [`Self::change`], on a device of `party`, whose trust in that party as the only validator does not expire.
+    ///
+    /// # Errors
+    /// The first failed check.
+    pub fn change_as(&self, party: Option<&Party>, change: &SetChange, now: Time) -> Result<Self, LightError> {
+        self.check_header(party, &change.header, &change.commit, now)?;
         change.verify(&self.validators)?;
         if !change.changes() {
             return Err(LightError::NoChange);
@@ -258,7 +266,21 @@ impl Trusted {
     /// # Errors
     /// The first failed check.
     pub fn advance(&self, header: &Header, commit: &CommitCertificate, now: Time) -> Result<Self, LightError> {
-        self.check_header(header, commit, now)?;
+        self.advance_as(None, header, commit, now)
+    }
+
+    /// Like [`Self::advance`], on a device of `party`; see [`Self::change_as`].
+    ///
+    /// # Errors
+    /// The first failed check.
+    pub fn advance_as(
+        &self,
+        party: Option<&Party>,
+        header: &Header,
+        commit: &CommitCertificate,
+        now: Time,
+    ) -> Result<Self, LightError> {
+        self.check_header(party, header, commit, now)?;
         commit.verify(header, &self.validators)?;
         check_set_unchanged(header)?;
         Ok(self.with_head(header, commit, self.validators.clone()))
@@ -300,12 +322,18 @@ impl Trusted {
     }
 
     /// The checks that both steps run before the certificate, in the order of section 14.
-    fn check_header(&self, header: &Header, commit: &CommitCertificate, now: Time) -> Result<(), LightError> {
+    fn check_header(
+        &self,
+        party: Option<&Party>,
+        header: &Header,
+        commit: &CommitCertificate,
+        now: Time,
+    ) -> Result<(), LightError> {
         self.check_network(header)?;
         self.check_height(header, commit)?;
         self.check_time_increases(header)?;
         check_clock_drift(header, now)?;
-        self.check_not_expired(now)?;
+        self.check_not_expired(party, now)?;
         self.check_validator_set(header)
     }
 
@@ -340,9 +368,12 @@ impl Trusted {
         ensure(header.time > self.time(), LightError::TimeNotLater)
     }
 
-    fn check_not_expired(&self, now: Time) -> Result<(), LightError> {
+    /// The period guards against former validators, who can no longer be held to account. A firm that validates alone
+    /// would itself be the source of a new checkpoint.
+    fn check_not_expired(&self, party: Option<&Party>, now: Time) -> Result<(), LightError> {
+        let is_own_ledger = matches!(self.validators.validators(), [only] if Some(&only.party) == party);
         let age = now.millis() - self.time().millis();
-        ensure(age <= TRUSTING_MILLIS, LightError::TrustExpired)
+        ensure(is_own_ledger || age <= TRUSTING_MILLIS, LightError::TrustExpired)
     }
 
     fn check_validator_set(&self, header: &Header) -> Result<(), LightError> {

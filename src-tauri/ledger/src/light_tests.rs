@@ -6,7 +6,7 @@ use super::*;
 use crate::keys::SecretKey;
 use crate::testing::light::{NOW, followed, offers};
 use crate::testing::vectors::alliance::{TOO_LONG, light_error};
-use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, time, validator_set};
+use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, changed_at, party, time, validator_set};
 use crate::validators::Clock;
 
 fn trusted_genesis(ledger: &MemoryLedger) -> Trusted {
@@ -410,4 +410,21 @@ proptest! {
             prop_assert_eq!(Trusted::parse(&trusted.to_bytes()).unwrap(), trusted.clone());
         }
     }
+}
+
+#[test]
+fn trust_outlasts_the_period_only_while_the_own_party_validates_alone() {
+    let ledger = changed_at(&[("exporter", 1)], &[(2, SETS[0])]).ledger;
+    let late = time(400 * 86_400);
+    let advance = |trusted: &Trusted, name: &str, height| {
+        let (header, commit) = certified_header(&ledger, height);
+        trusted.advance_as(Some(&party(name)), &header, &commit, late)
+    };
+    let start = trusted_genesis(&ledger);
+    assert_eq!(advance(&start, "carrier", 1), Err(LightError::TrustExpired));
+    let alone = advance(&start, "exporter", 1).unwrap();
+    let allied = alone
+        .change_as(Some(&party("exporter")), &ledger.set_change(2), late)
+        .unwrap();
+    assert_eq!(advance(&allied, "exporter", 3), Err(LightError::TrustExpired));
 }

@@ -104,13 +104,9 @@ fn to_reply(report: &RepairReport, recovered: usize) -> RepairResult {
 /// Whether only the main computer's address is taken from an invitation. Its checkpoint may be on a restored chain, and
 /// jumping there would hide what that lacks.
 fn only_moves_main_computer(workspace: &Workspace, invitation: &Invitation) -> Result<bool> {
-    let status = workspace.node.light_status()?;
-    Ok(
-        status.is_some_and(|status| workspace.clock.now() < status.trusted_until)
-            && colleagues::follows_main_computer(workspace)?
-            && invitation.genesis.network() == workspace.node.network()
-            && *invitation.trusted_state()?.validators() == validators::current_validators(&workspace.node)?,
-    )
+    Ok(colleagues::follows_main_computer(workspace)?
+        && invitation.genesis.network() == workspace.node.network()
+        && *invitation.trusted_state()?.validators() == validators::current_validators(&workspace.node)?)
 }
 
 /// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.

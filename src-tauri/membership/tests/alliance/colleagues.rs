@@ -78,6 +78,14 @@ fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
     let public = main.call(json!({ "call": "session" }))["party_view"].to_string();
     assert!(!public.contains("Wang Fang"));
 
+    clerk.stop();
+    main.start_on_day(200);
+    assert_eq!(import_shipment(&main, "S3", "Rhine Home"), json!([]));
+    clerk.start_on_day(200);
+    wait_for_shipment(&clerk, "S3", "Li Wei");
+    assert_eq!(import_shipment(&clerk, "S4", "Nordlicht"), json!([]));
+    wait_for_shipment(&main, "S4", "Wang Fang");
+
     main.sign(
         "parties.mandate-revoked.1",
         json!({ "key": key, "reason": "left" }),

@@ -203,18 +203,23 @@ impl LightClient {
 
     /// Verifies the response step by step; returns the valid steps and the first error.
     fn verify_steps(&self, now: Time, response: &HeadersResponse) -> (Vec<Trusted>, Option<LightError>) {
+        let party = self.party.as_ref();
         let mut steps: Vec<Trusted> = Vec::new();
         if let Some(Err(error)) = response.rival.as_ref().map(|rival| self.trusted.refuse(rival)) {
             return (steps, Some(error));
         }
         for change in &response.changes {
-            match steps.last().unwrap_or(&self.trusted).change(change, now) {
+            match steps.last().unwrap_or(&self.trusted).change_as(party, change, now) {
                 Ok(next) => steps.push(next),
                 Err(error) => return (steps, Some(error)),
             }
         }
         if let Some(Certified { commit, header }) = &response.head {
-            match steps.last().unwrap_or(&self.trusted).advance(header, commit, now) {
+            match steps
+                .last()
+                .unwrap_or(&self.trusted)
+                .advance_as(party, header, commit, now)
+            {
                 Ok(next) => steps.push(next),
                 Err(error) => return (steps, Some(error)),
             }

@@ -2,7 +2,6 @@
 
 use super::Network;
 use super::poll::Poller;
-use crate::clock::{Clock as _, SystemClock};
 use crate::light::RestoredChain;
 use crate::runtime::Node;
 use crate::store::Store;
@@ -15,8 +14,6 @@ use transport::Path;
 
 /// How long a comparison holds; no restore is as quick.
 const COMPARISON_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a restored head must stay trusted, so that its user has time to go on.
-const MIN_TRUST_MILLIS: i64 = 14 * 24 * 3_600_000;
 /// The id of no block. A peer answers it with its own block as the rival.
 const NO_BLOCK: Hash = Hash([0; 32]);
 
@@ -59,12 +56,8 @@ impl Poller {
         let Certified { commit, header } = self.headers(main, 0)?.head?;
         let checkpoint = Checkpoint::of(trusted.genesis().clone(), header, commit, set);
         // With other validators it is left to the ordinary checks.
-        let Ok(restored) = Trusted::from_checkpoint(&checkpoint) else {
+        if Trusted::from_checkpoint(&checkpoint).is_err() {
             return Some(());
-        };
-        // The head of a very old backup cannot be trusted, but its next block can.
-        if restored.good_until() <= SystemClock.now().plus_millis(MIN_TRUST_MILLIS) {
-            return None;
         }
         let heights = node.read(Store::header_heights).ok()?;
         let (mut open, mut common_height) = (heights.as_slice(), 0);

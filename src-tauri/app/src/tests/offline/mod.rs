@@ -246,7 +246,7 @@ fn connect_on_day(operator: &mut Machine, firm: &mut Machine, day: i64) {
     );
     operator.wait_until_sent();
     start_on_day(firm, day);
-    if day > 30 {
+    if day > 30 && firm.party != operator.party {
         let invitation = operator.call(json!({ "call": "invite" }))["file"]["content"].take();
         firm.call(json!({ "call": "trust", "invitation": invitation }));
     }
