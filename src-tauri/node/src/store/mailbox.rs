@@ -28,8 +28,8 @@ const LEAST_SHARE_BYTES: u64 = 1 << 20;
 const REGISTERED_SHARE_DIVISOR: u64 = 32;
 /// and only while all senders together have stored at most this many quotas.
 const SHARED_QUOTAS: u64 = 4;
-/// Certificates listed for one party, the newest.
-const MAX_DEVICES_LISTED: u32 = 64;
+/// Certificates listed for one party: more than it can have keys, and few enough for 32 parties in one response.
+const MAX_DEVICES_LISTED: u32 = 120;
 /// Bytes charged for the rows around an envelope or a file, and for each recipient.
 const ROW_BYTES: usize = 128;
 
@@ -290,9 +290,11 @@ impl MailboxStore {
         Ok(self.connection.query_u64(sql, [])?)
     }
 
-    /// A party's certificates, newest first, whether or not they still count.
+    /// A party's certificates, whether or not they still count. The newest of each key come first, so that former
+    /// colleagues do not displace the oldest computer.
     pub fn devices(&self, party: &Party) -> Result<Vec<DeviceCertificate>> {
-        let sql = "SELECT certificate FROM devices WHERE party = ?1 ORDER BY number DESC LIMIT ?2";
+        let sql = "SELECT certificate FROM devices WHERE party = ?1
+            ORDER BY row_number() OVER (PARTITION BY key ORDER BY number DESC), number DESC LIMIT ?2";
         let read = |row: &rusqlite::Row<'_>| parse_certificate(&row.get::<_, Vec<u8>>(0)?);
         Ok((self.connection).query_all(sql, params![party_bytes(party), MAX_DEVICES_LISTED], read)?)
     }

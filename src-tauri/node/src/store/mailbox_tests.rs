@@ -186,3 +186,17 @@ fn firms_without_admission_get_a_share_of_the_quota() {
     reserve(6, Share::Registered, 1_000).unwrap();
     reserve(7, Share::Full, 2_000).unwrap();
 }
+
+#[test]
+fn oldest_computer_stays_listed_after_many_colleagues() {
+    let folder = Folder::new();
+    let store = MailboxStore::open(&folder.0).unwrap();
+    let main = device(1, 1);
+    store.register(&main).unwrap();
+    for reading in 4..164 {
+        let mut colleague = device(reading / 2, reading);
+        colleague.party = main.party;
+        store.register(&colleague).unwrap();
+    }
+    assert!(store.devices(&main.party).unwrap().contains(&main));
+}
