@@ -93,9 +93,7 @@ fn validators_never_learn_the_consumer_and_both_computers_forget_them() {
     let office = network.invite_with(&profile);
     network.vote(&office.party, "admitted");
     office.wait_until_sent();
-    let kinds = membership::colleagues::roles::ColleagueRole::Logistics
-        .kinds()
-        .join(" ");
+    let kinds = workspace::roles::ColleagueRole::Logistics.kinds().join(" ");
     let (mut store, _) = network.add_device(&office, "Warehouse", &kinds);
     store.start();
     GOODS.iter().for_each(|(kind, sheet)| import(&office, kind, sheet));

@@ -28,6 +28,7 @@ pub mod read_model;
 pub mod reads;
 pub mod records;
 pub mod reference_calls;
+pub mod roles;
 mod shifted_clock;
 pub mod signing;
 

@@ -14,9 +14,9 @@ use membership::alliance::application::Offer;
 use membership::alliance::joining_types::ApplicationsPage;
 use membership::alliance::types::NetworkPage;
 use membership::alliance::{decisions, page, stamps};
-use membership::colleagues::roles::ColleagueRole;
 use workspace::backup::types::{FoundBackup, WrittenBackup};
 use workspace::local::settings::{self, Settings};
+use workspace::roles::ColleagueRole;
 use workspace::signing::types::Review;
 use workspace::{backup, calls};
 

@@ -16,7 +16,6 @@ use membership::alliance::local_state::{
 };
 use membership::alliance::validators::{current_validators, validator_change};
 use membership::alliance::{candidacy, setup, stamps};
-use membership::colleagues::roles::ColleagueRole;
 use membership::colleagues::{address, invitations};
 use membership::parties::types::KeyAuthority;
 use membership::parties::{kit, mandates};
@@ -33,6 +32,7 @@ use systems::shared::goods::LocalText;
 use workspace::local::settings;
 use workspace::open_ledger::{Workspace, founder};
 use workspace::query::views;
+use workspace::roles::ColleagueRole;
 use workspace::signing::sign;
 
 /// Maximum length of a network's name (protocol section 6).

@@ -10,6 +10,7 @@ use systems::parts::is_part_kind;
 use trade::marketplace::dates::OFFER_OVER;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
+use workspace::roles::guard::check_with_role;
 
 /// Why records stay rejected, by their ids.
 pub(super) type Problems = BTreeMap<Hash, UserError>;
@@ -63,7 +64,11 @@ fn hold_back_parts(originals: &[Original], problems: &mut Problems) {
 fn check(workspace: &Workspace, replacements: &[Replacement<'_>], problems: &mut Problems) -> Result<()> {
     let records: Vec<Record> = replacements.iter().map(|new| new.record.clone()).collect();
     let mut unsettled: BTreeSet<&Subject> = BTreeSet::new();
-    for (at, (replacement, outcome)) in replacements.iter().zip(workspace.node.check(&records)?).enumerate() {
+    for (at, (replacement, outcome)) in replacements
+        .iter()
+        .zip(check_with_role(workspace, &records)?)
+        .enumerate()
+    {
         let Replacement { original, record, .. } = replacement;
         let problem = match outcome {
             Err(violation) => Some(UserError::from(violation)),

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use workspace::records::details::{Declaration, MergeRules};
 use workspace::records::merge::Merger;
+use workspace::roles::duties::Duty;
 
 fn declarations() -> impl Iterator<Item = &'static Declaration> {
     DETAILS.iter().flat_map(|list| list.iter())
@@ -51,6 +52,14 @@ fn every_type_is_registered_under_a_name_of_its_own() {
         }
     }
     assert_eq!(count, names.len(), "a type is not registered, or shares its name");
+}
+
+#[test]
+fn every_type_has_a_duty() {
+    for declared in declarations().filter(|declared| !declared.is_publication) {
+        let name = declared.name;
+        assert!(Duty::of_field(name).is_some(), "add {name} to workspace::roles::duties");
+    }
 }
 
 /// The merged value and the number of conflicts. The sides are the base, the late edit and the first edit.

@@ -17,6 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::checked::CheckedDraft;
 use workspace::records::compose::{Composer, Signer};
 use workspace::records::subjects::created_subjects;
+use workspace::roles::guard::check_with_role;
 
 /// The rule that a subject cannot be created twice.
 pub(super) const ALREADY_EXISTS: &str = "shared.already-exists";
@@ -87,7 +88,7 @@ impl<'a> Checker<'a> {
                 Err(error) => checked.refused.push(problem(&row, error)),
             }
         }
-        let mut outcomes = workspace.node.check(&records)?.into_iter();
+        let mut outcomes = check_with_role(workspace, &records)?.into_iter();
         let new_partners = partners.iter().filter(|(_, record)| record.is_some());
         let (mut unauthorised, mut drafted) = (BTreeMap::new(), Vec::new());
         for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {

@@ -1,13 +1,13 @@
 //! The calls of `colleagues`. `colleague-invite` may reopen the ledger, so `app` declares it.
 
 use super::invitations;
-use super::roles::ColleagueRole;
 use crate::parties::mandates::keys_page;
 use crate::parties::types::KeysPage;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
+use workspace::roles::ColleagueRole;
 
 calls!(
     /// Name the person who works with one of our keys, and change its role. Needs the root key.

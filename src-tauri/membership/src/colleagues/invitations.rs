@@ -1,6 +1,5 @@
 //! Invitations that admit one colleague's computer without a further step (`docs/protocol.md`, section 28).
 
-use super::roles::ColleagueRole;
 use crate::alliance::page::current_invitation;
 use crate::parties::mandates::require_root;
 use base::error::Result;
@@ -19,6 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::clerks;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
+use workspace::roles::ColleagueRole;
 use workspace::signing::review;
 
 /// Local store namespace of the invitations, by label.

@@ -3,7 +3,6 @@
 pub mod address;
 pub mod calls;
 pub mod invitations;
-pub mod roles;
 
 use crate::alliance::application::{MAX_LABEL_CHARS, checked_text};
 use crate::alliance::validators::current_validators;
@@ -12,13 +11,13 @@ use base::error::{Result, UserError};
 use base::i18n;
 use ledger::PublicKey;
 use node::RowQuery;
-use roles::ColleagueRole;
 use systems::Payload;
 use systems::parties::records::{MandateGranted, MandateRevoked};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::clerks;
 use workspace::records::compose::PrivateValues;
+use workspace::roles::ColleagueRole;
 use workspace::signing::review::sign_changes;
 
 /// Whether the only validator is another computer of our own firm.

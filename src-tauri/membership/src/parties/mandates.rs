@@ -3,7 +3,6 @@
 use super::kit;
 use super::types::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
 use crate::colleagues::invitations;
-use crate::colleagues::roles::ColleagueRole;
 use base::convert::{saturating_u32, short_hash};
 use base::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey, Subject, Time};
@@ -14,6 +13,7 @@ use systems::parties::state::{Mandate, PartyState};
 use workspace::keys::{ROOT_KEY_NAME, is_suspect, local_keys, party_state};
 use workspace::open_ledger::Workspace;
 use workspace::query::{clerks, timeline};
+use workspace::roles::ColleagueRole;
 
 /// Days before a mandate's expiry from which a warning is shown.
 pub(crate) const EXPIRY_WARNING_DAYS: u32 = 30;

@@ -1,11 +1,11 @@
 //! Reply types of the key management calls.
 
 use crate::colleagues::invitations::ColleagueInvitation;
-use crate::colleagues::roles::ColleagueRole;
 use base::replies::GeneratedFile;
 use serde::Serialize;
 use systems::parties::records::Holder;
 use ts_rs::TS;
+use workspace::roles::ColleagueRole;
 
 /// The status of a key's mandate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]

@@ -3,9 +3,10 @@
 use crate::testing::network::{Machine, PASSPHRASE};
 use crate::testing::{TestFolder, app_with_firm, call_ok};
 use crate::tests::import::files::preview::import_with;
-use membership::colleagues::roles::ColleagueRole;
 use serde_json::{Value, json};
 use test_support::ports::reserve_address;
+use workspace::roles::ColleagueRole;
+use workspace::signing::correction::Correction;
 
 fn solo_firm() -> Machine {
     let folder = TestFolder::new();
@@ -48,6 +49,17 @@ fn wait_for_shipment(computer: &Machine, number: &str, clerk: &str) {
     });
 }
 
+/// For a price list that was saved under an earlier role.
+fn assert_counts_but_is_not_voided(clerk: &Machine, record: &Value) {
+    assert_eq!(
+        clerk.call(json!({ "call": "price-lists" }))["lists"][0]["name"],
+        "Retail"
+    );
+    let corrects = serde_json::from_value(json!({ "record": record, "reason": "wrong" })).unwrap();
+    let refusal = Correction::of(&clerk.app().workspace().unwrap(), &corrects, false).err();
+    assert_eq!(refusal.unwrap().code, "shared.mandate");
+}
+
 #[test]
 fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
     let mut main = solo_firm();
@@ -66,10 +78,14 @@ fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
         assert_eq!(computer.call(json!({ "call": "session" }))["works_alone"], true);
     }
 
+    let list = json!({ "name": "Retail", "currency": "EUR", "prices": [{ "number": "P", "from": 0, "price": 1 }] });
+    let prices = clerk.call(json!({ "call": "price-list-save", "list": list }));
+    clerk.wait_until_sent();
     main.call(json!({ "call": "colleague-save", "key": key, "name": "Wang Fang", "role": "logistics" }));
     clerk.wait_until(&json!({ "call": "keys" }), "the role", |page| {
         page["keys"][0]["role"] == "logistics"
     });
+    assert_counts_but_is_not_voided(&clerk, &prices["records"][0][0]);
     main.call(json!({ "call": "seat-make", "name": "Main", "address": reserve_address() }));
     assert_eq!(import_shipment(&clerk, "S2", "Nordlicht"), json!([]));
     let moved = main.call(json!({ "call": "invite", "device": true }));

@@ -4,6 +4,7 @@ use super::compose::Signer;
 use super::edits;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
+use crate::roles::guard::require_role;
 use crate::signing::types::SignResult;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
@@ -69,6 +70,7 @@ pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
 pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
     import_history::note(workspace, &records)?;
     if workspace.network().is_none() {
+        require_role(workspace, &records)?;
         return take_receipts(workspace.node.submit(records));
     }
     edits::note(workspace, &records)?;
@@ -96,6 +98,7 @@ pub struct Submission {
 
 impl Submission {
     pub fn start(workspace: &Workspace, records: Vec<Record>) -> Result<Self> {
+        require_role(workspace, &records)?;
         Ok(Self {
             ids: records.iter().map(Record::id).collect(),
             ticket: workspace.node.submit_batch(records)?,

@@ -3,6 +3,7 @@
 //! Any use case can restate a record, so the choice is no member of each call. Without it, scripts work as before.
 
 use crate::open_ledger::Workspace;
+use crate::roles::guard::check_with_role;
 use base::error::Result;
 use ledger::{Record, Subject, Time};
 use std::cell::Cell;
@@ -60,7 +61,7 @@ pub fn loss_by(
 
 /// Validates records in order, under the rules and the guard. Sets before 3 have no consent to ask for.
 pub fn check_guarded(workspace: &Workspace, records: &[Record]) -> Result<Vec<std::result::Result<(), Violation>>> {
-    let mut outcomes = workspace.node.check(records)?;
+    let mut outcomes = check_with_role(workspace, records)?;
     if !IS_GUARDED.get() || workspace.node.rule_status().current != RuleSet::Three {
         return Ok(outcomes);
     }

@@ -15,6 +15,7 @@ use crate::records::details::Change;
 use crate::records::private::{self, find_record, is_internal, values_of};
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
 use crate::records::{parts, profiles};
+use crate::roles::guard::check_with_role;
 use crate::{follow_up, hooks};
 use base::convert::short_hash;
 use base::error::{ErrorCode, Result, UserError};
@@ -362,9 +363,7 @@ fn restore_names(workspace: &Workspace, records: &[Record]) {
 
 /// The problems of the first step of a correction that has any.
 fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[SaltedFields]) -> Result<Vec<UserError>> {
-    if let Some(violation) = workspace
-        .node
-        .check(records)?
+    if let Some(violation) = check_with_role(workspace, records)?
         .into_iter()
         .find_map(|outcome| outcome.err())
     {

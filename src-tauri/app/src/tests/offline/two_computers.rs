@@ -3,11 +3,11 @@
 use super::{column, connect_on_day, invoice, rejected, review_and_sign, sell};
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork};
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, call_ok, product_payload, test_profile};
+use crate::testing::{TestFolder, call_error_code, call_ok, product_payload, test_profile};
 use base::convert::encode_base64;
-use membership::colleagues::roles::ColleagueRole;
 use serde_json::{Value, json};
 use workspace::query::numbering;
+use workspace::roles::ColleagueRole;
 use workspace::signing::correction::Correction;
 
 /// The first computer works and is stopped; then the second works, without having heard of it.
@@ -318,10 +318,21 @@ fn role_of_sales_covers_a_day_from_quotation_to_payment() {
 }
 
 #[test]
-fn role_of_logistics_voids_no_invoice() {
+fn role_of_logistics_books_and_voids_no_money() {
     let (mut first, second) = work_apart_as(ColleagueRole::Logistics, sell_to_first_customer, |_| ());
     first.start();
     assert_eq!(refusal_of_void(&second), Some(json!("shared.mandate")));
+
+    let partner = first.subject("partner", "C-2");
+    let bill = json!({ "number": "R-1", "day": "2020-01-01", "due": "2020-02-01",
+        "total": { "amount": 900, "currency": "USD" } });
+    let list = json!({ "name": "Retail", "currency": "EUR", "prices": [{ "number": "P-0", "from": 0, "price": 1 }] });
+    for booking in [
+        json!({ "call": "supplier-invoice-save", "order": partner, "invoice": bill, "as_printed": true }),
+        json!({ "call": "price-list-save", "list": list }),
+    ] {
+        assert_eq!(call_error_code(second.app(), booking), "shared.mandate");
+    }
 }
 
 #[test]

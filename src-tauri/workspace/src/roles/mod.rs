@@ -1,5 +1,9 @@
-//! The record kinds that each job in a firm signs.
+//! What each job in a firm may book: the kinds of its mandate, and its duties within these (decision 0089).
 
+pub mod duties;
+pub mod guard;
+
+use duties::Duty;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -38,7 +42,18 @@ impl ColleagueRole {
         kinds
     }
 
-    pub(crate) fn with_kinds(kinds: &[String]) -> Option<Self> {
+    const fn covers(self, duty: Duty) -> bool {
+        match duty {
+            Duty::Money => matches!(self, Self::Sales | Self::Accounts | Self::All),
+            Duty::Lending => matches!(self, Self::Accounts | Self::All),
+            Duty::Shipping | Duty::Customs => matches!(self, Self::Sales | Self::Logistics | Self::All),
+            Duty::Common => true,
+        }
+    }
+
+    /// The role whose mandate has exactly these patterns.
+    #[must_use]
+    pub fn with_kinds(kinds: &[String]) -> Option<Self> {
         let roles = [Self::Sales, Self::Logistics, Self::Accounts, Self::All];
         roles.into_iter().find(|role| role.kinds() == kinds)
     }

@@ -1,0 +1,83 @@
+//! Assigns each private field of an annotation to the work that it records.
+
+/// A part of a firm's work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Duty {
+    /// Invoices and payments in both directions, prices and terms.
+    Money,
+    /// Lending to other firms.
+    Lending,
+    /// Sending and tracking goods.
+    Shipping,
+    /// Declarations.
+    Customs,
+    /// What every role does.
+    Common,
+}
+
+/// Fields by duty. A test requires every type of sealed details here.
+const FIELDS: &[(Duty, &str)] = &[
+    (Duty::Money, "amount transfer not_to_invoice customer_terms price_lists"),
+    (Duty::Money, "payable_entry supplier_invoices supplier_invoice_paid"),
+    (Duty::Lending, "lending_limits"),
+    (
+        Duty::Shipping,
+        "dispatch packing repacking serials ssccs sscc_counter parcel_further",
+    ),
+    (
+        Duty::Shipping,
+        "status_log parcel_events temperature_limits temperature_log",
+    ),
+    (
+        Duty::Customs,
+        "customs_acceptance export_boxes parcel_customs parcel_declared",
+    ),
+    (Duty::Customs, "settled_concerns settled_differences"),
+    // The firm and its shops.
+    (Duty::Common, "alias clerk_names edit_conflict letterhead"),
+    (Duty::Common, "shop consumer_retention parcel_return return_requests"),
+    // Products, their labels and their pages.
+    (
+        Duty::Common,
+        "our_article ordered_as packed_as usual_packing export_goods",
+    ),
+    (
+        Duty::Common,
+        "conformity_choices conformity_pack supplier_claims service_ticket",
+    ),
+    (Duty::Common, "base_url code_secret labelled former_labels former_names"),
+    (Duty::Common, "former_pages passport_picture passport_shipments"),
+    // Goods receipts and stock.
+    (
+        Duty::Common,
+        "receipt receipt_entry receipt_lines receipt_lots receipt_stock_kept",
+    ),
+    (Duty::Common, "arrives_in received_with carton_expiry rejected_disposal"),
+    (Duty::Common, "supplier_deliveries supplier_lots"),
+    // Recalls.
+    (
+        Duty::Common,
+        "recall_answer recall_case recall_exclusion recall_progress",
+    ),
+    (Duty::Common, "carries_recalled notice_released supplier_notice"),
+    // Partners' files. An invoice in one is the supplier's statement, as a member's is.
+    (
+        Duty::Common,
+        "advice_sent exchange_adopted exchange_late_lots exchange_links",
+    ),
+    (
+        Duty::Common,
+        "exchange_own_lots exchange_products exchange_sender exchange_target",
+    ),
+];
+
+impl Duty {
+    /// `None` for a field that only the record's kind restricts, such as a note or a printed document.
+    #[must_use]
+    pub fn of_field(name: &str) -> Option<Self> {
+        let row = FIELDS
+            .iter()
+            .find(|(_, fields)| fields.split(' ').any(|field| field == name));
+        row.map(|(duty, _)| *duty)
+    }
+}
