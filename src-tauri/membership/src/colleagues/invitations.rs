@@ -10,8 +10,10 @@ use node::{Applicant, DeviceTicket, Invitation, Purpose};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use systems::parties::capacity::grants_left;
 use systems::parties::records::{Holder, MandateGranted};
-use systems::{Payload, State};
+use systems::parties::state::PartyState;
+use systems::{Payload, RuleSet, State};
 use ts_rs::TS;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -112,13 +114,29 @@ pub(crate) fn open(workspace: &Workspace) -> Result<Vec<ColleagueInvitation>> {
     Ok(open)
 }
 
+/// How many more colleagues can be invited, in the role that takes the most room.
+pub(crate) fn left(workspace: &Workspace, firm: &PartyState, rules: RuleSet) -> Result<usize> {
+    let largest = MandateGranted {
+        key: *workspace.party().root_key(),
+        label: numbered_label(settings::language(&workspace.local_store)?, firm.keys.len()),
+        holder: Holder::Clerk,
+        kinds: ColleagueRole::Logistics.kinds(),
+        until: None,
+    };
+    Ok(grants_left(firm, &largest, rules).saturating_sub(open(workspace)?.len()))
+}
+
+fn numbered_label(language: i18n::Language, number: usize) -> String {
+    i18n::translate(language, "colleagues.label", &[("number", &number.to_string())])
+}
+
 /// Checks that the rules would grant the mandate, and returns the invitation's file.
 pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Result<GeneratedFile> {
     let exclusive = workspace.extension::<Exclusive>();
     let _exclusive = exclusive.0.lock();
     let (mut taken, language) = (used_labels(workspace)?, settings::language(&workspace.local_store)?);
     taken.extend(open(workspace)?.into_iter().map(|invitation| invitation.label));
-    let label = |number: usize| i18n::translate(language, "colleagues.label", &[("number", &number.to_string())]);
+    let label = |number: usize| numbered_label(language, number);
     let number = (2..taken.len() + 2).find(|number| !taken.contains(&label(*number)));
     let (number, secret) = (number.unwrap_or(taken.len() + 2), Hash(node::random()?));
     let stored = ColleagueInvitation {

@@ -1,14 +1,19 @@
-//! Home page entries for keys that expire and for open recovery kit tasks.
+//! Home page entries for keys that expire or run out, and for open recovery kit tasks.
 
 use super::types::KeyAuthority;
 use super::{kit, mandates};
+use crate::colleagues::invitations;
 use base::error::Result;
 use ledger::Time;
-use systems::parties::state::Mandate;
+use systems::RuleSet;
+use systems::parties::state::{Mandate, PartyState};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::keys;
 use workspace::open_ledger::Workspace;
+
+/// Home warns once no more grants than this are left.
+const FEW_GRANTS: usize = 10;
 
 /// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
 pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
@@ -36,7 +41,8 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
     Ok(())
 }
 
-/// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks.
+/// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks and of the
+/// limit of grants.
 pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let identity = workspace.identity();
     if let Some(own) = mandates::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
@@ -61,6 +67,21 @@ pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> 
         None => home.watch.push(home_entry("kit-missing", None, None, &[])),
         Some(key) if !kit::is_tested(&kits, key) => home.watch.push(home_entry("kit-untried", None, None, &[])),
         Some(_) => {}
+    }
+    add_few_grants(workspace, &state, home)
+}
+
+fn add_few_grants(workspace: &Workspace, firm: &PartyState, home: &mut Home) -> Result<()> {
+    let rules = workspace.node.rule_status().current;
+    let left = invitations::left(workspace, firm, rules)?;
+    if left <= FEW_GRANTS {
+        let code = if rules < RuleSet::Four {
+            "grants-need-upgrade"
+        } else {
+            "key-grants-few"
+        };
+        home.watch
+            .push(home_entry(code, None, None, &[("left", left.to_string())]));
     }
     Ok(())
 }

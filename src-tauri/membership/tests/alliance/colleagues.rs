@@ -142,8 +142,35 @@ fn no_more_colleagues_are_invited_than_can_be_admitted() {
     let main = solo_firm();
     invite(&main, "", "logistics");
     let workspace = main.app().workspace().unwrap();
+    let warning = || {
+        let home = main.call(json!({ "call": "home" }));
+        let mut entries = home["watch"].as_array().unwrap().iter();
+        entries
+            .find(|entry| entry["code"] == "key-grants-few")
+            .map(|entry| entry["values"]["left"].clone())
+    };
+    assert_eq!(warning(), None);
+    let roles = [
+        ColleagueRole::Sales,
+        ColleagueRole::Logistics,
+        ColleagueRole::Accounts,
+        ColleagueRole::All,
+    ];
+    let grants = (10..97_u8).zip(roles.iter().cycle()).map(|(number, role)| {
+        let key = ledger::SecretKey::from_seed(&[number; 32]).public();
+        let body =
+            json!({ "key": key, "label": format!("Computer {number}"), "holder": "clerk", "kinds": role.kinds() });
+        json!({ "kind": "parties.mandate-granted.1", "body": body })
+    });
+    let review = main.call(json!({ "call": "review", "payloads": Vec::from_iter(grants) }));
+    main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    main.wait_until_sent();
+    assert_eq!(warning(), Some(json!("4")));
+
     let create = || membership::colleagues::invitations::create(&workspace, String::new(), ColleagueRole::Logistics);
-    let (number, error) = (2..25).find_map(|number| Some((number, create().err()?))).unwrap();
-    assert!(number > 17);
-    assert_eq!(error.code, "parties.mandates-full");
+    for _ in 0..4 {
+        create().unwrap();
+    }
+    assert_eq!(create().err().unwrap().code, "parties.mandates-full");
+    assert_eq!(warning(), Some(json!("0")));
 }
