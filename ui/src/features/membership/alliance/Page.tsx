@@ -74,6 +74,7 @@ function FaultMargin({ page }: { page: NetworkReply }) {
 function SyncFacts({ page }: { page: NetworkReply }) {
   const { t, f } = useLocale();
   const duration = useDurationFormat();
+  const expiry = useSession().follows_main ? undefined : page.following?.good_until;
   return (
     <Facts
       items={[
@@ -114,10 +115,7 @@ function SyncFacts({ page }: { page: NetworkReply }) {
             t("network.kept-all")
           ),
         ],
-        [
-          t("network.good-until"),
-          page.following && <time title={page.following.good_until}>{f.day(page.following.good_until)}</time>,
-        ],
+        [t("network.good-until"), expiry && <time title={expiry}>{f.day(expiry)}</time>],
         [
           t("network.id"),
           <span key="id" className="sr-mono" title={page.network}>
