@@ -17,6 +17,7 @@ mod last_defaults;
 mod lots;
 mod notes;
 pub mod orders;
+mod oversized_order;
 mod packing;
 pub(crate) mod partners;
 mod pass;

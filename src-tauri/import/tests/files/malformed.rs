@@ -244,3 +244,34 @@ fn document_level_errors_have_readable_reasons() {
         assert!(reason.len() > 40 && !reason.contains(['{', '_']), "{reason}");
     }
 }
+
+#[test]
+fn oversized_documents_are_refused_without_questions_about_their_rows() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let shop_header = "Name,Financial Status,Fulfillment Status,Currency,Created at,Lineitem quantity,Lineitem name,\
+        Lineitem price,Lineitem sku,Shipping Country,Shipping Name,Shipping Address1,Shipping City,Shipping Zip,\
+        Shipping,Total";
+    for (kind, header, row, count) in [
+        (
+            "orders",
+            "Order number,Customer,Product,Quantity",
+            "SO-1,Weber GmbH,S{},1",
+            1_001,
+        ),
+        (
+            "shop-orders",
+            shop_header,
+            "#1001,paid,unfulfilled,EUR,2025-12-20,1,Cup,2.00,S{},DE,Anna Weber,Weg 1,Berlin,10115,0.00,2002.00",
+            1_001,
+        ),
+        ("partners", "Name,Country,Contact", "Weber GmbH,DE,Anna {}", 30),
+    ] {
+        let rows = Vec::from_iter((0..count).map(|index: u32| row.replace("{}", &index.to_string())));
+        let text = format!("{header}\n{}", rows.join("\n"));
+        let report = &preview(&app, "a.csv", text.as_bytes(), Some(kind))["report"];
+        assert_eq!(report["accepted"], 0, "{kind}");
+        assert_eq!(report["refused"][0]["code"], "shared.list-length", "{kind}");
+        assert!(!report["questions"].to_string().contains("product:"), "{kind}");
+    }
+}

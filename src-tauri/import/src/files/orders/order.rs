@@ -11,6 +11,7 @@ use crate::files::context::{Context, Firm};
 use crate::files::documents::Document;
 use crate::files::field_values;
 use crate::files::groups::RowGroup;
+use crate::files::oversized_order;
 use crate::files::questions::{CURRENCIES, INCOTERMS};
 use base::error::Result;
 use chrono::{NaiveDate, TimeDelta};
@@ -55,6 +56,11 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
             context.file.answers.leave_out(*row, "cancelled");
             context.note("import.lines-left-out", row.to_string());
         }
+        if stored.is_none()
+            && let Some(refused) = refuse_oversized(group, &left_out)
+        {
+            return Ok(Some(refused));
+        }
         return read_order(context, group, stored, left_out);
     }
     let Some(stored) = stored.filter(|stored| !stored::has_status(stored, status)) else {
@@ -71,6 +77,19 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         return Ok(None);
     }
     stored::apply_status(context, group, &stored, status)
+}
+
+fn refuse_oversized(group: &RowGroup<'_>, left_out: &BTreeSet<u32>) -> Option<Document> {
+    let rows = || group.rows.iter().filter(|row| !left_out.contains(&row.line));
+    let lines = rows()
+        .filter(|row| {
+            row.text("quantity")
+                .is_some_and(|text| oversized_order::is_ordered(&text))
+        })
+        .map(|row| (row.text("product").or_else(|| row.text("name")), row.text("price")));
+    let mut refused = oversized_order::refusal(lines)?;
+    refused.rows = rows().map(|row| row.line).collect();
+    Some(refused)
 }
 
 fn read_order(

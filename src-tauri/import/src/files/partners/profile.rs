@@ -21,7 +21,7 @@ use formats::{address, tax_numbers, vocabulary};
 use ledger::Subject;
 use membership::parties::new_partner::new_partner;
 use systems::Payload;
-use systems::parties::records::{ContactPerson, IdentifierScheme, PartnerNamed, Profile, Role};
+use systems::parties::records::{ContactPerson, IdentifierScheme, MAX_CONTACTS, PartnerNamed, Profile, Role};
 use systems::shared::amendment::Lifecycle;
 use systems::shared::goods::{LocalText, PartyRef};
 use trade::sales;
@@ -251,6 +251,10 @@ impl RowParser<'_> {
 fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
     for new in persons.iter().cloned() {
         let (all, name) = (profile.contacts.get_or_insert_default(), spelling_key(&new.name));
+        // The rules refuse the profile by now, and each further person would be compared with all others.
+        if all.len() > MAX_CONTACTS {
+            return;
+        }
         let is_named = |person: &ContactPerson| spelling_key(&person.name) == name;
         let is_only = |list: &[ContactPerson]| list.iter().filter(|person| is_named(person)).count() == 1;
         let is_changed = is_update && is_only(persons) && is_only(all);

@@ -27,7 +27,7 @@ use super::documents::{self, Document, DocumentPlan, REFUSED_WHOLE};
 use super::rows::Remark;
 use super::tally::{self, Outcomes};
 use super::types::{CorrectedCell, ImportOptions, ImportReport, ImportValues};
-use super::{Catalog, ImportFile, notes, questions, row_problem};
+use super::{Catalog, ImportFile, notes, oversized_order, questions, row_problem};
 use base::error::{ErrorCode, Result};
 use customs::packs::Packs;
 use directory::Directory;
@@ -193,6 +193,9 @@ fn read_order(
     {
         rows.refuse(rows.first, "", &shop.details.name, "import.shop.number-taken");
     }
+    if let Some(refused) = refuse_oversized(rows).filter(|_| known.is_none()) {
+        return Ok((!rows.has_errors()).then_some(refused));
+    }
     let reader = SaleReader {
         context,
         rows,
@@ -241,6 +244,19 @@ fn read_order(
         document.build = Some(Box::new(move |_| changes.clone()));
     }
     Ok(Some(document))
+}
+
+fn refuse_oversized(order: &OrderRows<'_>) -> Option<Document> {
+    let export = order.export;
+    let products = order
+        .rows
+        .iter()
+        .filter(|row| !export.has("quantity") || oversized_order::is_ordered(&export.text(row, "quantity")))
+        .filter_map(|row| export.cell(row, "product").or_else(|| export.cell(row, "name")));
+    let mut refused = oversized_order::refusal(products.map(|cell| cell.text))?;
+    refused.id.clone_from(&order.number);
+    refused.rows = vec![order.first];
+    Some(refused)
 }
 
 /// What is wrong in a struck order does not matter, but leaving it out does not cancel it.

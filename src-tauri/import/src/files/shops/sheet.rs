@@ -14,6 +14,9 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+/// Searching fewer rows again costs less than keeping what was found.
+const LONG_ORDER_ROWS: usize = 16;
+
 /// The sense of a word in `assets/import/shop-words.tsv`.
 pub(super) fn sense(word: &str) -> Option<&'static str> {
     static SENSES: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
@@ -191,6 +194,7 @@ impl<'a> Export<'a> {
                     first: row.0,
                     rows: vec![row],
                     struck: Vec::new(),
+                    found_cells: RefCell::default(),
                     errors: RefCell::default(),
                     warnings: RefCell::default(),
                 }),
@@ -241,6 +245,8 @@ pub(super) struct OrderRows<'a> {
     pub(super) rows: Vec<&'a SheetRow>,
     /// The rows that the user has struck and leaves out.
     pub(super) struck: Vec<u32>,
+    /// The results of [`Self::cells`] in a long order, since each row asks for fields that no row may fill.
+    found_cells: RefCell<BTreeMap<String, Vec<Cell>>>,
     pub(super) errors: RefCell<Vec<(u32, Remark)>>,
     pub(super) warnings: RefCell<Vec<(u32, Remark)>>,
 }
@@ -248,8 +254,15 @@ pub(super) struct OrderRows<'a> {
 impl OrderRows<'_> {
     /// The cells of a field of the whole order, from the first row that has any.
     pub(super) fn cells(&self, field: &str) -> Vec<Cell> {
-        let mut filled = self.rows.iter().map(|row| self.export.cells(row, field));
-        filled.find(|cells| !cells.is_empty()).unwrap_or_default()
+        let search = || {
+            let mut filled = self.rows.iter().map(|row| self.export.cells(row, field));
+            filled.find(|cells| !cells.is_empty()).unwrap_or_default()
+        };
+        if self.rows.len() < LONG_ORDER_ROWS {
+            return search();
+        }
+        let mut found = self.found_cells.borrow_mut();
+        found.entry(field.to_owned()).or_insert_with(search).clone()
     }
 
     pub(super) fn cell(&self, field: &str) -> Option<Cell> {

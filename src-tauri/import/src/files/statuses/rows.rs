@@ -86,6 +86,14 @@ impl<'a> Drafter<'a> {
         }
     }
 
+    /// The milestones for which a row has a date.
+    pub(in crate::files) fn count_milestones(&self, cells: &Row) -> usize {
+        let milestones = self.columns.milestones.iter();
+        milestones
+            .filter(|(column, ..)| cells.text(*column).contains(char::is_numeric))
+            .count()
+    }
+
     pub(in crate::files) fn add_row(&mut self, row: &(u32, Row)) -> Result<()> {
         let source = self.source;
         let Some(shared) = self.shared(row) else { return Ok(()) };

@@ -16,6 +16,7 @@ use formats::fields::{self, SheetKind};
 use formats::status_layout::NUMBER_FIELDS;
 use formats::status_words::{self, StatusKind};
 use formats::table::{Cell, Mapping, Row, Table};
+use formats::vocabulary::is_placeholder;
 use formats::zones::{self, Zone};
 use formats::{dates, gazetteer};
 use shipping::tracking::types::StatusEvent;
@@ -132,16 +133,43 @@ impl Source<'_> {
         (Table { headers, rows, source }, mapping)
     }
 
+    fn shown_rows(&self) -> impl Iterator<Item = &(u32, Row)> {
+        let is_shown =
+            |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
+        self.table.rows.iter().filter(is_shown)
+    }
+
+    /// The rows with a time and a status or place. Each is at least one event, whatever its words mean.
+    fn count_dated_rows(&self) -> usize {
+        let Some(time) = self.column("time") else { return 0 };
+        let stating = ["event", "place"].map(|field| self.column(field));
+        let is_event = |cells: &Row| {
+            cells.text(time).contains(char::is_numeric)
+                && stating
+                    .iter()
+                    .flatten()
+                    .any(|column| !is_placeholder(cells.text(*column)))
+        };
+        self.shown_rows().filter(|(_, cells)| is_event(cells)).count()
+    }
+
     fn drafted<'a>(&'a self, answers: &'a Answers) -> Result<Drafter<'a>> {
+        // Too many events are refused before any is matched or interpreted.
+        limit(self.count_dated_rows())?;
         let mut parcels = ParcelRows::new(self, answers)?;
         let taken = parcels
             .as_ref()
             .map(|parcels| parcels.statuses.clone())
             .unwrap_or_default();
         let mut drafter = Drafter::new(self, answers, &taken);
-        let is_shown =
-            |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
-        for row in self.table.rows.iter().filter(is_shown) {
+        if parcels.is_none() {
+            limit(
+                self.shown_rows()
+                    .map(|(_, cells)| drafter.count_milestones(cells))
+                    .sum(),
+            )?;
+        }
+        for row in self.shown_rows() {
             match parcels.as_mut().and_then(|parcels| parcels.draft(row)) {
                 Some(draft) => drafter.add_parcel(row, draft, &taken),
                 None => drafter.add_row(row)?,
