@@ -2,7 +2,8 @@
 
 use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged_error, excel_sheets};
-use super::{Worksheet, cell, xlsx_hidden};
+use super::xlsx_rows::FilledRows;
+use super::{MAX_ROWS, Worksheet, cell, xlsx_hidden};
 use base::error::{ErrorCode, Result};
 use calamine::{Data, DataRef, Reader as _, Xlsx};
 use quick_xml::Reader;
@@ -97,6 +98,12 @@ pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary> {
 /// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
 fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged_error)?;
+    check_declared_sizes(&mut zip, limit, part_limit)?;
+    // Of several sheets, the long one need not be the one that is read.
+    let sheets = zip
+        .file_names_raw()
+        .filter(|name| name.starts_with(b"xl/worksheets/") && name.ends_with(b".xml"));
+    let max_rows = if sheets.count() == 1 { MAX_ROWS } else { usize::MAX };
     let mut remaining = limit;
     let mut summary = ArchiveSummary::default();
     for i in 0..zip.len() {
@@ -106,18 +113,31 @@ fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<Arch
             part,
             remaining: allowed,
         };
-        let scanned = summary.scan(&mut part);
+        summary.scan(&mut part, max_rows)?;
         // Parts that are not XML count too.
         let drained = std::io::copy(&mut part, &mut std::io::sink());
         if part.remaining == 0 {
             let limit = if remaining > part_limit { part_limit } else { limit };
             return Err(ErrorCode::ImportUnpacks.with("expected", limit));
         }
-        scanned?;
         drained.map_err(damaged_error)?;
         remaining -= allowed - part.remaining;
     }
     Ok(summary)
+}
+
+/// Refuses without decompressing what the archive itself declares as too large. It may declare too little.
+fn check_declared_sizes(zip: &mut ZipArchive<Cursor<&[u8]>>, limit: u64, part_limit: u64) -> Result<()> {
+    let mut remaining = limit;
+    for i in 0..zip.len() {
+        let size = zip.by_index(i).map_err(damaged_error)?.size();
+        if size >= remaining.min(part_limit) {
+            let exceeded = if remaining > part_limit { part_limit } else { limit };
+            return Err(ErrorCode::ImportUnpacks.with("expected", exceeded));
+        }
+        remaining -= size;
+    }
+    Ok(())
 }
 
 /// A reader that ends after a byte limit.
@@ -147,20 +167,27 @@ pub(super) struct ArchiveSummary {
 
 impl ArchiveSummary {
     /// Scans a part as the real parser will, stopping where it would stop.
-    fn scan(&mut self, part: impl Read) -> Result<()> {
+    fn scan(&mut self, part: impl Read, max_rows: usize) -> Result<()> {
         let mut xml = Reader::from_reader(BufReader::new(part));
         let config = xml.config_mut();
         config.check_end_names = false;
         config.expand_empty_elements = true;
         let mut buffer = Vec::new();
-        loop {
+        let mut rows = FilledRows::default();
+        // The header is no row of the table.
+        while rows.count.saturating_sub(1) <= max_rows {
             buffer.clear();
             match xml.read_event_into(&mut buffer) {
-                Ok(Event::Start(element)) => self.scan_element(&element)?,
+                Ok(Event::Start(element)) => {
+                    rows.start_element(element.local_name().as_ref());
+                    self.scan_element(&element)?;
+                }
+                Ok(Event::Text(text)) if rows.wants_text() => rows.add_text(&text.xml10_content()),
                 Ok(Event::Eof) | Err(_) => return Ok(()),
                 Ok(_) => {}
             }
         }
+        Err(ErrorCode::ImportTooLong.with("expected", max_rows))
     }
 
     fn scan_element(&mut self, element: &BytesStart<'_>) -> Result<()> {
@@ -244,6 +271,16 @@ mod tests {
                 ("import.unpacks", expected)
             );
         }
+    }
+
+    #[test]
+    fn the_scan_refuses_too_many_rows_but_not_empty_ones() {
+        let scan = |row: &str, count: usize| ArchiveSummary::default().scan(row.repeat(count).as_bytes(), 3);
+        let filled = "<row><c><v>1</v></c><c><is><t>Cup</t></is></c></row>";
+        scan(filled, 4).unwrap();
+        assert_eq!(scan(filled, 5).unwrap_err().code, "import.too-long");
+        scan("<row><c><f>A1</f><v/></c><c><f>B1</f><v> </v></c></row>", 9).unwrap();
+        scan(r#"<row><c t="s"><v>7</v></c><c t="s"><v>7</v></c></row>"#, 9).unwrap();
     }
 
     #[test]
