@@ -70,6 +70,9 @@ fn a_warehouse_gets_what_was_there_and_work_apart_adds_up() {
     let heading = || stationery(&warehouse.app().workspace().unwrap()).unwrap();
     wait_until("the heading", || heading().contact == "Tel. 123456");
     assert_eq!(heading().signatory, "");
+    wait_until("the main computer's time zone", || {
+        stored(&warehouse, "time-zone", "main") == node::time_zone::firm_zone().name()
+    });
 
     warehouse.stop();
     import_list(&office, "Office", "Lanxiu Orchid");

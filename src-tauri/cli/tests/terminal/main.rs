@@ -15,6 +15,7 @@ mod print;
 mod risk;
 mod sanctions;
 mod tables;
+mod time_zone;
 mod trace;
 mod update;
 mod verify;
@@ -304,10 +305,11 @@ struct Server {
 
 impl Server {
     fn start(data: &str) -> Self {
-        let mut child = sealroad_command(&["serve", "--data", data])
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap();
+        Self::spawn(&mut sealroad_command(&["serve", "--data", data]))
+    }
+
+    fn spawn(command: &mut Command) -> Self {
+        let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap())
             .read_line(&mut line)
