@@ -4,6 +4,7 @@ mod fill;
 mod move_phases;
 pub mod moving;
 mod purchases;
+pub mod travel;
 
 use super::BenchArgs;
 use super::app_calls::{PASSPHRASE, call, open, timed};

@@ -20,6 +20,7 @@ mod light_server;
 mod market;
 mod measure;
 mod network;
+mod oversized;
 mod pacer;
 mod parcels;
 mod reading;
@@ -40,7 +41,8 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// catch-up, credit-proof, flood, reading, board, firm, move, recall, exports, parcels, website, soak.
+    /// catch-up, credit-proof, flood, reading, board, firm, move, recall, exports, parcels, website, soak,
+    /// travel, oversized.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -75,7 +77,7 @@ pub struct BenchArgs {
     /// board: how many movements, at most 15 for each shipment.
     #[arg(long, default_value_t = 1_000_000)]
     pub events: usize,
-    /// firm, move: how many orders, at least 10.
+    /// firm, move, travel: how many orders, at least 10.
     #[arg(long, default_value_t = 30_000)]
     pub orders: usize,
     /// firm: how many purchases, each with its supplier's invoice.
@@ -140,6 +142,8 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "board" => board::run(bench),
         "firm" => firm::run(bench),
         "move" => firm::moving::run(bench),
+        "travel" => firm::travel::run(bench),
+        "oversized" => oversized::run(),
         "parcels" => parcels::run(bench),
         "website" => website::run(bench),
         "soak" => soak::run(bench),

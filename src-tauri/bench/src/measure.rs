@@ -58,6 +58,11 @@ pub fn process_resident_bytes(process: u32) -> f64 {
 
 /// Runs a benchmark on a folder in a new process, whose peak of memory is then its own.
 pub fn in_own_process(args: &[&str], folder: &Path) -> Result<Value, UserError> {
+    in_own_process_with(args, folder, &[])
+}
+
+/// Like [`in_own_process`], with these environment variables.
+pub fn in_own_process_with(args: &[&str], folder: &Path, variables: &[(&str, &str)]) -> Result<Value, UserError> {
     let output = Command::new(std::env::current_exe().map_err(bench_error)?)
         .arg("bench")
         .args(args)
@@ -65,6 +70,7 @@ pub fn in_own_process(args: &[&str], folder: &Path) -> Result<Value, UserError> 
         .arg(folder)
         // The allocator's default, which `sealroad import` has too.
         .env("MIMALLOC_PURGE_DELAY", "1000")
+        .envs(variables.iter().copied())
         .stderr(Stdio::inherit())
         .output()
         .map_err(bench_error)?;

@@ -142,6 +142,8 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/next_day/peak_mb", 400.0),
     ]),
     ("order", Fast("order"), &[at_least("/lines", 500.0), at_most("/sign_s", 2.0), at_most("/open_s", 2.0), at_most("/print_s", 2.0)]),
+    ("oversized", Fast("oversized"), &[at_most("/slowest_s", 2.0)]),
+    ("travel", Fast("travel --orders 3000"), &[at_most("/abroad_to_rebuilt", 0.2), at_most("/logs_mb/idle", 20.0)]),
     ("board", Fast("board --shipments 100000 --events 1000000"), &[
         at_least("/shipments", 100_000.0),
         at_least("/records", 1_100_000.0),
