@@ -48,12 +48,15 @@ export function ApplicationStatus({ own }: { own: OwnApplication }) {
 
 interface EntryProps {
   entry: PendingDecision;
+  /** Whether a yes also votes for the proposal of the validator that the firm has offered. */
+  isProposed: boolean;
   busy: boolean;
   decide(answer: DecisionAnswer): void;
 }
 
-function EntryButtons({ entry, busy, decide }: EntryProps) {
+function EntryButtons({ entry, isProposed, busy, decide }: EntryProps) {
   const { t, f } = useLocale();
+  const kind = isProposed ? "validator" : entry.kind;
   const isDevice = entry.kind === "device";
   // A mandate has a scope, which its form asks for.
   const approve = () =>
@@ -62,9 +65,9 @@ function EntryButtons({ entry, busy, decide }: EntryProps) {
   return (
     <ButtonRow>
       <Button size="compact-sm" disabled={busy} onClick={approve} data-testid={`decide-yes-${entry.number}`}>
-        {t(`joining.approve.${entry.kind}`)}
+        {t(`joining.approve.${kind}`)}
       </Button>
-      {entry.kind === "validator" && !entry.member && (
+      {kind === "validator" && !entry.member && (
         <SecondaryButton disabled={busy} onClick={() => decide("member-only")}>
           {t("joining.member-only")}
         </SecondaryButton>
@@ -102,12 +105,44 @@ function EntryCard(props: EntryProps & { selected: boolean | null; select(select
   );
 }
 
+/** The oldest proposal that adds only validators which these applicants have offered, unless we have voted on it. */
+function offeredProposal(proposals: PendingDecision[], applicants: string[]): string[] {
+  const oldest = proposals.find((proposal) => proposal.offers?.every((code) => applicants.includes(code)));
+  return oldest && !oldest.voted ? [oldest.id] : [];
+}
+
+/** The roles in which we vouch for the firms that we admit. */
+function VouchingChoice({ roles, setRoles }: { roles: string[]; setRoles(roles: string[]): void }) {
+  const { t } = useLocale();
+  return (
+    <Checkbox.Group
+      label={t("vouching.at-admission")}
+      description={t("vouching.why")}
+      value={roles}
+      onChange={setRoles}
+      my="sm"
+    >
+      {["trader", "inspector"].map((role) => (
+        <Checkbox
+          key={role}
+          value={role}
+          label={t(`fields.alliance.member-vouched.${role}`)}
+          mt="xs"
+          data-testid={`vouch-${role}`}
+        />
+      ))}
+    </Checkbox.Group>
+  );
+}
+
 /** The pending decisions, each with its buttons. Several can be answered together, as validators are best added. */
 export function PendingDecisions({
   entries,
+  proposals = [],
   offersVouching,
 }: {
   entries: PendingDecision[];
+  proposals?: PendingDecision[];
   offersVouching?: boolean;
 }) {
   const { t } = useLocale();
@@ -119,9 +154,11 @@ export function PendingDecisions({
   const selected = chosen.filter((id) => open.includes(id));
   const admits = entries.some((entry) => open.includes(entry.id) && !entry.member);
   const vouching = { vouch_trader: roles.includes("trader"), vouch_inspector: roles.includes("inspector") };
-  // Our word for one applicant must not carry over to the next.
-  const decide = (ids: string[], answer: DecisionAnswer) =>
+  const decide = (answered: string[], answer: DecisionAnswer) => {
+    const ids = answer === "member-only" ? answered : [...answered, ...offeredProposal(proposals, answered)];
+    // Our word for one applicant must not carry over to the next.
     mutation.mutate({ call: "decide", ids, answer, ...vouching }, { onSuccess: () => setRoles([]) });
+  };
   const together = open.length > 1 && (
     <ButtonRow>
       <SecondaryButton onClick={() => setChosen(open)} data-testid="decide-select-all">
@@ -142,30 +179,13 @@ export function PendingDecisions({
   return (
     <Section title={t("joining.pending")} id="decisions" actions={together}>
       {entries.some((entry) => entry.code) && <Hint>{t("joining.compare")}</Hint>}
-      {offersVouching && admits && (
-        <Checkbox.Group
-          label={t("vouching.at-admission")}
-          description={t("vouching.why")}
-          value={roles}
-          onChange={setRoles}
-          my="sm"
-        >
-          {["trader", "inspector"].map((role) => (
-            <Checkbox
-              key={role}
-              value={role}
-              label={t(`fields.alliance.member-vouched.${role}`)}
-              mt="xs"
-              data-testid={`vouch-${role}`}
-            />
-          ))}
-        </Checkbox.Group>
-      )}
+      {offersVouching && admits && <VouchingChoice roles={roles} setRoles={setRoles} />}
       <ErrorBanner error={mutation.error} />
       {entries.map((entry) => (
         <EntryCard
           key={entry.id}
           entry={entry}
+          isProposed={offeredProposal(proposals, [entry.id]).length > 0}
           busy={mutation.isPending}
           decide={(answer) => decide([entry.id], answer)}
           selected={together && open.includes(entry.id) ? selected.includes(entry.id) : null}

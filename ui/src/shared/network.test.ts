@@ -43,14 +43,13 @@ describe("syncStatus", () => {
   const now = () => new Date().toISOString();
   const aged = (milliseconds: number) => new Date(Date.now() - milliseconds).toISOString();
 
-  it("is lost at two thirds or less, only in an alliance", () => {
-    expect(syncStatus({ ...READY_SESSION, validators: [3, 4], time: now() })).toBe("fresh");
-    expect(syncStatus({ ...READY_SESSION, validators: [2, 3], time: now() })).toBe("lost");
-    expect(syncStatus({ ...READY_SESSION, validators: [2, 4], time: now() })).toBe("lost");
+  it("is lost without a quorum by weight, whatever the number of validators", () => {
+    expect(syncStatus({ ...READY_SESSION, validators: [2, 4], time: now() })).toBe("fresh");
+    expect(syncStatus({ ...READY_SESSION, validators: [3, 4], no_quorum: true, time: now() })).toBe("lost");
     expect(syncStatus({ ...READY_SESSION, validators: [0, 1], shared: false, time: aged(10 * STALE_AFTER_MS) })).toBe(
       "fresh",
     );
-    expect(syncStatus({ ...READY_SESSION, validators: [0, 4], height: 0, time: null })).toBe("fresh");
+    expect(syncStatus({ ...READY_SESSION, no_quorum: true, height: 0, time: null })).toBe("fresh");
   });
 
   it("is old after two minutes without a block", () => {

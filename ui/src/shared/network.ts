@@ -8,13 +8,12 @@ import { currentTime } from "./clock";
 export const STALE_AFTER_MS = 120_000;
 
 /**
- * The status bar's state: `lost` if at most two thirds of the validators are available, `old` if the latest block is
+ * The status bar's state: `lost` if the core finds no quorum, `old` if the latest block is
  * stale, otherwise `fresh`.
  */
 export function syncStatus(session: Session): "lost" | "old" | "fresh" {
-  const [agree, all] = session.validators;
   if (!session.shared || session.height === 0) return "fresh";
-  if (agree * 3 <= all * 2) return "lost";
+  if (session.no_quorum) return "lost";
   const age = session.time === null ? 0 : currentTime().getTime() - new Date(session.time).getTime();
   return age > STALE_AFTER_MS ? "old" : "fresh";
 }

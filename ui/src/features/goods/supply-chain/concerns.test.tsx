@@ -51,7 +51,7 @@ it("interrupts signing in one step for a concern, but not for an unknown", () =>
 
 it("says that concerns may be missing while no validator is reached", async () => {
   renderApp(
-    { ...READY_SESSION, shared: true, height: 7, validators: [0, 4] },
+    { ...READY_SESSION, shared: true, height: 7, validators: [0, 4], no_quorum: true },
     `#/subject/${encodeURIComponent(subject)}`,
   );
   expect(await screen.findByTestId("concerns-stale")).toHaveTextContent("This computer is not up to date.");

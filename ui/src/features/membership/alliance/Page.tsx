@@ -13,7 +13,7 @@ import { useDurationFormat } from "../../../shared/duration";
 import { FIRST_PAGES } from "../../../shared/exchangePages";
 import { openForm } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
-import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../../shared/network";
+import { membershipStatus, quorumMargin } from "../../../shared/network";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { MailboxSection } from "../mailbox/Mailbox";
@@ -43,15 +43,19 @@ function FaultMargin({ page }: { page: NetworkReply }) {
   const values = { agree: f.number(margin.agree), all: f.number(margin.all), needed: f.number(margin.needed) };
   const measure = margin.weighed ? "weighed" : "counted";
   if (page.height === 0) return <Banner tone="signed" title={t("network.margin.no-block")} id="margin" />;
-  if (margin.spare < 0)
+  const { status } = page.readiness;
+  // A halt has its own banner.
+  if (status === "halted") return null;
+  if (status === "offline") return <Banner tone="signed" title={t("network.margin.locked")} id="margin" />;
+  if (status === "no-quorum")
     return (
       <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
         {t("network.margin.lost-why")}
       </Banner>
     );
-  const isStale = page.age !== null && page.age * 1000 > STALE_AFTER_MS;
+  const isStale = status === "stale";
   const marginText = () =>
-    margin.spare === 0
+    margin.spare <= 0
       ? t(`network.margin.none-${measure}`, values)
       : t(`network.margin.spare-${measure}`, { ...values, count: margin.spare });
   const message = page.validators.length === 1 ? t("network.margin.alone") : marginText();
@@ -212,6 +216,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       <RulesUpgradeBanner page={page} />
       <PendingDecisions
         entries={pending.filter((entry) => entry.kind !== "proposal")}
+        proposals={pending.filter((entry) => entry.kind === "proposal")}
         offersVouching={hasVouching(page)}
       />
       {isAlliance && <ProposalsSection page={page} pending={pending} />}

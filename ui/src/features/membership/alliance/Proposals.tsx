@@ -1,9 +1,9 @@
 // Lists proposed validator-set changes with their votes, and those already decided.
 
 import { Button } from "@mantine/core";
-import type { NetworkPage, PendingDecision, ProposalView } from "../../../api/generated";
+import type { NetworkPage, PendingDecision, ProposalResult, ProposalView } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
-import { Facts, Link, Paragraph, SecondaryButton, Section, Soft } from "../../../components/Blocks";
+import { Banner, Facts, Link, Paragraph, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
@@ -97,10 +97,36 @@ function CandidateFacts({ entry }: { entry: PendingDecision | undefined }) {
   );
 }
 
+/** What has become of a proposal that is no longer open. */
+function EndedProposal({ result, page }: { result: ProposalResult; page: NetworkPage }) {
+  const { t, f } = useLocale();
+  const { locked } = useSession();
+  const proposeAgain = () => {
+    const isNew = (key: string) => page.validators.every((validator) => validator.key !== key);
+    const changes = result.outstanding.map((change) => (isNew(change.key) ? { ...change, what: "add" } : change));
+    openPrefilled("alliance.validators-proposed", { changes, reason: result.reason });
+  };
+  return (
+    <div className="sr-actions sr-above" data-testid={`ended-${result.id}`}>
+      <Link href={recordUrl(result.id)}>{f.local(result.tally.name)}</Link>
+      <span>{t(`tally.outcome.${result.tally.outcome}`)}</span>
+      <Soft>{f.day(result.until)}</Soft>
+      {result.outstanding.length > 0 && page.operator && !locked && (
+        <SecondaryButton size="xs" onClick={proposeAgain} data-testid="propose-again">
+          {t("tally.again")}
+        </SecondaryButton>
+      )}
+    </div>
+  );
+}
+
 export function ProposalsSection({ page, pending }: { page: NetworkPage; pending: PendingDecision[] }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  if (!page.proposals.length && !page.pending) return null;
+  const ended = page.proposal_results.filter((result) => result.tally.outcome !== "open").reverse();
+  const endangersQuorum = (id: string) =>
+    page.proposal_results.some((result) => result.id === id && result.tally.endangers_quorum);
+  if (!page.proposals.length && !page.pending && !ended.length) return null;
   return (
     <Section title={t("network.proposals")} id="proposals">
       {page.pending && <Paragraph>{t("network.pending", { count: page.pending.length })}</Paragraph>}
@@ -108,11 +134,17 @@ export function ProposalsSection({ page, pending }: { page: NetworkPage; pending
         <article key={proposal.id} className="sr-card" data-testid={`proposal-${proposal.id}`}>
           <ProposalBody proposal={proposal} />
           <CandidateFacts entry={pending.find((entry) => entry.id === proposal.id)} />
+          {endangersQuorum(proposal.id) && (
+            <Banner tone="refused" title={t("consequences.quorum-endangered")} id="quorum-endangered" />
+          )}
           {page.operator && !locked && <VoteButtons proposal={proposal} party={page.party} />}
           <p className="sr-note">
             <Link href={recordUrl(proposal.id)}>{t("network.see-record")}</Link>
           </p>
         </article>
+      ))}
+      {ended.map((result) => (
+        <EndedProposal key={result.id} result={result} page={page} />
       ))}
     </Section>
   );

@@ -132,6 +132,19 @@ describe("deciding", () => {
 
   const page = { ...ALLIANCE_PAGE, rules: { ...ALLIANCE_PAGE.rules, current: 4, newest: 4 } };
 
+  it("votes on an applicant's admission and on the proposal of its validator together", async () => {
+    const member = applicant(1, "Wien", "member");
+    const proposal = { ...applicant(2, "+ Wien", "proposal"), offers: [member.id] };
+    const transport = renderApp(READY_SESSION, "#/network", {
+      applications: () => ({ own: null, pending: [member, proposal] }),
+      decide: () => ({ records: [] }),
+    });
+    const approve = await screen.findByTestId("decide-yes-1");
+    expect(approve).toHaveTextContent("Admit as a validator");
+    await userEvent.click(approve);
+    expect(requestsOf(transport, "decide")).toMatchObject([{ ids: [member.id, proposal.id], answer: "yes" }]);
+  });
+
   it("vouches at admission only if asked to, and only once", async () => {
     const user = userEvent.setup();
     const transport = renderApp(READY_SESSION, "#/network", {

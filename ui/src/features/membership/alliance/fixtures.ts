@@ -56,7 +56,9 @@ export const ALLIANCE_PAGE: NetworkPage = {
   validators: [0, 1, 2, 3].map(validatorLine),
   removed: [],
   quorum: { weight: 3, of: 4, needed: 3 },
+  readiness: { status: "ready", reachable_weight: 4, quorum_weight: 3, total_weight: 4 },
   pending: null,
+  proposal_results: [],
   proposals: [
     {
       id: PROPOSAL,
@@ -97,6 +99,7 @@ export const SOLO_PAGE: NetworkPage = {
   listen: null,
   validators: [{ ...validatorLine(0), agreed: true }],
   quorum: { weight: 1, of: 1, needed: 1 },
+  readiness: { status: "ready", reachable_weight: 1, quorum_weight: 1, total_weight: 1 },
   proposals: [],
   members: [],
   peers: [],

@@ -3,6 +3,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
+import type { ProposalResult } from "../../../api/generated";
 import { shortId } from "../../../shared/format";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
@@ -13,6 +14,7 @@ const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
 /** Three validators signed the latest block; `reached` of them are reachable now. */
 const withReachable = (reached: number) => ({
   validators: ALLIANCE_PAGE.validators.map((v, n) => ({ ...v, reached: n < reached })),
+  readiness: { ...ALLIANCE_PAGE.readiness, status: reached < 3 ? ("no-quorum" as const) : ("ready" as const) },
 });
 
 const refuseAsUnreachable = () => {
@@ -34,7 +36,7 @@ describe("network page", () => {
   it.each([
     [4, "4 of 4 validators can be reached; any one of them may fail."],
     [3, "3 of 4 validators can be reached, and all of these are needed."],
-    [2, "Nothing new is being recorded: 2 of 4 validators can be reached, 3 needed."],
+    [2, "No quorum, so nothing is recorded: 2 of 4 validators can be reached, 3 needed."],
   ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
     renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
@@ -54,7 +56,9 @@ describe("network page", () => {
   });
 
   it("shows the age of a stale latest block", async () => {
-    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(4), age: 420 }) });
+    renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, readiness: { ...ALLIANCE_PAGE.readiness, status: "stale" }, age: 420 }),
+    });
     expect(await screen.findByTestId("old")).toHaveTextContent("The newest block known here is 7 minutes old.");
   });
 
@@ -137,6 +141,33 @@ describe("operator forms", () => {
       kind: "alliance.member-voted.1",
       body: { party: NEWCOMER, standing: "admitted", reason: "Recognised" },
     });
+  });
+
+  it("propose a lapsed change again, with the candidate's address", async () => {
+    const seat = { addresses: ["wien.example:4747"], name: "Wien", node: NEWCOMER };
+    const outstanding = [{ key: NEWCOMER, party: NEWCOMER, weight: 1, seat }];
+    const lapsed: ProposalResult = {
+      id: OFFENCE,
+      reason: "A fifth",
+      until: "2026-11-19T03:00:00.000Z",
+      tally: {
+        kind: "proposal",
+        name: { en: "+ Wien" },
+        outcome: "superseded",
+        votes: null,
+        needed: 3,
+        endangers_quorum: false,
+      },
+      outstanding,
+    };
+    const transport = renderApp(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, proposal_results: [lapsed] }),
+    });
+    expect(await screen.findByTestId(`ended-${OFFENCE}`)).toHaveTextContent("Lapsed: another change passed first.");
+    fireEvent.click(screen.getByTestId("propose-again"));
+    await userEvent.click(await screen.findByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(reviewedPayload(transport)?.body).toEqual({ changes: outstanding, reason: "A fifth" });
   });
 
   it("vote on a proposal with one click, or by form if its candidate is out of reach", async () => {
@@ -294,7 +325,7 @@ describe("status line in an alliance", () => {
   });
 
   it("warns when too few validators agree", async () => {
-    renderApp({ ...freshSession, validators: [2, 4] });
+    renderApp({ ...freshSession, validators: [2, 4], no_quorum: true });
     expect(await screen.findByTestId("status-validators")).toHaveTextContent(
       "Nothing new is being recorded: 2 of 4 validators",
     );

@@ -101,10 +101,11 @@ export function mapErrorToLine(
 /** Converts prefilled changes to form lines, inferring each action from the weight. */
 export function changesToEntries(value: JsonValue): ChangeEntry[] {
   const changes = (Array.isArray(value) ? value : []) as unknown as Array<ValidatorChange & { what?: ChangeAction }>;
-  return changes.map(({ key, party, weight, what }) => ({
+  return changes.map(({ key, party, weight, what, seat }) => ({
     what: what ?? (weight === 0 ? "remove" : key ? "weight" : "add"),
     key,
     party,
     weight: weight ? String(weight) : "",
+    ...(seat && { seat }),
   }));
 }
