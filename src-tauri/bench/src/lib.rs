@@ -71,6 +71,9 @@ pub struct BenchArgs {
     /// light, answers: how many blocks the chain has.
     #[arg(long, default_value_t = 1_000_000)]
     pub blocks: u64,
+    /// answers: instead, measure for --seconds what this many polling desktops cost a validator at 50 records/s.
+    #[arg(long, value_parser = clap::value_parser!(u16).range(1..=500))]
+    pub desktops: Option<u16>,
     /// board: how many shipments.
     #[arg(long, default_value_t = 100_000)]
     pub shipments: usize,
@@ -128,7 +131,10 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "flood" => flood::run(bench.validators),
         "credit-proof" => credit_proof::run(bench.validators),
         "light" => light::run(bench.blocks),
-        "answers" => light_server::run(bench.blocks),
+        "answers" => match bench.desktops {
+            Some(desktops) => light_server::run_desktops(desktops, bench.seconds),
+            None => light_server::run(bench.blocks),
+        },
         "reading" => reading::run(records),
         "solo" => solo::run(records, mix),
         "start" => large_ledger::bench_startup(records),

@@ -1,5 +1,9 @@
 //! Benchmarks the cost of serving light nodes, and the bandwidth that an idle light node uses.
 
+mod desktops;
+mod poller;
+mod schedule;
+
 use super::light::{CountingProxy, serve_chain, wait_until};
 use super::measure::{cpu_ms, round_to_thousandths};
 use super::network::{bench_error, vote_key};
@@ -31,6 +35,14 @@ pub fn run(blocks: u64) -> Result<Value, UserError> {
     outcome
 }
 
+/// `bench answers --desktops N`: that many desktops poll an alliance at work.
+pub fn run_desktops(count: u16, seconds: u64) -> Result<Value, UserError> {
+    let path = scratch_path("answers")?;
+    let outcome = desktops::measure(&path, count.into(), Duration::from_secs(seconds));
+    let _ignored = std::fs::remove_dir_all(&path);
+    outcome
+}
+
 fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
     let (served, shipments) = serve_chain(path, blocks)?;
     let idle = measure_idle(&path.join("idle"), &served)?;
@@ -51,6 +63,9 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
     let one = shipments.iter().find(|one| one.as_str().starts_with("shipment:"));
     let one = one.cloned().ok_or_else(|| bench_error("no shipment"))?;
     let empty = newest_empty_block(&driver, top)?;
+    let bystander = served.party(BYSTANDER);
+    let unwritten = (0..64).map(|number| Subject::owned("lot", &bystander, &format!("L-{number}")));
+    let unwritten = unwritten.collect::<Result<Vec<_>, _>>().map_err(bench_error)?;
     let cases = [
         ("headers_nothing_new", BenchRequest::Headers(headers(top))),
         ("headers_one_block", BenchRequest::Headers(headers(top - 1))),
@@ -60,7 +75,7 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
         ),
         (
             "page_full_block",
-            BenchRequest::Page(Box::new(scan_case(full, served.party(BYSTANDER), &[]))),
+            BenchRequest::Page(Box::new(scan_case(full, bystander, &unwritten))),
         ),
         (
             "page_one_subject",
@@ -207,8 +222,8 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
     wait_until(Instant::now(), || {
         Ok(node.head().is_some_and(|head| head.height >= newest))
     })?;
-    // One sync round scans up to 256 blocks; wait until all are scanned.
-    std::thread::sleep(Duration::from_secs(6 + 2 * newest.div_ceil(256)));
+    // Wait for the first scan and for the subjects that it names.
+    std::thread::sleep(Duration::from_secs(8));
     let (bytes, cpu) = (wire.bytes.load(Ordering::Relaxed), cpu_ms());
     std::thread::sleep(IDLE_WINDOW);
     let (bytes, cpu) = (wire.bytes.load(Ordering::Relaxed) - bytes, cpu_ms() - cpu);

@@ -62,6 +62,8 @@ pub fn bench_limits() -> Limits {
             (row.per_minute, row.burst) = (1_000_000, 10_000);
         }
     }
+    // All clients share the loopback address.
+    limits.connections_per_address = limits.connections;
     limits
 }
 
@@ -287,7 +289,14 @@ impl BenchNetwork {
     }
 
     pub(super) fn cpu_ms(&self) -> f64 {
-        self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
+        self.cpu_ms_of_each().iter().sum()
+    }
+
+    pub(super) fn cpu_ms_of_each(&self) -> Vec<f64> {
+        self.processes
+            .iter()
+            .map(|one| process_cpu_ms(one.child.id()))
+            .collect()
     }
 
     pub(super) fn written_bytes(&self) -> f64 {
@@ -301,7 +310,7 @@ impl BenchNetwork {
         self.start_client_with(SecretKey::from_seed(&node::random()?))
     }
 
-    fn start_client_with(&self, key: SecretKey) -> Result<Transport, UserError> {
+    pub(super) fn start_client_with(&self, key: SecretKey) -> Result<Transport, UserError> {
         let config = TransportConfig {
             key: Arc::new(key),
             network: self.genesis.network(),
