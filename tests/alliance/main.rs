@@ -5,6 +5,7 @@
 mod bit_flips;
 mod catch_up;
 mod common;
+mod hints;
 mod lag_and_overload;
 mod light;
 mod light_polling;

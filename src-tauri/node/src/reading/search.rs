@@ -59,3 +59,67 @@ impl ReaderIndex {
         Ok(segment)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::to_sql_int;
+    use ledger::light::page::PageRequest;
+    use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
+
+    fn record_by(seed: u8) -> Record {
+        let key = SecretKey::from_seed(&[seed; 32]);
+        let party = Party::of(key.public());
+        let draft = RecordDraft {
+            network: Hash::of(b"network"),
+            kind: "test.sample.1".parse().unwrap(),
+            party,
+            subjects: vec![Subject::party(&party)],
+            reads: Vec::new(),
+            seen: std::collections::BTreeMap::new(),
+            refers: Vec::new(),
+            claimed: Time::MIN,
+            until: Time::MIN.plus_millis(1_000),
+            nonce: [0; 16],
+            body: serde_json::json!({}),
+            commits: Vec::new(),
+        };
+        draft.sign(&key).unwrap()
+    }
+
+    #[test]
+    fn a_growing_ledger_is_read_once() {
+        let folder = std::env::temp_dir().join(format!("sealroad-terms-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        let store = Store::open(&folder).unwrap();
+        let index = ReaderIndex::in_folder(&folder);
+        let authors = [1, 2, 3].map(record_by);
+        let filter = RecordFilter::of(&PageRequest {
+            parties: vec![*authors[0].party()],
+            ..PageRequest::default()
+        });
+        let mut stream = authors.iter().cycle().cloned();
+        let mut first = 0;
+        for (height, count) in (1..).zip([1_u64, 254, 1, 1, 600, 5]) {
+            let records: Vec<Record> = stream.by_ref().take(count as usize).collect();
+            store.insert_records(first, &records).unwrap();
+            let sql =
+                "INSERT INTO blocks(height, id, time, first, count, header) VALUES(?1, randomblob(32), 0, ?2, ?3, x'')";
+            store
+                .connection
+                .execute(sql, [height, first, count].map(to_sql_int))
+                .unwrap();
+            // The second request saw the head before this block.
+            for end in [first + count, first] {
+                let found = index.candidates(&store, &filter, &(0..end), end).unwrap();
+                assert_eq!(found, (0..end).step_by(3).collect::<Vec<_>>());
+            }
+            first += count;
+        }
+        store.connection.execute("DELETE FROM bodies", []).unwrap();
+        let found = index.candidates(&store, &filter, &(4..first), first).unwrap();
+        assert_eq!(found, (6..first).step_by(3).collect::<Vec<_>>());
+        drop((index, store));
+        std::fs::remove_dir_all(&folder).unwrap();
+    }
+}
