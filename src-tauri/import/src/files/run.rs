@@ -27,6 +27,7 @@ use workspace::open_ledger::{Identity, Workspace};
 use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use workspace::records::submit::{Submission, reporting_stored_records};
 use workspace::records::{edits, private};
+use workspace::signing::restatement::{guarding, is_guarded};
 use workspace::signing::types::SignResult;
 
 /// Rows signed and submitted at once; between two batches an import can be cancelled.
@@ -93,7 +94,10 @@ pub(super) fn start(
         }
         notify();
     };
-    let thread = std::thread::Builder::new().name("import".to_owned()).spawn(work);
+    let guarded = is_guarded();
+    let thread = std::thread::Builder::new()
+        .name("import".to_owned())
+        .spawn(move || guarding(guarded, work));
     match thread {
         Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {

@@ -159,6 +159,7 @@ pub fn join(
         local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
     } else {
         workspace::query::numbering::use_letter(local_store)?;
+        workspace::roles::guard::bind_scripts(local_store)?;
     }
     let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
     let needs_no_vote = is_full || (invitation.open && is_newcomer);

@@ -26,6 +26,12 @@ pub fn guarding<T>(is_guarded: bool, call: impl FnOnce() -> T) -> T {
     call()
 }
 
+/// Whether the running call has asked for the guard. A thread that works for it passes this to [`guarding`].
+#[must_use]
+pub fn is_guarded() -> bool {
+    IS_GUARDED.get()
+}
+
 /// What another firm loses if a record meets these states at this time.
 pub fn loss_by(
     workspace: &Workspace,

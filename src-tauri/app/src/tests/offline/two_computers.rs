@@ -333,6 +333,19 @@ fn role_of_logistics_books_and_voids_no_money() {
     ] {
         assert_eq!(call_error_code(second.app(), booking), "shared.mandate");
     }
+
+    // As on a computer that a release has added.
+    let (namespace, key) = workspace::roles::guard::BINDS_SCRIPTS_KEY;
+    second
+        .app()
+        .workspace()
+        .unwrap()
+        .local_store
+        .delete(namespace, key)
+        .unwrap();
+    let save = |guarded: bool| json!({ "call": "price-list-save", "list": list, "guarded": guarded });
+    assert_eq!(call_error_code(second.app(), save(true)), "shared.mandate");
+    second.call(save(false));
 }
 
 #[test]
