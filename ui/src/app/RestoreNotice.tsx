@@ -1,16 +1,62 @@
 // Says what has come back from colleagues' computers since the main computer was restored from a backup.
 
+import { Button } from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
+import type { UserError } from "../api/generated";
 import { useRefreshingMutation } from "../api/hooks";
-import { Banner, Paragraph, SecondaryButton } from "../components/Blocks";
+import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../components/Blocks";
 import { ErrorBanner } from "../shared/CallStatus";
+import { navigate } from "../shared/route";
 import { useSession } from "../shared/session";
+import { finishTakeover, heldKit, saveDeviceInvitation } from "../shared/takeover";
+
+function InvitationButton() {
+  const { t } = useTranslation();
+  const save = useMutation<void, UserError>({ mutationFn: saveDeviceInvitation });
+  return (
+    <>
+      <SecondaryButton size="xs" loading={save.isPending} onClick={() => save.mutate()}>
+        {t("network.invite-save")}
+      </SecondaryButton>
+      <ErrorBanner error={save.error} />
+    </>
+  );
+}
+
+/** The last step of a restore with the recovery kit. */
+function TakeoverBanner() {
+  const { t } = useTranslation();
+  const client = useQueryClient();
+  const finish = useMutation<void, UserError>({
+    mutationFn: async () => {
+      const kit = heldKit();
+      if (kit) await finishTakeover(kit.words, t("keyring.lost"));
+      else navigate(["keys", "recover"]);
+    },
+    onSuccess: () => client.invalidateQueries(),
+  });
+  return (
+    <Banner tone="late" title={t("restored.fetch")} id="takeover">
+      <Paragraph>{t("restored.fetch-how")}</Paragraph>
+      <Paragraph>{t("restored.finish-when")}</Paragraph>
+      <ButtonRow>
+        <Button size="xs" loading={finish.isPending} onClick={() => finish.mutate()} data-testid="takeover-finish">
+          {t("restored.finish")}
+        </Button>
+        <InvitationButton />
+      </ButtonRow>
+      <ErrorBanner error={finish.error} />
+    </Banner>
+  );
+}
 
 export function RestoreNoticeBanner() {
   const { t } = useTranslation();
-  const { restore_notice: notice, follows_main } = useSession();
+  const { restore_notice: notice, follows_main, key_standing } = useSession();
   const close = useRefreshingMutation<"restore-notice-close">();
   if (!notice) return null;
+  if (!follows_main && key_standing === "waiting") return <TakeoverBanner />;
   const lines = notice.returns.map((work) =>
     t(work.rejected ? "restored.returned-partly" : "restored.returned", {
       ...work,
@@ -25,9 +71,12 @@ export function RestoreNoticeBanner() {
         <Paragraph key={line}>{line}</Paragraph>
       ))}
       {lines.length > 0 && !follows_main && <Paragraph>{t("restored.check")}</Paragraph>}
-      <SecondaryButton size="xs" onClick={() => close.mutate({ call: "restore-notice-close" })}>
-        {t("common.close")}
-      </SecondaryButton>
+      <ButtonRow>
+        {!follows_main && <InvitationButton />}
+        <SecondaryButton size="xs" onClick={() => close.mutate({ call: "restore-notice-close" })}>
+          {t("common.close")}
+        </SecondaryButton>
+      </ButtonRow>
       <ErrorBanner error={close.error} />
     </Banner>
   );

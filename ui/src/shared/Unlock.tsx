@@ -13,6 +13,7 @@ import { focusPage } from "../components/focus";
 import { Dialog } from "./controls";
 import { routeUrl } from "./route";
 import { useSession } from "./session";
+import { heldKit } from "./takeover";
 
 /** Renders its children only while the session is unlocked and can sign. */
 export function WhenUnlocked(props: { children: ReactNode; fallback?: ReactNode }) {
@@ -61,8 +62,8 @@ export function UnlockForm(props: { takesFocus?: boolean; onDone?(): void }) {
 export function LockedBanner() {
   const { t } = useTranslation();
   const session = useSession();
-  // A member of a network receives nothing while it is locked, so it is asked at once.
-  const [open, setOpen] = useState(session.shared && session.locked);
+  // A member of a network receives nothing while it is locked, so it is asked at once, unless it uses the kit.
+  const [open, setOpen] = useState(session.shared && session.locked && !heldKit());
   if (!session.locked) return null;
   return (
     <div className="sr-locked" role="status" data-testid="locked">

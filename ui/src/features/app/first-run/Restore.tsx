@@ -1,41 +1,75 @@
 // The form for restoring a ledger from a backup folder on this computer.
 
 import { Button, PasswordInput, TextInput } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
-import type { FoundBackup } from "../../../api/generated";
-import { useCallMutation } from "../../../api/hooks";
-import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
+import type { FoundBackup, UserError } from "../../../api/generated";
+import { useCall, useCallMutation } from "../../../api/hooks";
+import { FormFoot, Hint, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { RecoveryPhraseInput } from "../../../shared/RecoveryPhraseInput";
+import { navigate } from "../../../shared/route";
+import { beginTakeover, forgetKit, holdKit } from "../../../shared/takeover";
 import { useEnterLedger } from "./SetUp";
 
-type Secret = { passphrase: string } | { words: string };
+const SEARCH_DELAY_MS = 400;
 
-/** Asks for what opens an encrypted backup. */
-function SecretInput({ secret, onChange }: { secret: Secret; onChange(secret: Secret): void }) {
+/** With the kit's words, the passphrase is that of the new keys. */
+interface Secret {
+  words: string;
+  passphrase: string;
+}
+
+const usesKit = (secret: Secret) => secret.words.trim() !== "";
+const lacksNewPassphrase = (secret: Secret) => usesKit(secret) && secret.passphrase.length < MIN_PASSPHRASE_LENGTH;
+
+function SecretInput(props: {
+  secret: Secret;
+  isEncrypted: boolean;
+  submitted: boolean;
+  onChange(secret: Secret): void;
+}) {
   const { t } = useTranslation();
+  const { secret, onChange } = props;
+  const isShort = props.submitted && lacksNewPassphrase(secret);
   return (
     <div className="sr-above">
-      {"words" in secret ? (
-        <RecoveryPhraseInput value={secret.words} error={null} onChange={(words) => onChange({ words })} />
-      ) : (
+      {props.isEncrypted && !usesKit(secret) && (
         <PasswordInput
+          mb={12}
           visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
           label={t("first.passphrase")}
           description={t("protection.backup-encrypted")}
           value={secret.passphrase}
-          onChange={(event) => onChange({ passphrase: event.currentTarget.value })}
-          autoFocus
+          onChange={(event) => onChange({ ...secret, passphrase: event.currentTarget.value })}
           data-testid="field-passphrase"
         />
       )}
-      <QuietButton onClick={() => onChange("words" in secret ? { passphrase: "" } : { words: "" })}>
-        {t("words" in secret ? "protection.use-passphrase" : "protection.use-kit")}
-      </QuietButton>
+      <Hint>{t("restored.kit-instead")}</Hint>
+      <RecoveryPhraseInput
+        value={secret.words}
+        error={null}
+        // A wrong guess at the old passphrase must not become the new one.
+        onChange={(words) => onChange({ words, passphrase: usesKit(secret) ? secret.passphrase : "" })}
+      />
+      {usesKit(secret) && (
+        <>
+          <NewPassphraseInput
+            my={12}
+            label={t("keyring.new-passphrase")}
+            value={secret.passphrase}
+            error={isShort && t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })}
+            onChange={(event) => onChange({ ...secret, passphrase: event.currentTarget.value })}
+          />
+          <Hint>{t("restored.replaces")}</Hint>
+        </>
+      )}
     </div>
   );
 }
@@ -59,35 +93,59 @@ function BackupChoice(props: { found: FoundBackup[]; value: string; onChange(pat
   );
 }
 
+/** The backups in a folder, and the chosen one: at first the newest that is not a colleague's. */
+function useBackups(folder: string) {
+  const [searched] = useDebouncedValue(folder, SEARCH_DELAY_MS);
+  const search = useCall({ call: "backups-in", folder: searched }, { enabled: searched !== "" });
+  const [path, choose] = useState<string | null>(null);
+  const found = (searched === folder && search.data) || [];
+  const chosen = found.find((one) => one.path === path) ?? found.find((one) => !one.of_colleague) ?? found[0];
+  return { found, chosen, choose, searchAgain: search.refetch };
+}
+
+function useRestore(secret: Secret) {
+  const { t } = useTranslation();
+  const client = useQueryClient();
+  const enter = useEnterLedger();
+  return useCallMutation<"restore">(async (restored) => {
+    await enter(restored);
+    if (!usesKit(secret) || !restored.locked) return forgetKit();
+    navigate(await beginTakeover(secret.words, secret.passphrase, t("keyring.lost")));
+    client.invalidateQueries();
+  });
+}
+
 export function RestoreForm(props: { onBack(): void }) {
   const { t } = useTranslation();
-  const [secret, setSecret] = useState<Secret | null>(null);
-  const enter = useEnterLedger(secret && "words" in secret ? "#/keys/recover" : "#/");
+  const [secret, setSecret] = useState<Secret>({ words: "", passphrase: "" });
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
-  const mutation = useCallMutation<"restore">(enter);
-  const [chosen, setChosen] = useState<string | null>(null);
-  const search = useCallMutation<"backups-in">(([newest]) => {
-    setChosen(newest?.path ?? null);
-    setSecret(newest?.encrypted ? { passphrase: "" } : null);
-    mutation.reset();
-  });
+  const [wasAsked, setWasAsked] = useState(false);
+  const mutation = useRestore(secret);
+  const { found, chosen, choose, searchAgain } = useBackups(folder.trim());
+  const onError = (error: UserError) => {
+    forgetKit();
+    // The drive may have been connected after the search.
+    if (error.code === "backup-choose") searchAgain().then(mutation.reset);
+  };
   const submit = (onlyWhole: boolean) => {
     setSubmitted(true);
-    if (!folder.trim()) return;
+    if (!folder.trim() || lacksNewPassphrase(secret)) return;
+    if (usesKit(secret)) holdKit(secret.words);
+    const opener = usesKit(secret) ? { words: secret.words } : { passphrase: secret.passphrase || undefined };
     mutation.mutate(
-      { call: "restore", folder: chosen ?? folder.trim(), only_whole: onlyWhole, ...secret },
-      { onError: (error) => error.code === "backup-choose" && search.mutate({ call: "backups-in", folder }) },
+      { call: "restore", folder: chosen?.path ?? folder.trim(), only_whole: onlyWhole, ...opener },
+      { onError },
     );
   };
-  const needsSecret = mutation.error?.code === "backup-encrypted";
-  if (needsSecret && !secret) setSecret({ passphrase: "" });
+  if (mutation.error?.code === "backup-encrypted" && !wasAsked) setWasAsked(true);
+  const isEncrypted = chosen?.encrypted ?? wasAsked;
   const refused = mutation.error?.field === "folder" ? errorMessage(t, mutation.error) : null;
   return (
     <SubmitForm onSubmit={() => submit(true)} className="sr-set-up" data-testid="form-restore">
       <h1>{t("first.restore")}</h1>
       <Lead>{t("first.restore-lead")}</Lead>
-      {mutation.isError && !refused && !needsSecret && <ErrorBanner error={mutation.error} />}
+      {mutation.isError && !refused && <ErrorBanner error={mutation.error} />}
       <TextInput
         label={t("first.restore-folder")}
         description={t("first.restore-folder-why")}
@@ -96,16 +154,16 @@ export function RestoreForm(props: { onBack(): void }) {
         error={refused ?? (submitted && !folder.trim() ? t("errors.required") : null)}
         onChange={(e) => {
           setFolder(e.currentTarget.value);
-          setChosen(null);
           mutation.reset();
         }}
         data-testid="field-folder"
       />
-      {chosen && <BackupChoice found={search.data ?? []} value={chosen} onChange={setChosen} />}
-      {secret && <SecretInput secret={secret} onChange={setSecret} />}
+      {chosen && <BackupChoice found={found} value={chosen.path} onChange={choose} />}
+      {chosen?.of_colleague && <Hint>{t("restored.of-colleague")}</Hint>}
+      <SecretInput secret={secret} isEncrypted={isEncrypted} submitted={submitted} onChange={setSecret} />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
-          {t("first.restore-do")}
+          {t(usesKit(secret) ? "restored.replace" : "first.restore-do")}
         </Button>
         {mutation.error?.code === "backup-incomplete" && (
           <QuietButton onClick={() => submit(false)} data-testid="restore-anyway">

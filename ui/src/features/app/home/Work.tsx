@@ -8,6 +8,7 @@ import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Banner, Link, PlainList, SecondaryButton, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { useMainPages } from "../../../shared/authority";
+import { staysOnComputer } from "../../../shared/DailyBackup";
 import { joinParts, useLocale } from "../../../shared/format";
 import { LossesBanner } from "../../../shared/Losses";
 import { RepairButton } from "../../../shared/Repair";
@@ -15,6 +16,7 @@ import { rolesOf } from "../../../shared/roles";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { RowStates } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
+import { isMainComputer } from "../../../shared/takeover";
 import { FirstSale } from "./FirstSale";
 
 const RECENT_ROWS = 8;
@@ -167,10 +169,17 @@ export function LossesNotice() {
   );
 }
 
-/** Warns of a failed daily backup, and asks for a folder once there is something to lose. */
+/** Whether colleagues depend on this computer, for its ledger or its root key. */
+function hasColleagues(session: Session): boolean {
+  const hasClerk = session.party_view?.mandates.some(({ holder, revoked }) => holder === "clerk" && !revoked);
+  return isMainComputer(session) || (session.key_standing === "root" && hasClerk === true);
+}
+
+/** Warns of a failed daily backup, and asks for a place off this computer once there is something to lose. */
 export function BackupNotice() {
   const { t } = useLocale();
-  const { sample, height } = useSession();
+  const session = useSession();
+  const { sample, height } = session;
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
   const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
@@ -181,10 +190,19 @@ export function BackupNotice() {
       </Banner>
     );
   }
-  if (data.folder || height < ONBOARDING_END_HEIGHT) return null;
+  if (data.folder && !staysOnComputer(data)) return null;
+  const problem = t(data.folder ? "backups.same-drive" : "backups.off");
+  if (hasColleagues(session)) {
+    return (
+      <Banner tone="late" title={problem} id="home-backup">
+        {t("backups.ask-why")} {link}
+      </Banner>
+    );
+  }
+  if (height < ONBOARDING_END_HEIGHT) return null;
   return (
     <SoftParagraph style={{ marginBottom: 16 }}>
-      {t("backups.off")} {link}
+      {problem} {link}
     </SoftParagraph>
   );
 }

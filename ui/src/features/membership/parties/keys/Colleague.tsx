@@ -17,6 +17,7 @@ import {
   UnfoldButton,
 } from "../../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../../shared/CallStatus";
+import { BackupPlaceRequest } from "../../../../shared/DailyBackup";
 import { navigate } from "../../../../shared/route";
 import { saveFile } from "../../../../shared/saving";
 import { useSession } from "../../../../shared/session";
@@ -117,6 +118,7 @@ export function InviteColleaguePage() {
           <QuietButton onClick={back}>{t("common.back")}</QuietButton>
         </FormFoot>
       </SubmitForm>
+      {file && <BackupPlaceRequest />}
     </PageFrame>
   );
 }

@@ -187,6 +187,7 @@ function KeysOverview() {
             <Banner tone="late" title={t("colleagues.status.away")} id="main-away">
               <p>{t("colleagues.away-why")}</p>
               <InvitationDrop />
+              <p>{t("restored.main-lost")}</p>
             </Banner>
           )}
           <RootKeySection page={page} canManage={isRoot} />

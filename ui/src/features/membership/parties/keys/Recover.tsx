@@ -3,7 +3,7 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../../api/errors";
 import type { UserError } from "../../../../api/generated";
@@ -18,6 +18,7 @@ import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
 import { ReviewScreen } from "../../../../shared/ReviewScreen";
 import { navigate } from "../../../../shared/route";
 import { useSession } from "../../../../shared/session";
+import { forgetKit, heldKit, isMainComputer } from "../../../../shared/takeover";
 
 const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
 
@@ -36,8 +37,10 @@ function useRecovery() {
   const { t } = useTranslation();
   const client = useQueryClient();
   const { locked } = useSession();
+  const [kit] = useState(heldKit);
+  useEffect(forgetKit, []);
   const [formInput, setFormInput] = useState<RecoveryInput>({
-    phrase: "",
+    phrase: kit?.words ?? "",
     reason: t("keyring.lost"),
     passphrase: "",
     since: {},
@@ -67,6 +70,7 @@ function useRecovery() {
     formInput,
     submitted,
     mutation,
+    takeoverError: submitted ? null : (kit?.error ?? null),
     problems: submitted ? assembled.problems : [],
     change,
     submit,
@@ -141,8 +145,10 @@ export function RecoverPage() {
   const recovery = useRecovery();
   const { mutation } = recovery;
   if (mutation.data) {
+    const isRestored = session.halted === "halt.votes-missing" || Boolean(session.restore_notice);
     return (
       <PageFrame layout="narrow">
+        {isRestored && isMainComputer(session) && <Banner tone="late" title={t("restored.colleagues-first")} />}
         <ReviewScreen
           review={mutation.data}
           names={{}}
@@ -154,14 +160,22 @@ export function RecoverPage() {
       </PageFrame>
     );
   }
+  // Only the main computer can confirm the record.
+  const lacksMainComputer = session.follows_main && !session.locked && session.validators[0] === 0;
   return (
     <PageFrame layout="narrow" data-testid="recover">
       <PageHead title={t("keyring.recover")} subtitle={t("keyring.recover-lead")} />
+      {session.follows_main && <Banner tone="late" title={t("restored.main-lost")} id="main-lost" />}
+      <ErrorBanner error={recovery.takeoverError} />
       {mutation.isError && isFormLevelError(mutation.error) && <ErrorBanner error={mutation.error} />}
-      <Banner tone="signed" title={t("keyring.recover-first")} id="recover-says">
-        {t(session.locked ? "keyring.recover-locked" : "keyring.recover-open")}
-      </Banner>
-      <RecoverForm recovery={recovery} />
+      {!lacksMainComputer && (
+        <>
+          <Banner tone="signed" title={t("keyring.recover-first")} id="recover-says">
+            {t(session.locked ? "keyring.recover-locked" : "keyring.recover-open")}
+          </Banner>
+          <RecoverForm recovery={recovery} />
+        </>
+      )}
     </PageFrame>
   );
 }

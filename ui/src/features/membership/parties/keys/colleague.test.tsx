@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../../test/render";
 
-it("invites a colleague with three clicks", async () => {
+it("invites a colleague with three clicks, and asks for a backup place", async () => {
   const user = userEvent.setup();
   const file = { name: "invitation-computer-2.json", content: "", path: null, size: 0 };
   const transport = renderApp({ ...READY_SESSION, sample: false }, "#/", { "colleague-invite": () => file });
@@ -16,6 +16,7 @@ it("invites a colleague with three clicks", async () => {
   expect(requestsOf(transport, "colleague-invite")).toEqual([
     { call: "colleague-invite", name: "", role: "logistics" },
   ]);
+  expect(await screen.findByTestId("backup-folder")).toBeVisible();
 });
 
 it("does not call a revoked computer up to date", async () => {
