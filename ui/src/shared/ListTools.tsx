@@ -8,13 +8,15 @@ import { ErrorBanner } from "./CallStatus";
 import { currentTime } from "./clock";
 import { useLocale } from "./format";
 import { saveFile } from "./saving";
+import { firmWallTime } from "./zones";
 
 export const PRESETS = ["this-month", "last-month", "this-year", "last-year"] as const;
 type Preset = (typeof PRESETS)[number];
 
 /** The first and last day of a period relative to today. */
-export function presetPeriod(preset: Preset, today: Date): ListPeriod {
-  const month = today.getMonth();
+export function presetPeriod(preset: Preset, now: Date): ListPeriod {
+  const today = firmWallTime(now);
+  const month = today.getUTCMonth();
   const spans: Record<Preset, [first: number, count: number]> = {
     "this-month": [month, 1],
     "last-month": [month - 1, 1],
@@ -23,7 +25,7 @@ export function presetPeriod(preset: Preset, today: Date): ListPeriod {
   };
   const [first, count] = spans[preset];
   const day = (of: number, date: number) =>
-    new Date(Date.UTC(today.getFullYear(), of, date)).toISOString().slice(0, 10);
+    new Date(Date.UTC(today.getUTCFullYear(), of, date)).toISOString().slice(0, 10);
   return { from: day(first, 1), to: day(first + count, 0) };
 }
 

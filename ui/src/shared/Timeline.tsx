@@ -19,6 +19,7 @@ import { recordUrl } from "./route";
 import { RecordStateChip, SourceCount, StateChip } from "./State";
 import { changedShipmentFields } from "./shipmentFields";
 import { type FieldChange, isAmendment, previousVersions, titleKey } from "./versions";
+import { firmZone } from "./zones";
 
 /** Boolean members that carry an answer's yes or no. */
 const ANSWER_MEMBERS = ["owed", "agreed", "came"];
@@ -70,7 +71,7 @@ function EntryTime({ entry }: { entry: TimelineEntry }) {
   const happened = at?.time ?? entry.claimed;
   const local = at ? f.when(at, zone) : f.zoned(happened);
   // A day without a time reads the same in every zone.
-  const isElsewhere = at && local !== f.when(at, Intl.DateTimeFormat().resolvedOptions().timeZone);
+  const isElsewhere = at && local !== f.when(at, firmZone());
   return (
     <time dateTime={happened} title={f.stamp(happened)}>
       {joinParts(local, isElsewhere && t("records.your-time", { time: f.time(happened) }))}

@@ -2,6 +2,7 @@
 // Also computes the gap between a record's claimed and witnessed time.
 
 import type { TimelineEntry } from "../api/generated";
+import { firmWallTime } from "./zones";
 
 type RecordTimes = Pick<TimelineEntry, "claimed" | "witnessed" | "self_dated">;
 
@@ -16,6 +17,8 @@ export function setSimulatedTime(time: string | null): void {
 export function currentTime(): Date {
   return simulatedTime === null ? new Date() : new Date(simulatedTime);
 }
+
+export const currentYear = (): number => firmWallTime(currentTime()).getUTCFullYear();
 
 /**
  * The gap between claimed and witnessed time from which the user is warned. An event may be this far in the future

@@ -6,7 +6,7 @@ import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from
 import { currentTime } from "./clock";
 import { minorDigits } from "./money";
 import { findTradePlace } from "./places";
-import { asDateOnly, utcOffset } from "./zones";
+import { asDateOnly, firmDay, firmWallTime, utcOffset } from "./zones";
 
 const LOCALES: Record<string, string> = { en: "en-GB", zh: "zh-CN", de: "de-DE" };
 
@@ -145,7 +145,7 @@ export interface Formats {
 
 /** Calendar days from today, as the lists count them; negative for the past. */
 export function daysFromToday(iso: string): number {
-  const midnight = (time: Date) => Date.UTC(time.getFullYear(), time.getMonth(), time.getDate());
+  const midnight = (time: Date) => Math.floor(firmWallTime(time).getTime() / 86_400_000) * 86_400_000;
   const whole = asDateOnly(iso);
   return ((whole ? Date.parse(whole.day) : midnight(new Date(iso))) - midnight(currentTime())) / 86_400_000;
 }
@@ -164,14 +164,15 @@ function distanceFromNow(iso: string, relative: Intl.RelativeTimeFormat): string
 }
 
 function timeFormats(tag: string) {
-  const options = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" } as const;
+  const options = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit", timeZone: "UTC" } as const;
   const now = new Date().getFullYear();
-  const withYear = (date: Date) => (date.getFullYear() === now ? {} : ({ year: "numeric" } as const));
+  const withYear = (date: Date) => (date.getUTCFullYear() === now ? {} : ({ year: "numeric" } as const));
   const dayOf = (date: Date, year = withYear(date)) =>
     dateTimeFormat(tag, { day: "numeric", month: "short", ...year, timeZone: "UTC" }).format(date);
   const time = (iso: string | null | undefined) => {
     if (!iso) return "";
-    const [date, whole] = [new Date(iso), asDateOnly(iso)];
+    const date = firmWallTime(new Date(iso));
+    const whole = asDateOnly(iso);
     return whole ? dayOf(new Date(whole.day)) : dateTimeFormat(tag, { ...options, ...withYear(date) }).format(date);
   };
   const when = (stated: EventTime, timeZone?: string, fullDate = false) => {
@@ -181,14 +182,14 @@ function timeFormats(tag: string) {
     if (shiftToLocal(stated).getTime() % 86_400_000 === 0) return dayOf(shiftToLocal(stated), year);
     const zone = timeZone ? utcOffset(new Date(stated.time), timeZone) : stated.zone;
     const date = shiftToLocal({ time: stated.time, zone });
-    return `${dateTimeFormat(tag, { ...options, ...withYear(date), timeZone: "UTC" }).format(date)} (${zone})`;
+    return `${dateTimeFormat(tag, { ...options, ...withYear(date) }).format(date)} (${zone})`;
   };
   return {
     time,
     recent(iso: string) {
       const date = new Date(iso);
-      if (date.toDateString() !== currentTime().toDateString()) return time(iso);
-      return dateTimeFormat(tag, { hour: "2-digit", minute: "2-digit" }).format(date);
+      if (firmDay(date) !== firmDay(currentTime())) return time(iso);
+      return dateTimeFormat(tag, { hour: "2-digit", minute: "2-digit", timeZone: "UTC" }).format(firmWallTime(date));
     },
     when,
     zoned: (iso: string | null | undefined, timeZone?: string, fullDate?: boolean) =>
@@ -196,14 +197,14 @@ function timeFormats(tag: string) {
     stamp(iso: string | null | undefined) {
       if (!iso) return "";
       const date = new Date(iso);
-      const text = dateTimeFormat(tag, { ...options, year: "numeric" }).format(date);
+      const text = dateTimeFormat(tag, { ...options, year: "numeric" }).format(firmWallTime(date));
       return `${text} (${utcOffset(date)})`;
     },
     day(iso: string | null | undefined) {
       if (!iso) return "";
       const whole = asDateOnly(iso);
       if (whole) return dayOf(new Date(whole.day), { year: "numeric" });
-      return dateTimeFormat(tag, { day: "numeric", month: "short", year: "numeric" }).format(new Date(iso));
+      return dayOf(firmWallTime(new Date(iso)), { year: "numeric" });
     },
     date(iso: string | null | undefined) {
       const options = { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" } as const;

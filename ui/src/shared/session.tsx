@@ -3,11 +3,13 @@
 import { createContext, type ReactNode, useContext } from "react";
 import type { Session } from "../api/generated";
 import { setSimulatedTime } from "./clock";
+import { setFirmZone } from "./zones";
 
 const SessionContext = createContext<Session | null>(null);
 
 export function SessionProvider({ session, children }: { session: Session; children: ReactNode }) {
   setSimulatedTime(session.simulated_clock ? session.time : null);
+  setFirmZone(session.time_zone);
   return <SessionContext.Provider value={session}>{children}</SessionContext.Provider>;
 }
 

@@ -27,14 +27,33 @@ function zoneFormatter(timeZone: string): Intl.DateTimeFormat | null {
 /** Kazakhstan has one offset since 1 March 2024. The web views of older systems still have these zones an hour ahead. */
 const KAZAKH_CHANGE = { zones: ["Asia/Almaty", "Asia/Qostanay"], at: Date.UTC(2024, 1, 29, 18), offset: "+05:00" };
 
-/** The UTC offset at an instant, as `+01:00`, in an IANA zone or else on this machine. */
-export function utcOffset(date: Date, timeZone?: string | null): string {
+export const computerZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+let sessionZone: string | undefined;
+
+/** Sets the zone in which days count and times are shown; without one it is this computer's. */
+export function setFirmZone(zone: string | undefined): void {
+  sessionZone = zone;
+}
+
+export const firmZone = (): string => sessionZone ?? computerZone();
+
+/** The UTC offset at an instant, as `+01:00`, in an IANA zone or else in the firm's. */
+export function utcOffset(date: Date, zone?: string | null): string {
+  const timeZone = zone || sessionZone;
   if (KAZAKH_CHANGE.zones.includes(timeZone ?? "") && date.getTime() >= KAZAKH_CHANGE.at) return KAZAKH_CHANGE.offset;
   const formatter = timeZone && !Number.isNaN(date.getTime()) ? zoneFormatter(timeZone) : null;
   const wall = Date.parse(`${formatter?.format(date).replace(" ", "T")}Z`);
   if (!formatter || Number.isNaN(wall)) return offsetText(-date.getTimezoneOffset());
   return offsetText(wall / MINUTE_MS - Math.floor(date.getTime() / MINUTE_MS));
 }
+
+/** Shifts an instant so that its UTC fields give the firm's date and time. */
+export const firmWallTime = (date: Date): Date =>
+  new Date(date.getTime() - Date.parse(`1970-01-01T00:00:00${utcOffset(date)}`));
+
+/** The firm's day at an instant, as `2027-03-28`. */
+export const firmDay = (date: Date): string => firmWallTime(date).toISOString().slice(0, 10);
 
 /** The offset in force at a wall-clock time such as `2027-03-28T14:00`. */
 export function offsetAtWallTime(wall: string, timeZone?: string | null): string {

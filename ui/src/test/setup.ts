@@ -9,6 +9,7 @@ import { i18next, loadAllLanguages } from "../app/i18n";
 import { resetKeyTiming } from "../components/scannerInput";
 import { setSimulatedTime } from "../shared/clock";
 import { clearImport } from "../shared/importStore";
+import { setFirmZone } from "../shared/zones";
 
 configure({
   // A busy machine needs more than the default timeout of one second.
@@ -28,6 +29,7 @@ beforeEach(async () => {
   clearImport();
   resetKeyTiming();
   setSimulatedTime(null);
+  setFirmZone(undefined);
   await loadAllLanguages();
   await i18next.changeLanguage("en");
 });

@@ -35,6 +35,7 @@ import { useExport } from "../../../shared/useExport";
 import { ConnectionSection } from "./Connection";
 import { LetterheadSection } from "./Letterhead";
 import { ProtectionSection } from "./Protection";
+import { TimeZoneSection } from "./TimeZone";
 import { UpdatesSection } from "./Updates";
 import { WebsitePanel } from "./website/Website";
 
@@ -280,6 +281,7 @@ export function SettingsPage(props: SettingsProps) {
       {!sample && <ProtectionSection />}
       <BankAccountsSection />
       <NumberSeriesSection />
+      <TimeZoneSection />
       <LetterheadSection />
       <Section title={t("sscc.title")} id="sscc">
         <SsccForm />

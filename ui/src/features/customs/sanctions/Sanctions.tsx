@@ -21,6 +21,7 @@ import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { SanctionsHitList } from "../../../shared/SanctionsHits";
 import { saveFile } from "../../../shared/saving";
+import { firmDay } from "../../../shared/zones";
 
 /** A list that keeps less than this share of its entries may be a partial file. */
 const USUAL_SHARE_KEPT = 0.9;
@@ -108,7 +109,7 @@ function ListsSection({ lists }: { lists: SanctionsList[] }) {
   const { t } = useLocale();
   const importing = useRefreshingMutation<"sanctions-import">();
   const onFile = async (file: File) => {
-    const date = new Date(file.lastModified).toISOString().slice(0, 10);
+    const date = firmDay(new Date(file.lastModified));
     importing.mutate({ call: "sanctions-import", file: file.name, content: await base64Of(file), list: null, date });
   };
   return (

@@ -20,7 +20,7 @@ import { Select } from "../../../components/Select";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { amountText, BillTable } from "../../../shared/billing/Tables";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { currentTime } from "../../../shared/clock";
+import { currentYear } from "../../../shared/clock";
 import { joinParts, useLocale } from "../../../shared/format";
 import { minorDigits } from "../../../shared/money";
 import { Pager } from "../../../shared/Pager";
@@ -99,7 +99,7 @@ function SalesTable({ report: { months, total, rows, currency }, by }: { report:
 
 function Filters({ query, onChange }: { query: SalesQuery; onChange(query: SalesQuery): void }) {
   const { t } = useLocale();
-  const years = Array.from({ length: YEARS + 1 }, (_, n) => String(currentTime().getFullYear() - n));
+  const years = Array.from({ length: YEARS + 1 }, (_, n) => String(currentYear() - n));
   const monthOf = (year: string, month: string) => (year === LAST_12_MONTHS ? undefined : `${year}-${month}`);
   return (
     <div className="sr-bill-fields">

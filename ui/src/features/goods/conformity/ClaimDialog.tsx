@@ -4,7 +4,7 @@ import { FileButton } from "@mantine/core";
 import { useState } from "react";
 import type { SupplierClaimInput, SupplierClaimKind, SupplierClaimSet } from "../../../api/generated";
 import { SecondaryButton, Soft } from "../../../components/Blocks";
-import { currentTime } from "../../../shared/clock";
+import { currentYear } from "../../../shared/clock";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
 import { EntryDialog, labelled, type Reader } from "./EntryDialog";
@@ -88,7 +88,7 @@ export function ClaimDialog({ subject, kind, stored, supplier, close }: ClaimDia
   const { t, f } = useLocale();
   const [file, setFile] = useState<{ name: string; text: string }>();
   const before = stored?.[kind];
-  const blank = { declared_by: supplier, year: String(currentTime().getFullYear()), default_values: "no", parts: [{}] };
+  const blank = { declared_by: supplier, year: String(currentYear()), default_values: "no", parts: [{}] };
   const call = (input: SupplierClaimInput) => ({ call: "supplier-claim-save", subject, input }) as const;
   const choose = async (chosen: File | null) => chosen && setFile({ name: chosen.name, text: await chosen.text() });
   const keeps = kind === "plots" && Boolean(before) && t("supplier-claims.locations-kept");

@@ -10,6 +10,7 @@ import type { Field } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { firmDay } from "../../../shared/zones";
 import { type Entry, EntryDialog, labelled, type Reader } from "./EntryDialog";
 import "./conformity.css";
 
@@ -57,8 +58,7 @@ function TicketDialog({ goods, edited, months, close }: TicketDialogProps) {
       resolution: (read.text("resolution") ?? "").split("\n"),
     },
   });
-  const now = currentTime();
-  const today = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  const today = firmDay(currentTime());
   const texts = edited && { problem: edited.problem.join("\n"), resolution: edited.resolution.join("\n") };
   const warranty_months = String((edited ? edited.warranty_months : months) ?? "");
   return (

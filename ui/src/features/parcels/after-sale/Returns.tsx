@@ -23,12 +23,14 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { currentYear } from "../../../shared/clock";
 import { Dialog } from "../../../shared/controls";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
+import { firmWallTime } from "../../../shared/zones";
 import { EraseDialog } from "./Erasure";
 
 const REASONS: ParcelReturnReason[] = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered", "lost"];
@@ -63,7 +65,7 @@ function useRefundDay(booked?: ParcelReturn) {
   const day = parseDate(typed)?.day;
   const isValid = !typed.trim() || day !== undefined;
   const years = [day, booked?.day].flatMap((one) => (one ? Number(one.slice(0, 4)) : []));
-  if (booked && !booked.day) years.push(new Date(booked.at).getFullYear());
+  if (booked && !booked.day) years.push(firmWallTime(new Date(booked.at)).getUTCFullYear());
   const year = Math.min(...years);
   const field = (
     <>
@@ -75,7 +77,7 @@ function useRefundDay(booked?: ParcelReturn) {
         error={!isValid && t("errors.billing.day", { value: typed })}
         data-testid="return-day"
       />
-      {year < new Date().getFullYear() && <Warning>{t("after-sale.earlier-year", { year: String(year) })}</Warning>}
+      {year < currentYear() && <Warning>{t("after-sale.earlier-year", { year: String(year) })}</Warning>}
     </>
   );
   return { field, day, isValid };

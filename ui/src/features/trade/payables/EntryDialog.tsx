@@ -5,6 +5,7 @@ import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { Action } from "../../../components/ActionBar";
 import { Warning } from "../../../components/Blocks";
+import { currentYear } from "../../../shared/clock";
 import { Dialog } from "../../../shared/controls";
 import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
@@ -50,7 +51,7 @@ export function EntryDialog({ id, title, label = title, size = "xs", children }:
 export function EarlierYearWarning({ days }: { days: string[] }) {
   const { t } = useTranslation();
   const year = Math.min(...days.filter(Boolean).map((day) => Number(day.slice(0, 4))));
-  return year < new Date().getFullYear() && <Warning>{t("payables.earlier-year", { year: String(year) })}</Warning>;
+  return year < currentYear() && <Warning>{t("payables.earlier-year", { year: String(year) })}</Warning>;
 }
 
 /** Asks once more, with `confirmation` as its text. */

@@ -1,0 +1,24 @@
+// Tests that the window follows and changes the firm's time zone.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { daysFromToday } from "../../../shared/format";
+import { presetPeriod } from "../../../shared/ListTools";
+import { READY_SESSION } from "../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../test/render";
+
+it("counts days in the session's zone, and changes it on request", async () => {
+  const time = "2027-02-28T17:00:00.000Z";
+  const session = { ...READY_SESSION, time_zone: "Asia/Shanghai", simulated_clock: true, time };
+  const transport = renderApp(session, "#/settings", { "change-time-zone": () => ({}) });
+  const field = await screen.findByTestId("settings-time-zone");
+  expect(field).toHaveValue("Asia/Shanghai");
+  expect(daysFromToday("2027-02-28T15:00:00.000Z")).toBe(-1);
+  expect(presetPeriod("this-month", new Date(time))).toEqual({ from: "2027-03-01", to: "2027-03-31" });
+
+  await userEvent.click(field);
+  await userEvent.click(await screen.findByText("Europe/Berlin"));
+  await userEvent.click(screen.getByText("Change time zone"));
+  expect(requestsOf(transport, "change-time-zone")).toEqual([{ call: "change-time-zone", zone: "Europe/Berlin" }]);
+});
