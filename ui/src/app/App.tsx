@@ -42,6 +42,7 @@ import { HelpProvider } from "./help/HelpProvider";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import "./inputMethod";
 import { LockGate } from "./LockGate";
+import { OversizedFileDialog } from "./OversizedFileDialog";
 import { Pages } from "./Pages";
 import { cssVariablesResolver, theme } from "./theme";
 
@@ -137,6 +138,7 @@ export function App(props: { client: QueryClient; env?: "test" | "default" }) {
         <ErrorBoundary frame={wholeWindow} onRetry={() => window.location.reload()}>
           <HelpProvider>
             <AppContent />
+            <OversizedFileDialog />
           </HelpProvider>
         </ErrorBoundary>
         {isTauri() && <ClosingScreen />}

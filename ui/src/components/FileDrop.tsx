@@ -4,8 +4,15 @@ import { Button, FileButton } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 
-/** A file's content as base64. */
+/** No call takes a larger file. */
+export const MAX_FILE_BYTES = 64 * 1024 * 1024;
+
+/** Unless a form catches it, `OversizedFileDialog` shows it. */
+export class OversizedFileError extends Error {}
+
+/** A file's content as base64. An oversized file is refused unread, since reading it would freeze the window. */
 export async function base64Of(file: Blob): Promise<string> {
+  if (file.size > MAX_FILE_BYTES) throw new OversizedFileError();
   const bytes = new Uint8Array(await file.arrayBuffer());
   let text = "";
   // Convert in chunks, because the number of function arguments is limited.

@@ -33,8 +33,10 @@ export type PdfOutcome = PdfProblem | "found";
 
 /** The file itself, or the evidence inside it if it is a PDF. */
 export async function readEvidence(file: File): Promise<{ evidence: Blob | null; pdf: PdfOutcome | null }> {
-  const bytes = new Uint8Array(await file.slice(0, MAX_PDF_BYTES + 1).arrayBuffer());
-  if (!isPdf(bytes)) return { evidence: file, pdf: null };
+  // One byte above the limit is enough for the core to refuse it.
+  const head = file.slice(0, MAX_PDF_BYTES + 1);
+  const bytes = new Uint8Array(await head.arrayBuffer());
+  if (!isPdf(bytes)) return { evidence: head, pdf: null };
   const found = await evidenceInPdf(bytes);
   if (typeof found === "string") return { evidence: null, pdf: found };
   return { evidence: new Blob([new Uint8Array(found)]), pdf: "found" };
