@@ -18,7 +18,7 @@ use workspace::signing::restatement::guarding;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
-        const MODULES: &[&[(&str, Handler)]] = &[$($($module)::+::HANDLERS),+];
+        static MODULES: &[&[(&str, Handler)]] = &[$($($module)::+::HANDLERS),+];
 
         #[cfg(test)]
         pub(crate) mod bindings {

@@ -93,8 +93,8 @@ macro_rules! calls {
             use super::*;
         }
 
-        /// This module's handlers, by the names of their functions.
-        pub const HANDLERS: &[(&str, $crate::call::Handler)] = &[$((stringify!($name), |host, members| {
+        /// This module's handlers, by the names of their functions. As a constant they would be compiled where it is used.
+        pub static HANDLERS: &[(&str, $crate::call::Handler)] = &[$((stringify!($name), |host, members| {
             let handler = |$context: &$Context, requests::$name { $($member),* }| -> Result<$Reply> { $body };
             $crate::call::answer(host, members, handler)
         })),+];

@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::signing::review;
 
 /// The modules whose calls a story can make.
-const MODULES: &[&[(&str, Handler)]] = &[
+static MODULES: &[&[(&str, Handler)]] = &[
     import::files::calls::HANDLERS,
     parcels::batch::calls::HANDLERS,
     parcels::declare::calls::HANDLERS,
