@@ -164,7 +164,7 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
 /// Removes a flag that every call takes.
 fn take_flag(request: &mut Value, name: &str) -> Result<Option<bool>> {
     let answer = request.as_object_mut().and_then(|members| members.remove(name));
-    serde_json::from_value(answer.unwrap_or_default()).map_err(|error| ErrorCode::BadCall.at(name).with("what", error))
+    base::json::from_value(answer.unwrap_or_default()).map_err(|error| ErrorCode::BadCall.at(name).with("what", error))
 }
 
 /// Removes the member `call` and finds what it names.

@@ -14,6 +14,7 @@ pub mod convert;
 pub mod error;
 pub mod files;
 pub mod i18n;
+pub mod json;
 pub mod logging;
 pub mod memo;
 pub mod platform;

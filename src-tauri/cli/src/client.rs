@@ -72,7 +72,7 @@ impl Client {
                 call_remote(url, token, &request, None)?
             }
         };
-        reply.map_err(|error| serde_json::from_value(error).unwrap_or_else(UserError::bad_reply))
+        reply.map_err(|error| base::json::from_value(error).unwrap_or_else(UserError::bad_reply))
     }
 
     /// Unlocks the ledger, or creates it if there is none and `create` is set. Returns true if it was created with a
@@ -125,7 +125,7 @@ impl Client {
 
     /// Makes a call and deserialises the reply.
     pub(super) fn call_as<T: DeserializeOwned>(&self, request: Value) -> Result<T> {
-        serde_json::from_value(self.call(request)?).map_err(UserError::bad_reply)
+        base::json::from_value(self.call(request)?).map_err(UserError::bad_reply)
     }
 
     /// Creates a ledger with a placeholder profile, which can be changed later.
@@ -156,7 +156,7 @@ pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<()> {
     if let (Some(passphrase), Some("locked")) = (known, session["stage"].as_str()) {
         let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
         unlocked
-            .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::Locked)))?;
+            .map_err(|error| base::json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::Locked)))?;
     }
     Ok(())
 }

@@ -119,7 +119,7 @@ pub(super) fn prove(context: &CliContext, args: &ProveArgs) -> Result<u8> {
     };
     let content = made["file"]["content"].as_str().unwrap_or_default();
     write_file(&args.out, &decode_base64(content, "file")?)?;
-    let checked: CreditProofCheck = serde_json::from_value(made["check"].take()).map_err(UserError::bad_reply)?;
+    let checked: CreditProofCheck = base::json::from_value(made["check"].take()).map_err(UserError::bad_reply)?;
     print_output(&checked, args.terms.json, |checked| {
         context.print("terminal.written", &[("path", &args.out.display().to_string())]);
         print_check(context, checked);

@@ -305,7 +305,7 @@ pub(super) fn run_ceb(context: &CliContext, command: &CebCommand) -> Result<u8> 
         return Ok(0);
     }
     for problem in problems {
-        let problem: UserError = serde_json::from_value(problem.clone()).map_err(UserError::bad_reply)?;
+        let problem: UserError = base::json::from_value(problem.clone()).map_err(UserError::bad_reply)?;
         let field = problem.field.as_deref().unwrap_or_default();
         errln!("{field}: {}", problem.message(context.language));
     }

@@ -84,7 +84,7 @@ fn write_documents(context: &CliContext, app: &App, item: &Subject, invoice: &Su
 
 fn call(app: &App, request: Value) -> Result<Value> {
     app.call(request)
-        .map_err(|error| serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::BadReply)))
+        .map_err(|error| base::json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::BadReply)))
 }
 
 /// Prints the records before today, one per line.

@@ -80,7 +80,7 @@ pub(super) fn run_rules(context: &CliContext, part: &str, args: &RulesArgs) -> R
 
 fn print_receipt(context: &CliContext, filing: &str, receipt: &Value) -> Result<()> {
     let (answers, outcome) = (text_field(receipt, "answers"), text_field(receipt, "outcome"));
-    let receipt: CustomsReceipt = serde_json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
+    let receipt: CustomsReceipt = base::json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
     let key = format!("filings.status.{}", receipt.status);
     let key = match base::i18n::catalog(context.language).contains_key(&key) {
         true => key,
@@ -124,7 +124,7 @@ pub(super) fn run_receipts(context: &CliContext, args: &ReceiptsArgs) -> Result<
         }
     }
     for problem in list_field(&reply, "problems") {
-        let error: UserError = serde_json::from_value(problem.clone()).map_err(UserError::bad_reply)?;
+        let error: UserError = base::json::from_value(problem.clone()).map_err(UserError::bad_reply)?;
         errln!(
             "{}: {}",
             text_field(&problem["values"], "file"),

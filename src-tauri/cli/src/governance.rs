@@ -297,7 +297,7 @@ pub(super) fn submit(client: &Client, payload: Value) -> Result<Value> {
 /// Signs a review unless it has problems, and waits briefly for confirmation.
 pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
     if let Some(problem) = list_field(review, "problems").next() {
-        return Err(serde_json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
+        return Err(base::json::from_value(problem.clone()).unwrap_or_else(UserError::bad_reply));
     }
     let signed = client.call(json!({ "call": "sign", "review": text_field(review, "review"), "draft": null }))?;
     await_receipt(client, &signed["records"][0])

@@ -76,7 +76,7 @@ fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, mut body: Value) ->
     let receipt = sign_review(&client, &review)?;
     print_output(&receipt, grant.json, |receipt| {
         for effect in list_field(&review["records"][0], "consequences") {
-            let party: LocalText = serde_json::from_value(effect["names"]["party"].clone()).unwrap_or_default();
+            let party: LocalText = base::json::from_value(effect["names"]["party"].clone()).unwrap_or_default();
             let key = text_field(effect, "code").replacen("consequence.", "consequences.", 1);
             let until = text_field(&effect["values"], "until");
             context.print(

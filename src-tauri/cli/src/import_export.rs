@@ -339,7 +339,7 @@ fn run_import(client: &Client, id: &str) -> Result<Value> {
             Some("running") => std::thread::sleep(POLL_INTERVAL),
             Some("failed") => {
                 let error = progress["error"].clone();
-                return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::ImportFailed)));
+                return Err(base::json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::ImportFailed)));
             }
             _ => return Ok(progress["report"].take()),
         }

@@ -127,8 +127,8 @@ fn print_opinions(context: &CliContext, page: Option<&OpinionsPage>) {
 }
 
 fn print_order(context: &CliContext, order: &Value) {
-    let firm: LocalText = serde_json::from_value(order["firm"].clone()).unwrap_or_default();
-    let total = serde_json::from_value::<Money>(order["sheet"]["total"].clone()).ok();
+    let firm: LocalText = base::json::from_value(order["firm"].clone()).unwrap_or_default();
+    let total = base::json::from_value::<Money>(order["sheet"]["total"].clone()).ok();
     let total = total.map(|Money { amount, currency }| {
         let scale = 10_i64.pow(u32::from(UnitPrice::SCALE - minor_digits(&currency)));
         format!(

@@ -56,7 +56,7 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
         context.print("terminal.brought", &[("count", &count)]);
         for one in refused {
             let why = one["why"].clone();
-            let why: UserError = serde_json::from_value(why).map_err(|_| UserError::new(ErrorCode::BadReply))?;
+            let why: UserError = base::json::from_value(why).map_err(|_| UserError::new(ErrorCode::BadReply))?;
             let number = one["number"].as_str().unwrap_or_default();
             outln!("  {number}  {}", why.message(context.language));
         }

@@ -111,7 +111,7 @@ fn print_preview(context: &CliContext, preview: &Value) -> Result<()> {
 }
 
 fn print_obstacle(context: &CliContext, obstacle: &Value) -> Result<()> {
-    let why: UserError = serde_json::from_value(obstacle["why"].clone()).map_err(UserError::bad_reply)?;
+    let why: UserError = base::json::from_value(obstacle["why"].clone()).map_err(UserError::bad_reply)?;
     let name = obstacle["name"].as_str().map(|name| format!("{name}: "));
     errln!("{}{}", name.unwrap_or_default(), why.message(context.language));
     Ok(())

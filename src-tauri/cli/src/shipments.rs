@@ -84,7 +84,7 @@ fn print_shipment(context: &CliContext, shipment: &Value) {
             .min_by_key(|period| period["last_day"].as_str())
             .unwrap_or(&Value::Null);
         let mark = if period["is_estimated"] == true { "~" } else { "" };
-        let eta = serde_json::from_value(line["eta"].clone()).map(|eta| node::calendar::day_of_event(&eta).to_string());
+        let eta = base::json::from_value(line["eta"].clone()).map(|eta| node::calendar::day_of_event(&eta).to_string());
         let cells = [
             text_field(row, "number"),
             text_field(freight, "master_bill"),

@@ -116,7 +116,7 @@ fn print_trace(context: &CliContext, trace: &Value) {
             text_field(row, "number")
         );
         for edge in inputs.remove(&text_field(row, "subject")).unwrap_or_default() {
-            let amount = |value: &Value| serde_json::from_value::<Quantity>(value.clone()).ok();
+            let amount = |value: &Value| base::json::from_value::<Quantity>(value.clone()).ok();
             let shared = amount(&edge["shared"]["quantity"]).map(|whole| {
                 let (quantity, lots) = (quantity_text(context, &whole), text_field(&edge["shared"], "lots"));
                 context.translate("impact.shared-input", &[("quantity", &quantity), ("lots", &lots)])

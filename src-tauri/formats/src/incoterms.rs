@@ -11,7 +11,7 @@ pub fn parse_incoterm(letters: &str) -> Option<Incoterm> {
     } else {
         &upper
     };
-    serde_json::from_value(code.into()).ok()
+    base::json::from_value(code.into()).ok()
 }
 
 /// The rule and the named place, if any, of a text such as `FOB Ningbo (Incoterms 2020)`.

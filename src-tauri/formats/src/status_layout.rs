@@ -57,7 +57,7 @@ pub fn milestones(headers: &[String], mapping: &Mapping) -> Vec<(usize, Phrase)>
     };
     let milestone = |header: &String| match mapping.columns.get(header) {
         Some(field) => {
-            let kind = serde_json::from_value(field.as_str().into()).ok()?;
+            let kind = base::json::from_value(field.as_str().into()).ok()?;
             let mut phrase = status_words::read(header, &Context::default());
             phrase.statements = vec![phrase.as_kind(kind)];
             Some(phrase)

@@ -53,7 +53,7 @@ pub struct Measure {
 static MEASURES: LazyLock<BTreeMap<String, Measure>> = LazyLock::new(|| {
     let mut measures = BTreeMap::new();
     for (word, code) in vocabulary::build_index(include_str!("../../../assets/import/units.tsv")) {
-        let unit = serde_json::from_value(code.into()).ok();
+        let unit = base::json::from_value(code.into()).ok();
         measures.extend(unit.map(|unit| (word, Measure::of(unit))));
     }
     for (word, code) in vocabulary::build_index(include_str!("../../../assets/import/packages.tsv")) {

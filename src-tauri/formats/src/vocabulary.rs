@@ -56,7 +56,7 @@ fn look_up(index: &WordIndex, text: &str, every_word: bool) -> Option<&'static s
 
 /// The unit of a product.
 pub fn parse_unit(text: &str) -> Option<Unit> {
-    serde_json::from_value(look_up(&UNITS, text, true)?.into()).ok()
+    base::json::from_value(look_up(&UNITS, text, true)?.into()).ok()
 }
 
 /// The micrograms in a unit of mass.
@@ -66,12 +66,12 @@ pub fn micrograms_per_unit(text: &str) -> Option<i128> {
 
 /// The mode of transport.
 pub fn parse_mode(text: &str) -> Option<Mode> {
-    serde_json::from_value(look_up(&MODES, text, false)?.into()).ok()
+    base::json::from_value(look_up(&MODES, text, false)?.into()).ok()
 }
 
 /// The mode that has exactly this spelling key.
 pub(crate) fn mode_named(key: &str) -> Option<Mode> {
-    serde_json::from_value((*MODES.get(key)?).into()).ok()
+    base::json::from_value((*MODES.get(key)?).into()).ok()
 }
 
 /// The code of the package type in a text such as `40 CTNS`.
@@ -89,7 +89,7 @@ pub fn countries_of_legal_form(name: &str) -> Vec<&'static str> {
 
 /// The role of a firm.
 pub fn parse_role(text: &str) -> Option<Role> {
-    serde_json::from_value(look_up(&ROLES, text, true)?.into()).ok()
+    base::json::from_value(look_up(&ROLES, text, true)?.into()).ok()
 }
 
 #[cfg(test)]

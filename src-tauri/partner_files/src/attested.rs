@@ -162,7 +162,7 @@ impl Reader<'_> {
             .find(|deal| deal.subject == *subject)?
             .state
             .clone()?;
-        serde_json::from_value::<State>(state).ok().map(Arc::new)
+        base::json::from_value::<State>(state).ok().map(Arc::new)
     }
 
     /// The records of the file's subject that are not void, each joined with its parts.

@@ -107,5 +107,5 @@ fn signed_advice(file: &Disclosure, party: Party) -> Result<Advice> {
     {
         return Err(ErrorCode::PartnerFileAltered.with("check", "openings"));
     }
-    serde_json::from_value(json!(values_of(&file.openings, |_| None))).map_err(unreadable)
+    base::json::from_value(json!(values_of(&file.openings, |_| None))).map_err(unreadable)
 }

@@ -36,7 +36,7 @@ fn patched(mut plan: Value, members: Map<String, Value>) -> Result<ShipmentPlann
         );
         plan.retain(|_, value| !value.is_null());
     }
-    serde_json::from_value(plan).map_err(unreadable)
+    base::json::from_value(plan).map_err(unreadable)
 }
 
 /// Our shipment that the sender knows, or else the one that another partner has sent us of the same goods.

@@ -56,7 +56,7 @@ pub fn answer<C: Context + ?Sized, Request: DeserializeOwned, Reply: Serialize>(
     members: Value,
     handler: fn(&C, Request) -> Result<Reply>,
 ) -> Result<Value> {
-    let request = serde_json::from_value(members).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+    let request = base::json::from_value(members).map_err(|error| ErrorCode::BadCall.with("what", error))?;
     C::with(host, |context| {
         serde_json::to_value(handler(context, request)?).map_err(UserError::bad_reply)
     })

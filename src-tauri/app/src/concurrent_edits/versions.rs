@@ -161,7 +161,7 @@ pub(super) fn changes(
     // If yet another amendment has arrived, this one must be refused.
     body["revision"] = revision.into();
     body["reason"] = ours.body()["reason"].take();
-    let payload = serde_json::from_value(json!({ "kind": ours.kind_id().text(), "body": body }));
+    let payload = base::json::from_value(json!({ "kind": ours.kind_id().text(), "body": body }));
     let mut private = PrivateValues::from_iter(wanted["private"].as_object().cloned().unwrap_or_default());
     private.retain(|name, value| current["private"][name] != *value);
     Ok(vec![(payload.map_err(UserError::bad_reply)?, private)])

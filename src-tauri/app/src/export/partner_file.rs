@@ -73,7 +73,7 @@ fn evidence(workspace: &Workspace, outgoing: Outgoing<'_>, partner: &Subject) ->
         (_, Some(_)) => Payload::LogisticsAnnotated(annotation),
         _ => Payload::SupplyChainAnnotated(annotation),
     };
-    let fields = serde_json::from_value(json!(outgoing.advice)).map_err(UserError::bad_reply)?;
+    let fields = base::json::from_value(json!(outgoing.advice)).map_err(UserError::bad_reply)?;
     let (mut plan, mut changes) = (Correction::begin(None)?, outgoing.changes);
     let record = plan
         .add(workspace, vec![(payload, fields)])?

@@ -140,7 +140,7 @@ fn register_if_admitted(workspace: &Workspace) -> Result<bool> {
     if !validators::is_synced(workspace)? {
         return Ok(false);
     }
-    let profile: Profile = serde_json::from_value(profile).map_err(UserError::bad_reply)?;
+    let profile: Profile = base::json::from_value(profile).map_err(UserError::bad_reply)?;
     submit_once(workspace, Payload::Registered(Registered { profile }))?;
     // Done only once the record is confirmed.
     Ok(false)

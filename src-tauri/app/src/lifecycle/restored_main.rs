@@ -130,7 +130,7 @@ pub(super) fn notice(workspace: &Workspace) -> Result<Option<RestoreNotice>> {
     let mut returns = Vec::new();
     for mail in node::read_mail(store, NAME)? {
         if mail.from == workspace.party() && !read.contains(&mail.id) {
-            let mut work: ReturnedWork = serde_json::from_value(mail.body).map_err(UserError::bad_reply)?;
+            let mut work: ReturnedWork = base::json::from_value(mail.body).map_err(UserError::bad_reply)?;
             let name = work.colleague.parse().ok().map(|key| clerks::name(workspace, &key));
             work.colleague = name.transpose()?.flatten().unwrap_or_default();
             returns.push(work);

@@ -69,7 +69,7 @@ fn is_automatic(app: &App) -> Result<bool> {
 
 fn last_attempt(app: &App) -> Result<Option<Attempt>> {
     let stored = app.local_store.get(NAMESPACE, ATTEMPT_KEY)?;
-    Ok(stored.and_then(|value| serde_json::from_value(value).ok()))
+    Ok(stored.and_then(|value| base::json::from_value(value).ok()))
 }
 
 /// The state of updates; it sends no request.

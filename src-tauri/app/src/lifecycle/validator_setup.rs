@@ -67,7 +67,7 @@ pub(crate) fn found_network(
 fn own_identity(workspace: &Workspace) -> Result<Option<(LocalText, String)>> {
     let registered = views::party_view(workspace, &Subject::party(&workspace.party()))?;
     let waiting = workspace.local_store.get(NAMESPACE, PROFILE_KEY)?;
-    let waiting = waiting.and_then(|profile| serde_json::from_value::<Profile>(profile).ok());
+    let waiting = waiting.and_then(|profile| base::json::from_value::<Profile>(profile).ok());
     let profile = registered.map(|view| view.profile).or(waiting);
     Ok(profile.map(|profile| (profile.name, profile.country)))
 }

@@ -47,7 +47,7 @@ pub(super) fn carry_over(
             continue;
         };
         let payload =
-            serde_json::from_value(json!({ "kind": kind.text(), "body": body })).map_err(UserError::bad_reply)?;
+            base::json::from_value(json!({ "kind": kind.text(), "body": body })).map_err(UserError::bad_reply)?;
         match submit_if_valid(workspace, payload) {
             Ok(_) => signed += 1,
             Err(why) => refused.push(migration_refusal(old, why)),

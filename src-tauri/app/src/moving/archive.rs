@@ -134,7 +134,7 @@ fn read_page(store: &LocalStore, mails: &[String]) -> Result<Option<(String, Pag
     };
     Ok(Some((
         start,
-        serde_json::from_value(page).map_err(UserError::bad_reply)?,
+        base::json::from_value(page).map_err(UserError::bad_reply)?,
     )))
 }
 

@@ -64,7 +64,7 @@ pub(crate) fn load(workspace: &Workspace) -> Result<Option<Request>> {
     let mut mail = node::read_mail(&workspace.local_store, TOPIC)?.into_iter();
     match mail.rfind(|mail| mail.from == workspace.party()) {
         // A clerk's mail must not move the firm.
-        Some(mail) if plan::follows(workspace)? => serde_json::from_value(mail.body).map_err(UserError::bad_reply),
+        Some(mail) if plan::follows(workspace)? => base::json::from_value(mail.body).map_err(UserError::bad_reply),
         _ => Ok(None),
     }
 }

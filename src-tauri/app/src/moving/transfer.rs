@@ -257,7 +257,7 @@ impl Transfer {
 fn reason(stored: &[u8]) -> Result<UserError> {
     let mut violation: serde_json::Value = serde_json::from_slice(stored).map_err(UserError::bad_reply)?;
     Ok(UserError {
-        values: serde_json::from_value(violation["values"].take()).map_err(UserError::bad_reply)?,
+        values: base::json::from_value(violation["values"].take()).map_err(UserError::bad_reply)?,
         ..UserError::relayed(violation["rule"].as_str().unwrap_or("node.refused"))
     })
 }

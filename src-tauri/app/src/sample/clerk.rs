@@ -55,7 +55,7 @@ impl Clerk {
 
     /// The story gives the file as a header and rows of cells, which hold no commas.
     fn import(&self, mut members: Value) -> Result<()> {
-        let rows: Vec<Vec<String>> = serde_json::from_value(members["file"].take()).map_err(UserError::bad_reply)?;
+        let rows: Vec<Vec<String>> = base::json::from_value(members["file"].take()).map_err(UserError::bad_reply)?;
         let lines: Vec<String> = rows.iter().map(|cells| cells.join(",")).collect();
         members["file"] = json!(encode_base64(lines.join("\n").as_bytes()));
         let preview = self.call("import-preview", members)?;

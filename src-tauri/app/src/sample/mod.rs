@@ -57,7 +57,7 @@ struct LoadState {
 impl LoadState {
     fn read(workspace: &Workspace) -> Result<Option<Self>> {
         let stored = workspace.local_store.get(STORE_NAMESPACE, LOAD_STATE_KEY)?;
-        Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
+        Ok(stored.and_then(|stored| base::json::from_value(stored).ok()))
     }
 }
 

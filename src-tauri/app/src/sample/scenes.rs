@@ -27,7 +27,7 @@ impl Scene {
         for row in self.rows.unwrap_or_else(|| vec![Row::new()]) {
             let values = Values { row: &row, shared };
             for template in self.steps.iter().filter(|template| has_happened(template, &row)) {
-                let step = serde_json::from_value(values.fill(template)?);
+                let step = base::json::from_value(values.fill(template)?);
                 steps.push(step.map_err(|error| ErrorCode::BadSample.with("what", error).with("step", &self.about))?);
             }
         }

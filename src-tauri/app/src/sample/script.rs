@@ -71,7 +71,7 @@ impl<'a> ScriptResolver<'a> {
     /// Builds a step's payload and private fields.
     pub fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues)> {
         let body = self.resolve_value(&step.body, at, &step.zone)?;
-        let payload = serde_json::from_value(json!({ "kind": step.say, "body": body }))
+        let payload = base::json::from_value(json!({ "kind": step.say, "body": body }))
             .map_err(|error| ErrorCode::BadSample.with("what", error).with("step", &step.say))?;
         let fields = step.private.iter();
         let fields = fields.map(|(name, value)| Ok((name.clone(), self.resolve_value(value, at, &step.zone)?)));

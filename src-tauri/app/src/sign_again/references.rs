@@ -29,10 +29,10 @@ impl Successors {
             ..Self::default()
         };
         for (old, stored, _) in workspace.local_store.list(NAMESPACE)? {
-            let (new, signed): (Hash, Time) = serde_json::from_value(stored).map_err(UserError::bad_reply)?;
+            let (new, signed): (Hash, Time) = base::json::from_value(stored).map_err(UserError::bad_reply)?;
             successors
                 .replaced
-                .insert(new, serde_json::from_value(json!(old)).map_err(UserError::bad_reply)?);
+                .insert(new, base::json::from_value(json!(old)).map_err(UserError::bad_reply)?);
             successors.ids.insert(old, new.to_string());
             successors.first_signed.insert(new, signed);
         }

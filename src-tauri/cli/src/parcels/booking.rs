@@ -81,7 +81,7 @@ fn parse_column(text: &str) -> Result<BookingColumn, String> {
     let (header, value) = parse_pair(text)?;
     let mut parts = value.split(':');
     let name = parts.next().filter(|name| !name.is_empty());
-    let field: Option<BookingField> = serde_json::from_value(json!(name)).map_err(|error| error.to_string())?;
+    let field: Option<BookingField> = base::json::from_value(json!(name)).map_err(|error| error.to_string())?;
     let mut column = BookingColumn {
         header,
         field,

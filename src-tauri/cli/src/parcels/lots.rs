@@ -42,7 +42,7 @@ fn named_lot(list: &Value, text: &str) -> Result<Value> {
 
 fn line(context: &CliContext, list: &Value, row: &Value) -> Result<String> {
     let product = list_field(list, "products").find(|product| product["product"] == row["product"]);
-    let quantity: Quantity = serde_json::from_value(row["quantity"].clone()).map_err(UserError::bad_reply)?;
+    let quantity: Quantity = base::json::from_value(row["quantity"].clone()).map_err(UserError::bad_reply)?;
     let line = format!(
         "{}  {}  {}  {}",
         text_field(row, "number"),
@@ -93,6 +93,6 @@ pub(super) fn run(context: &CliContext, args: &LotsArgs) -> Result<u8> {
     let subjects = Vec::from_iter(rows.iter().map(|row| &row["subject"]));
     let reply =
         client.call(json!({ "call": "unknown-lots-settle", "subjects": subjects, "answer": answer, "lots": lots }))?;
-    let settled = serde_json::from_value(reply["settled"].clone()).map_err(UserError::bad_reply)?;
+    let settled = base::json::from_value(reply["settled"].clone()).map_err(UserError::bad_reply)?;
     report(context, &reply, args.json, ("unknown-lots.settled", settled), None)
 }

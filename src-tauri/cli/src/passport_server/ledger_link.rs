@@ -85,7 +85,7 @@ impl LedgerLink {
         if app.workspace()?.is_locked() {
             let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
             unlocked
-                .map_err(|error| serde_json::from_value::<UserError>(error).unwrap_or_else(UserError::bad_reply))?;
+                .map_err(|error| base::json::from_value::<UserError>(error).unwrap_or_else(UserError::bad_reply))?;
         }
         *tenure = Tenure::Open { _app: Box::new(app) };
         Ok(())

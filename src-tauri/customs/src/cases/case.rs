@@ -72,12 +72,12 @@ pub fn pending_cases(workspace: &Workspace) -> Result<Vec<CustomsCase>> {
 pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
     let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
     let (values, persons) = (
-        serde_json::from_value(member("values")).ok(),
-        serde_json::from_value(member("persons")).ok(),
+        base::json::from_value(member("values")).ok(),
+        base::json::from_value(member("persons")).ok(),
     );
     let mut declared = DeclarationDocument::from_json(&input.declaration)
         .with_private_fields(values.as_ref(), persons.as_ref())
-        .with_terms(serde_json::from_value(member("valuation")).ok());
+        .with_terms(base::json::from_value(member("valuation")).ok());
     declared.number.clone_from(&input.number);
     declared.date = Some(Day::local(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
@@ -85,7 +85,7 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
     if side == BorderSide::Europe {
         cargo.follow_receipt(workspace, Some(&super::source::typed_quantities(&input.declaration)))?;
     }
-    let cargo = cargo.with_details(serde_json::from_value(member(cases::trade_documents::DETAILS_FIELD)).ok());
+    let cargo = cargo.with_details(base::json::from_value(member(cases::trade_documents::DETAILS_FIELD)).ok());
     let documents = cargo.documents_with_declaration(workspace, declared)?;
     Ok((cargo, documents))
 }

@@ -84,7 +84,7 @@ pub(crate) fn unit_name(code: &str) -> String {
 /// The code of a line's 成交计量单位: the statutory unit that equals its own, if one does, so that lamps are not 台 and 个
 /// at once.
 pub(crate) fn sales_unit(line: &DeclaredLine, measures: &[Measure]) -> Option<String> {
-    let unit: Unit = serde_json::from_value(line.unit.as_deref()?.into()).ok()?;
+    let unit: Unit = base::json::from_value(line.unit.as_deref()?.into()).ok()?;
     // A unit with a factor counts something else than what was sold, even if both are pieces.
     let same = measures.iter().filter(|measure| measure.quantity == line.quantity);
     let statutory: Vec<&str> = same.filter_map(|measure| measure.unit.as_deref()).collect();

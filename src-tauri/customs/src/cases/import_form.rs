@@ -83,10 +83,10 @@ pub(super) fn propose(
         let mut fields = readable_fields(workspace, &record)?;
         let persons = fields
             .remove("persons")
-            .and_then(|value| serde_json::from_value(value).ok());
+            .and_then(|value| base::json::from_value(value).ok());
         let form = fields
             .remove(FIELD)
-            .and_then(|value| serde_json::from_value(value).ok());
+            .and_then(|value| base::json::from_value(value).ok());
         let persons = without_other_firms(workspace, filing, persons.unwrap_or_default(), cargo)?;
         earlier.extend(form.map(|form| (persons, form)));
     }
@@ -206,7 +206,7 @@ pub(crate) fn filed_elements(workspace: &Workspace, filing: &FilingView) -> Resu
 pub(crate) fn typed_elements(workspace: &Workspace, input: &FilingInput) -> Result<Declaration> {
     let (cargo, documents) = case::draft_documents(workspace, input)?;
     let form = input.private.get(FIELD).cloned();
-    let form: Option<ImportForm> = form.and_then(|form| serde_json::from_value(form).ok());
+    let form: Option<ImportForm> = form.and_then(|form| base::json::from_value(form).ok());
     complete(&cargo, &documents, &form.unwrap_or_default(), None)
 }
 

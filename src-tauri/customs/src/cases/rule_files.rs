@@ -60,7 +60,7 @@ pub struct DutyRate {
 
 fn load<T: DeserializeOwned>(workspace: &Workspace, key: &str) -> Result<Option<T>> {
     let stored = workspace.local_store.get(NAMESPACE, key)?.unwrap_or_default();
-    serde_json::from_value(stored).map_err(UserError::bad_reply)
+    base::json::from_value(stored).map_err(UserError::bad_reply)
 }
 
 /// The newest day on which a rule was reviewed.

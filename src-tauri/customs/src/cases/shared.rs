@@ -60,7 +60,7 @@ fn split_rates(units: &Entries) -> Result<BTreeMap<String, Value>> {
 fn split_receipts(stored: Entries) -> Result<Entries> {
     let mut units = Entries::new();
     for (filing, (list, time)) in stored {
-        for receipt in serde_json::from_value::<Vec<CustomsReceipt>>(list).map_err(UserError::bad_reply)? {
+        for receipt in base::json::from_value::<Vec<CustomsReceipt>>(list).map_err(UserError::bad_reply)? {
             let receipt = json!(receipt);
             let hash = Hash::of(receipt.to_string().as_bytes());
             units.insert(format!("{filing} {hash}"), (receipt, time));
@@ -73,7 +73,7 @@ fn join_receipts(units: &Entries) -> Result<BTreeMap<String, Value>> {
     let mut lists = BTreeMap::<&str, Vec<CustomsReceipt>>::new();
     for (key, (receipt, _)) in units {
         let (filing, _) = key.rsplit_once(' ').unwrap_or_default();
-        let receipt = serde_json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
+        let receipt = base::json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
         lists.entry(filing).or_default().push(receipt);
     }
     let sorted = lists.into_iter().map(|(filing, mut list)| {

@@ -105,7 +105,7 @@ pub(super) fn quantities(goods: &[Goods]) -> Result<Quantities> {
 /// The quantities of a declaration that is being typed, as far as its lines are complete.
 pub(super) fn typed_quantities(declaration: &serde_json::Value) -> Quantities {
     let read = |line: &serde_json::Value| -> Option<(ledger::Subject, Quantity)> {
-        let quantity: Quantity = serde_json::from_value(line["quantity"].clone()).ok()?;
+        let quantity: Quantity = base::json::from_value(line["quantity"].clone()).ok()?;
         quantity.check_positive("quantity").ok()?;
         Some((line["product"].as_str()?.parse().ok()?, quantity))
     };

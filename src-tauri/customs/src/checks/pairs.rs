@@ -106,7 +106,7 @@ pub(super) use amounts;
 /// Converts a quantity between units; possible only for the same unit or two units of mass.
 pub(super) fn convert_quantity(quantity: Decimal, from: Option<&str>, to: Option<&str>) -> Option<Decimal> {
     let grams = |unit: Option<&str>| {
-        let unit: Unit = serde_json::from_value(unit?.into()).ok()?;
+        let unit: Unit = base::json::from_value(unit?.into()).ok()?;
         Some(Decimal::from_minor(unit.grams()?, 0))
     };
     match from == to {

@@ -110,7 +110,7 @@ impl Prepared {
             return Err(problem.clone());
         }
         let made: FilingMade =
-            serde_json::from_value(self.draft.body.clone()).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+            base::json::from_value(self.draft.body.clone()).map_err(|error| ErrorCode::BadCall.with("what", error))?;
         let subject = Subject::owned("filing", &workspace.party(), &made.number);
         let subject = subject.map_err(|_| ErrorCode::BadSubject.with("value", &made.number))?;
         let payload = match &self.amends {

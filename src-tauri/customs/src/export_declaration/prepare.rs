@@ -371,8 +371,8 @@ impl Sources<'_> {
         terms: Terms,
     ) -> DeclarationDocument {
         let mut take = |name: &str| draft.private.remove(name).unwrap_or_default();
-        let ordered: Option<Prices> = serde_json::from_value(take("values")).ok();
-        let mut persons: Persons = serde_json::from_value(take("persons")).unwrap_or_default();
+        let ordered: Option<Prices> = base::json::from_value(take("values")).ok();
+        let mut persons: Persons = base::json::from_value(take("persons")).unwrap_or_default();
         let values = match self.consignment.lines.is_empty() {
             true => ordered,
             false => source::prices(&self.consignment, lines),

@@ -225,12 +225,12 @@ fn read_fields<T: DeserializeOwned + Default>(
         let field = || format!("{path}.{}", excerpt(&element.name));
         if !known {
             deviations.push(FormatError::new("format.unexpected", field()));
-        } else if serde_json::from_value::<T>(alone).is_err() {
+        } else if base::json::from_value::<T>(alone).is_err() {
             let error = FormatError::new("format.value", field());
             deviations.push(error.with("found", excerpt(&element.value.to_string())));
         } else {
             set_field(&mut document, &element.name, element.value.clone());
         }
     }
-    serde_json::from_value(document).unwrap_or_default()
+    base::json::from_value(document).unwrap_or_default()
 }

@@ -53,7 +53,7 @@ pub(crate) struct Catalogue {
 
 fn load<T: DeserializeOwned + Default>(workspace: &Workspace, key: &str) -> Result<T> {
     match workspace.local_store.get(LISTS_NAMESPACE, key)? {
-        Some(stored) if !stored.is_null() => serde_json::from_value(stored).map_err(UserError::bad_reply),
+        Some(stored) if !stored.is_null() => base::json::from_value(stored).map_err(UserError::bad_reply),
         _ => Ok(T::default()),
     }
 }
@@ -203,7 +203,7 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
         for mut hit in own {
             let cleared = workspace.local_store.get(CLEARANCES_NAMESPACE, &hit.id)?;
             // An unreadable clearance leaves the hit open, and is replaced by clearing it again.
-            hit.cleared = cleared.and_then(|cleared| serde_json::from_value(cleared).ok());
+            hit.cleared = cleared.and_then(|cleared| base::json::from_value(cleared).ok());
             hit.subject.clone_from(&firm.subject);
             hits.push(hit);
         }

@@ -13,7 +13,7 @@ pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE)
 
 fn to_units(mut stored: Entries) -> Result<Entries> {
     let (catalogue, _) = stored.remove(CATALOGUE_KEY).unwrap_or_default();
-    let catalogue: Option<Catalogue> = serde_json::from_value(catalogue).map_err(UserError::bad_reply)?;
+    let catalogue: Option<Catalogue> = base::json::from_value(catalogue).map_err(UserError::bad_reply)?;
     let mut units = Entries::new();
     for mut list in catalogue.unwrap_or_default().lists {
         let (entries, time) = stored.remove(&entries_key(&list.name)).unwrap_or_default();
@@ -32,7 +32,7 @@ fn to_stored(units: &Entries) -> Result<BTreeMap<String, Value>> {
     for (name, (unit, _)) in units {
         catalogue
             .lists
-            .push(serde_json::from_value(unit[0].clone()).map_err(UserError::bad_reply)?);
+            .push(base::json::from_value(unit[0].clone()).map_err(UserError::bad_reply)?);
         stored.insert(entries_key(name), unit[1].clone());
     }
     catalogue.revision = Hash(node::random()?).to_string();

@@ -65,7 +65,7 @@ impl DeclarationDocument {
 
 /// A member, if it is present and has the right type.
 fn read_member<T: DeserializeOwned>(body: &Value, name: &str) -> Option<T> {
-    serde_json::from_value(body.get(name)?.clone()).ok()
+    base::json::from_value(body.get(name)?.clone()).ok()
 }
 
 fn grams_as_kilograms(body: &Value, name: &str) -> Option<Decimal> {

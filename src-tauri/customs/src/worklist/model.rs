@@ -31,7 +31,7 @@ pub(super) fn load(workspace: &Workspace) -> Result<Option<Arc<Model>>> {
         let stored = workspace
             .local_store
             .get(NAMESPACE, KEY)?
-            .map(serde_json::from_value::<Model>);
+            .map(base::json::from_value::<Model>);
         *model = stored.transpose().map_err(UserError::bad_reply)?.map(Arc::new);
     }
     Ok(model.clone())

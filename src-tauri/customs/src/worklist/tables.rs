@@ -93,7 +93,7 @@ pub(super) fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
         .map(|(key, value, _)| {
             Ok((
                 key,
-                serde_json::from_value::<Stored>(value).map_err(UserError::bad_reply)?,
+                base::json::from_value::<Stored>(value).map_err(UserError::bad_reply)?,
             ))
         })
         .collect()
@@ -216,7 +216,7 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclara
 fn load(workspace: &Workspace, id: &str) -> Result<Stored> {
     let value = workspace.local_store.get(NAMESPACE, id)?;
     let value = value.ok_or_else(|| ErrorCode::RiskUnknownCase.at("id"))?;
-    serde_json::from_value(value).map_err(UserError::bad_reply)
+    base::json::from_value(value).map_err(UserError::bad_reply)
 }
 
 fn update(workspace: &Workspace, id: &str, change: impl FnOnce(&mut Stored)) -> Result<Done> {

@@ -45,7 +45,7 @@ pub(super) fn attested_page(workspace: &Workspace, question: &CreditQuestion) ->
         CreditQuestion::Inquiry(inquiry) => inquiry.to_string(),
     };
     let stored = store.get(NAMESPACE, &key)?;
-    let mut stored = stored.and_then(|value| serde_json::from_value::<StoredReport>(value).ok());
+    let mut stored = stored.and_then(|value| base::json::from_value::<StoredReport>(value).ok());
     // An inquiry's report never changes.
     if let Some(stored) = stored.take_if(|_| matches!(question, CreditQuestion::Inquiry(_))) {
         return Ok(stored.into_page(true));

@@ -37,7 +37,7 @@ pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Op
 }
 
 fn entered<T: DeserializeOwned>(signing: &SigningContext<'_>, name: &str) -> Option<T> {
-    serde_json::from_value(signing.private?.get(name)?.clone()).ok()
+    base::json::from_value(signing.private?.get(name)?.clone()).ok()
 }
 
 fn money(amount: i64, currency: &str) -> LocalText {

@@ -309,7 +309,7 @@ fn parse_quantity(element: &epcis::Quantity) -> Option<Quantity> {
     let unit = match element.uom.as_deref() {
         // UN/ECE Recommendation 20 has several codes for a count.
         None | Some("EA" | "C62" | "NAR") => Unit::H87,
-        Some(code) => serde_json::from_value(Value::from(code)).ok()?,
+        Some(code) => base::json::from_value(Value::from(code)).ok()?,
     };
     let amount = element.amount.as_deref()?;
     let (whole, part) = amount.split_once('.').unwrap_or((amount, ""));

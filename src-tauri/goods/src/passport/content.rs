@@ -111,7 +111,7 @@ pub fn picture(workspace: &Workspace, product: Option<&Subject>) -> Result<Strin
 /// The content for a product without one: the contacts that were saved last, or else our profile.
 pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
     let stored = workspace.local_store.get(PASSPORT_DEFAULTS, "contacts")?;
-    if let Some(contacts) = stored.and_then(|stored| serde_json::from_value(stored).ok()) {
+    if let Some(contacts) = stored.and_then(|stored| base::json::from_value(stored).ok()) {
         return Ok(contacts);
     }
     let us = workspace.party();

@@ -210,7 +210,7 @@ pub(crate) fn withdraw(workspace: &Workspace, subject: &str, record: &str, reaso
     require_series(workspace, &lot, record)?;
     let body = json!({ "about": lot, "record": record, "reason": "did-not-occur", "note": reason.trim() });
     let payload = json!({ "kind": KindId::GoodsCorrected.text(), "body": body });
-    let payload = serde_json::from_value(payload).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+    let payload = base::json::from_value(payload).map_err(|error| ErrorCode::BadCall.with("what", error))?;
     review::sign_changes(workspace, vec![(payload, PrivateValues::new())])
 }
 

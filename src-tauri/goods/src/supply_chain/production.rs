@@ -180,7 +180,7 @@ fn typed(text: Option<&String>) -> Option<&str> {
 
 impl Batch<'_> {
     fn add(&mut self, kind: &str, body: Value) -> Result<()> {
-        let payload = serde_json::from_value(json!({ "kind": kind, "body": body })).map_err(UserError::bad_reply)?;
+        let payload = base::json::from_value(json!({ "kind": kind, "body": body })).map_err(UserError::bad_reply)?;
         self.changes.push((payload, PrivateValues::new()));
         Ok(())
     }

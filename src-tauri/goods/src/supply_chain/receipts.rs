@@ -193,7 +193,7 @@ pub fn change(workspace: &Workspace, shipment: &Subject, receipt: &Receipt) -> R
 /// The lots of which something arrived, if these are the private fields of a [`change`].
 pub fn received_lots(private: &PrivateValues) -> Vec<Subject> {
     let value = private.get(StoredReceipt::NAME).cloned();
-    let stored = value.and_then(|value| serde_json::from_value::<StoredReceipt>(value).ok());
+    let stored = value.and_then(|value| base::json::from_value::<StoredReceipt>(value).ok());
     let lines = stored.into_iter().flat_map(|stored| stored.receipt.lines);
     lines
         .filter(|line| line.received.value > 0)

@@ -238,7 +238,7 @@ pub fn attested_contract_view(file: &Disclosure) -> Option<ContractView> {
     let deals = AttestedFacts::of(&file.statement).ok()?.deals;
     let lookup = |subject: &Subject| {
         let state = deals.iter().find(|deal| deal.subject == *subject)?.state.clone()?;
-        serde_json::from_value::<State>(state).ok().map(Arc::new)
+        base::json::from_value::<State>(state).ok().map(Arc::new)
     };
     // A statement has no counters, and the view needs none.
     let entry = Entry {
@@ -457,7 +457,7 @@ fn recall_view(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
             de: text("de"),
         }
     };
-    let hazard = open.get("hazard").cloned().map(serde_json::from_value);
+    let hazard = open.get("hazard").cloned().map(base::json::from_value);
     RecallView {
         record: id.to_owned(),
         hazard: hazard.and_then(Result::ok).unwrap_or(Hazard::Other),

@@ -280,7 +280,7 @@ fn number(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
     let numbering = workspace.extension::<Numbering>();
     let _exclusive = numbering.0.lock();
     let stored = workspace.local_store.get(NUMBERS_KEY.0, NUMBERS_KEY.1)?;
-    let stored = stored.and_then(|value| serde_json::from_value::<(u32, BTreeMap<String, u32>)>(value).ok());
+    let stored = stored.and_then(|value| base::json::from_value::<(u32, BTreeMap<String, u32>)>(value).ok());
     let (before, known) = stored.unwrap_or_default();
     let mut last = before;
     for line in lines.iter_mut() {

@@ -49,7 +49,7 @@ pub(crate) type Kits = BTreeMap<PublicKey, KitInfo>;
 pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits> {
     let mut kits = Kits::new();
     for (key, value, _) in workspace.local_store.list(KITS_NAMESPACE)? {
-        if let (Ok(key), Ok(info)) = (key.parse(), serde_json::from_value(value)) {
+        if let (Ok(key), Ok(info)) = (key.parse(), base::json::from_value(value)) {
             kits.insert(key, info);
         }
     }

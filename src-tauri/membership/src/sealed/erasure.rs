@@ -101,7 +101,7 @@ fn find_person(
                 record: record.id(),
             };
             if let Some(value) = values.get(name).filter(|_| contact.is_some() && meant.is_some()) {
-                let person: ContactPerson = serde_json::from_value(value.clone()).map_err(UserError::bad_reply)?;
+                let person: ContactPerson = base::json::from_value(value.clone()).map_err(UserError::bad_reply)?;
                 entries.push((field.clone(), person));
             }
             fields.push(field);

@@ -125,7 +125,7 @@ fn numbers_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Opening>>
 pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BTreeSet<Hash>) -> Result<()> {
     for mail in network.inbox(TOPIC)? {
         if mail.from != workspace.party() && !handled.contains(&mail.id) {
-            transport_numbers::keep(workspace, serde_json::from_value(mail.body).unwrap_or_default())?;
+            transport_numbers::keep(workspace, base::json::from_value(mail.body).unwrap_or_default())?;
             handled.insert(mail.id);
             workspace.listeners.emit_session_changed();
         }

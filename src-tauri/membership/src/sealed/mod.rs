@@ -83,7 +83,7 @@ fn scan_ledger(workspace: &Workspace, progress: &mut Progress) -> Result<()> {
     let cursor = match progress.cursor {
         Some(cursor) => cursor,
         None => {
-            serde_json::from_value(workspace.local_store.get(namespace, key)?.unwrap_or_default()).unwrap_or_default()
+            base::json::from_value(workspace.local_store.get(namespace, key)?.unwrap_or_default()).unwrap_or_default()
         }
     };
     let us = workspace.party();

@@ -44,7 +44,7 @@ fn rule_of(text: &str) -> Option<&'static str> {
 }
 
 fn field_of(header: &str) -> Option<BookingField> {
-    serde_json::from_value(json!(rule_of(header)?)).ok()
+    base::json::from_value(json!(rule_of(header)?)).ok()
 }
 
 /// How many different fields a row names.

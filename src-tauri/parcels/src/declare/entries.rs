@@ -247,7 +247,7 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
     let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
     for (about, mut values) in typed {
         if about.type_name() == "product" {
-            let cell = |name: &str| serde_json::from_value::<DeclarationCell>(name.into()).ok();
+            let cell = |name: &str| base::json::from_value::<DeclarationCell>(name.into()).ok();
             let cells = values
                 .iter()
                 .filter_map(|(name, text)| Some((cell(name)?, text.clone())))

@@ -83,7 +83,7 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
         (Some(status), ..)
             if status != recalled::STATUS
                 && !tracking::is_concern(status)
-                && serde_json::from_value::<ParcelStatus>(json!(status)).is_err() =>
+                && base::json::from_value::<ParcelStatus>(json!(status)).is_err() =>
         {
             unknown(
                 "status",

@@ -96,7 +96,7 @@ impl ReturnForm {
         for pair in body.split('&') {
             let is_repeated = match pair.split_once('=')? {
                 ("reason", code) => reason
-                    .replace(serde_json::from_value::<ReturnReason>(json!(code)).ok()?)
+                    .replace(base::json::from_value::<ReturnReason>(json!(code)).ok()?)
                     .is_some(),
                 (line, quantity) => lines.insert(line.parse().ok()?, quantity.parse().ok()?).is_some(),
             };

@@ -28,7 +28,7 @@ pub struct MisreadEvent {
 pub fn status_of(meaning: &str) -> Option<ParcelStatus> {
     match meaning {
         OTHER => Some(ParcelStatus::Notice),
-        _ => serde_json::from_value(meaning.into()).ok(),
+        _ => base::json::from_value(meaning.into()).ok(),
     }
 }
 

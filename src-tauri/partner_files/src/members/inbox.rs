@@ -42,7 +42,7 @@ pub(super) fn keep_amounts(workspace: &Workspace) -> Result<()> {
         if is_new(workspace, &mail)? {
             transport_numbers::keep_any(
                 workspace,
-                Vec::from_iter(serde_json::from_value(mail.body.clone()).ok()),
+                Vec::from_iter(base::json::from_value(mail.body.clone()).ok()),
             )?;
             mark_done(workspace, &mail)?;
         }

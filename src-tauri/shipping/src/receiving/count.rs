@@ -51,7 +51,7 @@ impl Count {
         let stored = workspace.local_store.get(drafts::NAMESPACE, &id)?;
         let form = stored.and_then(|mut draft| draft.get_mut("form").map(Value::take));
         let count: Option<Self> = form
-            .map(serde_json::from_value)
+            .map(base::json::from_value)
             .transpose()
             .map_err(UserError::bad_reply)?;
         Ok(Self {

@@ -15,7 +15,7 @@ use workspace::signing::types::{Correcting, Review};
 
 /// The shipment and the receipt that a record holds, if it is one.
 pub(crate) fn receipt_in(step: &Step) -> Option<(&Subject, GoodsReceipt)> {
-    let receipt = serde_json::from_value(step.private.get(GoodsReceipt::NAME)?.clone()).ok()?;
+    let receipt = base::json::from_value(step.private.get(GoodsReceipt::NAME)?.clone()).ok()?;
     Some((&step.payload.annotation()?.about, receipt))
 }
 

@@ -23,7 +23,7 @@ use workspace::signing::correction::Correction;
 
 /// The kind of status that a meaning names, if it names exactly one.
 pub fn kind_of(meaning: &str) -> Option<StatusKind> {
-    serde_json::from_value(meaning.into()).ok()
+    base::json::from_value(meaning.into()).ok()
 }
 
 /// The event with the present meaning of its words; none if that has not changed.

@@ -20,7 +20,7 @@ const NAMESPACE: &str = "market-statements";
 fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketStatement>, bool)> {
     let store = &workspace.local_store;
     let stored = store.get(NAMESPACE, about.as_str())?;
-    let stored = stored.and_then(|value| serde_json::from_value::<MarketStatement>(value).ok());
+    let stored = stored.and_then(|value| base::json::from_value::<MarketStatement>(value).ok());
     let Ok(fresh) = workspace.node.market_statement(about) else {
         return Ok((stored, false));
     };

@@ -136,5 +136,5 @@ pub(super) fn merged<T: DeserializeOwned>(
         edits.iter().rev().for_each(|edit| apply(&mut current, edit, &mut open));
     }
     conflicts.append(&mut open);
-    serde_json::from_value(current).map(Some).map_err(UserError::bad_reply)
+    base::json::from_value(current).map(Some).map_err(UserError::bad_reply)
 }

@@ -96,7 +96,7 @@ pub(super) fn order_value(workspace: &Workspace, dispute: &Subject, order: &Orde
     let enclosed: Option<BTreeMap<String, PrivateValues>> =
         read_private_field(workspace, &opened.record.id(), ENCLOSED_FIELD)?;
     let prices = enclosed.and_then(|mut all| all.remove(order.prices.as_ref()?)?.remove("prices"));
-    let prices = prices.and_then(|prices| serde_json::from_value(prices).ok());
+    let prices = prices.and_then(|prices| base::json::from_value(prices).ok());
     Ok(prices.map(prices_total))
 }
 

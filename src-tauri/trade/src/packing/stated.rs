@@ -16,7 +16,7 @@ fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, fie
         return Ok(None);
     };
     let value = private_fields(pending.workspace, &found.records)?.remove(field);
-    Ok(value.and_then(|value| serde_json::from_value(value).ok()))
+    Ok(value.and_then(|value| base::json::from_value(value).ok()))
 }
 
 /// The country in which a product is usually made.

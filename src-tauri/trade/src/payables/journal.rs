@@ -118,7 +118,7 @@ pub fn new_id() -> Result<String> {
 }
 
 fn entry_in(private: &PrivateValues) -> Option<JournalEntry> {
-    serde_json::from_value(private.get(JournalEntry::NAME)?.clone()).ok()
+    base::json::from_value(private.get(JournalEntry::NAME)?.clone()).ok()
 }
 
 /// The purchase, invoice or supplier about which these private fields record anything.

@@ -36,7 +36,7 @@ struct BackupLock(Mutex<()>);
 pub fn load(store: &LocalStore) -> DailyBackup {
     let damaged = |_| ErrorCode::NodeDamaged.with("file", "desk.db").with("reason", KEY);
     let stored = match store.get(NAMESPACE, KEY) {
-        Ok(Some(value)) => serde_json::from_value(value).map_err(damaged),
+        Ok(Some(value)) => base::json::from_value(value).map_err(damaged),
         Ok(None) => Ok(DailyBackup::default()),
         Err(error) => Err(error.into()),
     };

@@ -15,7 +15,7 @@ use systems::view::{InvoiceView, OrderView};
 
 /// The prices among the private fields about to be signed.
 pub fn entered_prices(private: Option<&PrivateValues>) -> Option<Prices> {
-    serde_json::from_value(private?.get("prices")?.clone()).ok()
+    base::json::from_value(private?.get("prices")?.clone()).ok()
 }
 
 /// Builds a preview message from its key and localised arguments.

@@ -35,7 +35,7 @@ pub fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Disclosed
         let checked = workspace.local_store.get(CHECKED_KEY.0, CHECKED_KEY.1)?;
         goods.as_of = goods
             .as_of
-            .max(checked.and_then(|time| serde_json::from_value(time).ok()));
+            .max(checked.and_then(|time| base::json::from_value(time).ok()));
     }
     Ok(Some(goods))
 }

@@ -84,7 +84,7 @@ impl MergeRules {
 
 /// A merged value as its type.
 pub fn parse_merged<T: DeserializeOwned>(value: &Value) -> Result<T> {
-    serde_json::from_value(value.clone()).map_err(UserError::bad_reply)
+    base::json::from_value(value.clone()).map_err(UserError::bad_reply)
 }
 
 /// A type of sealed details or of publications, as its capability registers it.

@@ -187,7 +187,7 @@ pub fn note_returned(workspace: &Workspace, returned: &[(&Record, Option<Hash>)]
 pub fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>> {
     let mut all: BTreeMap<Target, Vec<Edit>> = BTreeMap::new();
     for (_, stored, _) in workspace.local_store.list(NAMESPACE)? {
-        let edit: Edit = serde_json::from_value(stored).map_err(UserError::bad_reply)?;
+        let edit: Edit = base::json::from_value(stored).map_err(UserError::bad_reply)?;
         all.entry(edit.target.clone()).or_default().push(edit);
     }
     for edits in all.values_mut() {

@@ -175,7 +175,7 @@ pub fn values_of<'a>(
 /// Parses a field that forwards another record's private field, whose opening is its value.
 fn forwarded_opening(value: &Value) -> Option<Opening> {
     value.get("salt")?;
-    serde_json::from_value(value.clone()).ok()
+    base::json::from_value(value.clone()).ok()
 }
 
 /// The forwarded value, provided it is the field of the same name in the record that created a subject which this
@@ -208,5 +208,5 @@ fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Valu
 /// Deserialises a private field of a record; `None` if it is not disclosed to us or is malformed.
 pub fn read_private_field<T: DeserializeOwned>(workspace: &Workspace, record: &Hash, name: &str) -> Result<Option<T>> {
     let value = readable_fields(workspace, record)?.remove(name);
-    Ok(value.and_then(|value| serde_json::from_value(value).ok()))
+    Ok(value.and_then(|value| base::json::from_value(value).ok()))
 }

@@ -103,7 +103,7 @@ pub fn restore(
     next["body"]["lifecycle"] = take(&mut fields, "lifecycle");
     next["body"]["details"] = fields;
     next["body"]["reason"] = json!(reason);
-    let payload = serde_json::from_value(next).map_err(UserError::bad_reply)?;
+    let payload = base::json::from_value(next).map_err(UserError::bad_reply)?;
     Ok(Restoration {
         change: Some((payload, private)),
         keeps_edits,

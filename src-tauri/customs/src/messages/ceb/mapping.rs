@@ -206,7 +206,7 @@ fn read_fields<T: DeserializeOwned + Default>(element: &Element, rows: &[FieldMa
             set_field(&mut document, path, value);
         }
     }
-    serde_json::from_value(document).unwrap_or_default()
+    base::json::from_value(document).unwrap_or_default()
 }
 
 fn read_order(element: &Element) -> Order {

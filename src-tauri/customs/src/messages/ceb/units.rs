@@ -60,7 +60,7 @@ static KNOWN_UNITS: LazyLock<Vec<KnownUnit>> = LazyLock::new(|| {
         let [code, equals, zh, en, de] = <[&str; 5]>::try_from(row.split('\t').collect::<Vec<_>>()).ok()?;
         Some(KnownUnit {
             code: code.to_owned(),
-            equals: serde_json::from_value(equals.into()).ok(),
+            equals: base::json::from_value(equals.into()).ok(),
             name: LocalText {
                 en: Some(format!("{zh} ({en})")),
                 zh: Some(zh.to_owned()),

@@ -57,7 +57,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> R
         GuaranteeStep::Recovered => "consequence.guarantee-recovered",
     };
     let amount = signing.private.and_then(|private| private.get(AMOUNT_FIELD));
-    let amount = amount.and_then(|amount| serde_json::from_value::<Money>(amount.clone()).ok());
+    let amount = amount.and_then(|amount| base::json::from_value::<Money>(amount.clone()).ok());
     let amount = amount.map_or_else(
         || values::share_of_value(record.share, None),
         |money| values::money(&money),

@@ -57,7 +57,7 @@ struct Check {
 pub type ChangeSince<'a, V> = &'a dyn Fn(V) -> Result<Option<PassportChange>>;
 
 fn state_of<V: DeserializeOwned>(version: Value, change: ChangeSince<'_, V>) -> Result<PageState> {
-    let version = serde_json::from_value(version).map_err(UserError::bad_reply)?;
+    let version = base::json::from_value(version).map_err(UserError::bad_reply)?;
     Ok(match change(version)? {
         None => PageState::Online,
         Some(PassportChange::Content) => PageState::Outdated,

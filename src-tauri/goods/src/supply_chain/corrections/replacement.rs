@@ -93,7 +93,7 @@ fn swap(value: &mut Value, successors: &Successors) {
 fn swapped<T: Serialize + DeserializeOwned>(original: &T, successors: &Successors) -> Result<T> {
     let mut value = serde_json::to_value(original).map_err(UserError::bad_reply)?;
     swap(&mut value, successors);
-    serde_json::from_value(value).map_err(UserError::bad_reply)
+    base::json::from_value(value).map_err(UserError::bad_reply)
 }
 
 fn enter_again(workspace: &Workspace, correction: &mut Correction, step: &Step, successors: &Successors) -> Result<()> {

@@ -72,7 +72,7 @@ pub(super) fn decide(
     }
     let meaning = answer.as_deref().or(proposal.as_deref()).unwrap_or("other");
     draft.reading = Some(UsedReading::new(&question_id(question.topic, question.value), meaning));
-    match (answer.map(|answer| serde_json::from_value(answer.into())), with_place) {
+    match (answer.map(|answer| base::json::from_value(answer.into())), with_place) {
         (Some(Ok(kind)), _) => vec![phrase.as_kind(kind)],
         (Some(Err(_)), Some(with_place)) => with_place.statements,
         _ if proposal.is_some() => phrase.statements.clone(),

@@ -129,7 +129,7 @@ impl Statements {
 fn forward(opening: &Opening) -> Option<Forwarded> {
     let value = PrivateValue::from_opening(opening).filter(|_| opening.name == ACCOUNT_FIELD)?;
     Some(Forwarded {
-        account: serde_json::from_value(value.value).ok()?,
+        account: base::json::from_value(value.value).ok()?,
         proof: Some(Proof {
             record: opening.record,
             salt: opening.salt,

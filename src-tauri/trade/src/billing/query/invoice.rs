@@ -40,7 +40,7 @@ const fn is_amount(amount: i64) -> bool {
 }
 
 fn take<T: DeserializeOwned>(fields: &mut PrivateValues, name: &str) -> Option<T> {
-    serde_json::from_value(fields.remove(name)?).ok()
+    base::json::from_value(fields.remove(name)?).ok()
 }
 
 fn take_money(fields: &mut PrivateValues) -> Option<Money> {

@@ -255,7 +255,7 @@ pub(super) fn require_confirmed(pending: &PendingView<'_>, invoice: &Subject) ->
 
 /// The clause that a payment's private fields set off.
 pub fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
-    serde_json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
+    base::json::from_value(fields.get(TRANSFER_FIELD)?.get("set_off")?.clone()).ok()
 }
 
 /// A buyer that takes back its set-off is owed the penalty again, unless other set-offs cover it.
@@ -280,7 +280,7 @@ pub(super) fn reopen_penalty(workspace: &Workspace, correction: &mut Correction,
 pub(crate) fn signing_effect(signing: &SigningContext<'_>) -> Option<SigningEffect> {
     let fields = signing.private?;
     let source = clause_in(fields)?;
-    let amount: Money = serde_json::from_value(fields.get(AMOUNT_FIELD)?.clone()).ok()?;
+    let amount: Money = base::json::from_value(fields.get(AMOUNT_FIELD)?.clone()).ok()?;
     let effect = effect_message("consequence.set-off", [("amount", values::money(&amount))]);
     Some(effect.with_value("number", names::number_of(&source.contract)))
 }

@@ -80,7 +80,7 @@ pub(super) enum Word {
 static LEXICON: LazyLock<BTreeMap<String, (Vec<Word>, Language)>> = LazyLock::new(|| {
     let mut lexicon = BTreeMap::new();
     for cells in split_lines(include_str!("../../../../../assets/import/payment-terms.tsv")) {
-        let word = |name: &str| serde_json::from_value(name.into()).unwrap_or(Word::Condition);
+        let word = |name: &str| base::json::from_value(name.into()).unwrap_or(Word::Condition);
         let meaning: Vec<Word> = cells[0].split(' ').map(word).collect();
         for (cell, language) in cells[1..].iter().zip([Language::En, Language::Zh, Language::De]) {
             let spellings = cell.split_terminator('|');
