@@ -3,6 +3,7 @@
 use crate::lists::consumer_orders::show_stage;
 use base::convert::{check_limit, parse_subject};
 use base::error::Result;
+use base::sort::IndirectSort;
 use customs::cases::filings;
 use formats::gs1;
 use formats::gs1::label::Label;
@@ -227,7 +228,7 @@ fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>>
             has_order && row.r#type == "shipment" && is_shop_subject(&pending, &parse_subject(&row.subject)?)?;
         keyed.push(((!row.number.eq_ignore_ascii_case(text), is_parcel), row));
     }
-    keyed.sort_by_key(|(key, _)| *key);
+    keyed.order_by_key(|(key, _)| *key);
     Ok(keyed.into_iter().map(|(_, row)| row).collect())
 }
 

@@ -19,3 +19,4 @@ pub mod logging;
 pub mod memo;
 pub mod platform;
 pub mod replies;
+pub mod sort;

@@ -4,6 +4,7 @@ use super::client::Client;
 use super::{CliContext, applications, maintenance, print_json, print_output, read_file, status, tally};
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use clap::Args;
 use membership::alliance::local_state::parse_validator_file;
 use serde_json::{Value, json};
@@ -279,7 +280,7 @@ fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Va
     for key in &change.remove {
         changes.push(weight_change(&page, key, 0)?);
     }
-    changes.sort_by_key(|change| text_field(change, "key"));
+    changes.order_by_key(|change| text_field(change, "key"));
     Ok(changes)
 }
 

@@ -1,5 +1,6 @@
 //! Collects what one pass over a file understood and what it did not, and gives its readers the user's answers.
 
+use base::sort::IndirectSort;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -350,7 +351,7 @@ impl Answers {
     /// All questions so far, in the order of their first rows.
     pub fn asked(&self) -> Vec<Asked> {
         let mut all: Vec<Asked> = self.0.lock().asked.values().cloned().collect();
-        all.sort_by_key(|asked| asked.rows.first().copied());
+        all.order_by_key(|asked| asked.rows.first().copied());
         all
     }
 

@@ -1,5 +1,6 @@
 //! Converts between serial numbers and ranges of them. A *run* is the first of consecutive numbers, and how many.
 
+use base::sort::IndirectSort;
 use systems::supply_chain::records::{MAX_RANGE_DIGITS, SerialRange};
 
 /// The range that begins with a serial number; `None` unless that ends in a digit.
@@ -35,7 +36,7 @@ pub fn expand((first, count): &(String, u32)) -> Vec<String> {
 
 /// Distinct serial numbers as runs.
 pub fn runs_of(mut serials: Vec<String>) -> Vec<(String, u32)> {
-    serials.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+    serials.order_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
     let runs = serials.chunk_by(|one, next| range_of(&[one.clone(), next.clone()]).is_some());
     runs.map(|run| (run[0].clone(), run.len() as u32)).collect()
 }

@@ -7,6 +7,7 @@ use super::links::{Link, Links};
 use super::types::{EnteredShipment, ShipmentMatch};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::DateTime;
 use formats::status_words::StatusKind;
 use ledger::Subject;
@@ -366,7 +367,7 @@ pub(super) fn find(
         Some(NEW) => Vec::new(),
         Some(named) => choose(&candidates, named)?,
     };
-    chosen.sort_by_key(|one| !one.has_file);
+    chosen.order_by_key(|one| !one.has_file);
     let chosen = Vec::from_iter(chosen.into_iter().map(|one| one.shown.shipment.clone()));
     if !candidates.is_empty() {
         intake.report.shipment = Some(ShipmentMatch {

@@ -3,6 +3,7 @@
 use super::intake::Intake;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::supplier_recalls::deliveries_of;
 use goods::supply_chain::suppliers::{StatedRecall, SupplierNotice};
@@ -23,7 +24,7 @@ fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> 
     let partial = items.filter(|one| !stated.covers_whole(&one.lot) && !known.covers_whole(&one.lot));
     let mut cartons = stated.cartons.clone();
     cartons.extend(known.cartons.iter().cloned());
-    cartons.sort_by(|one, other| one.lot.cmp(&other.lot));
+    cartons.order_by(|one, other| one.lot.cmp(&other.lot));
     cartons.dedup_by(|one, other| one.lot == other.lot);
     StatedRecall {
         status,

@@ -5,6 +5,7 @@ use super::intake::Intake;
 use super::links::{Link, Links};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
+use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -199,7 +200,7 @@ fn as_ours(
     for line in &mut lines {
         line.product = intake.product(&line.product)?;
     }
-    lines.sort_by(|one, other| one.product.cmp(&other.product));
+    lines.order_by(|one, other| one.product.cmp(&other.product));
     for ordered in &view.lines {
         let product = base::convert::parse_subject(&ordered.product)?;
         let unit = ordered.ordered.unit;

@@ -11,6 +11,7 @@ use super::types::PartnerFileOutcome as Outcome;
 use super::{late_lots, late_shipments, lots, numbers, order_threads, receipts};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use goods::supply_chain::suppliers::{foreign_key, own_subject};
 use ledger::Subject;
@@ -265,7 +266,7 @@ fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut l
     lots::follow_contents(intake, &mut further, theirs, received.as_ref())?;
     link.further.retain(|one| one.theirs != further.theirs);
     link.further.push(further);
-    link.further.sort_by(|one, other| one.theirs.cmp(&other.theirs));
+    link.further.order_by(|one, other| one.theirs.cmp(&other.theirs));
     late_lots::match_lots(intake, ours, &mut link, Cause::File)?;
     intake.store_link(ours, link, None)
 }

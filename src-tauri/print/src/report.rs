@@ -4,6 +4,7 @@
 use crate::format::LocaleFormat;
 use crate::page::{Cell, Section, Sheet, Style};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use ledger::{Hash, Subject, Time};
 use systems::shared::goods::LocalText;
 
@@ -91,7 +92,7 @@ impl DocumentSource {
                 .position(|source_record| source_record.record == **record)
         };
         let mut records: Vec<&Hash> = records.iter().collect();
-        records.sort_by_key(|record| index(record).unwrap_or(usize::MAX));
+        records.order_by_key(|record| index(record).unwrap_or(usize::MAX));
         let number = |record: &Hash| match index(&record) {
             Some(index) => (index + 1).to_string(),
             None => record.to_string().get(..8).unwrap_or_default().to_owned(),

@@ -2,6 +2,7 @@
 
 use super::reversal::Reversal;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use goods::labels::mentions;
 use ledger::{Hash, Kind, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -128,7 +129,7 @@ pub(super) fn entries(workspace: &Workspace, about: Option<&Subject>) -> Result<
             notice => notices.extend(notice.map(|notice| (record, notice))),
         }
     }
-    notices.sort_by_key(|(_, notice)| notice.at);
+    notices.order_by_key(|(_, notice)| notice.at);
     let (our_keys, mut found) = (local_keys(workspace), Vec::new());
     for (record, notice) in notices.iter().rev() {
         let is_ours = our_keys.values().any(|key| notice.editors.contains(key));

@@ -20,6 +20,7 @@ use base::assets;
 use base::convert::{encode_base64, parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use disclosure::DisclosureScan;
 use goods::supply_chain::epcis;
 use goods::trace;
@@ -252,7 +253,7 @@ fn held_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let mut openings = private::readable_openings(workspace, record)?;
     let documents = workspace.attached_to(record)?.into_iter();
     openings.extend(documents.map(|one| one.opening));
-    openings.sort_by(|one, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
+    openings.order_by(|one, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
     Ok(openings)
 }
 
@@ -271,6 +272,6 @@ fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<Decod
             }
         }
     }
-    records.sort_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
+    records.order_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
     Ok(records)
 }

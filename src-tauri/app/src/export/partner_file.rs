@@ -4,6 +4,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::suppliers::own_subject;
@@ -95,7 +96,7 @@ fn evidence(workspace: &Workspace, outgoing: Outgoing<'_>, partner: &Subject) ->
     let closed = disclosures::build(workspace, &notes, &Audience::Partner(partner.clone()), Vec::new())?;
     let mut file = Disclosure::parse(&closed).map_err(UserError::bad_reply)?;
     file.openings = private::readable_openings(workspace, &record)?;
-    file.openings.sort_by(|one, other| one.name.cmp(&other.name));
+    file.openings.order_by(|one, other| one.name.cmp(&other.name));
     file.to_bytes().map_err(UserError::bad_reply)
 }
 

@@ -7,6 +7,7 @@ use super::report::{self, PdfContent, PdfDocument};
 use super::types::ExportReply;
 use base::convert::{parse_language, parse_subject};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use customs::cases::pdf::case_pdf;
 use finance::credit::pdf::{inquiry_report, own_report};
 use ledger::disclosure::Audience;
@@ -88,7 +89,7 @@ impl EmbeddedEvidence {
             let open = private::readable_openings(workspace, record)?.into_iter();
             openings.extend(open.filter(|opening| shown.iter().any(|field| *field == pieces::field_of(&opening.name))));
         }
-        openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
+        openings.order_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
         openings.dedup_by(|next, previous| (next.record, &next.name) == (previous.record, &previous.name));
         match disclosures::build(workspace, subject, &audience, openings) {
             Ok(file) => Ok(Self {
@@ -144,7 +145,7 @@ fn source_list(
             });
         }
     }
-    records.sort_by_key(|entry| entry.at);
+    records.order_by_key(|entry| entry.at);
     let genesis = workspace.node.genesis();
     Ok(DocumentSource {
         by: names::party_name(workspace, &workspace.party())?,

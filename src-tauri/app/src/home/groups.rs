@@ -4,6 +4,7 @@ use super::column_order;
 use super::ranking::{self, Rank};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
+use base::sort::IndirectSort;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use ts_rs::TS;
@@ -51,7 +52,7 @@ fn groups_of(column: HomeColumn, stored: Vec<(String, u32)>, entries: Vec<HomeEn
         });
         groups[index].entries.push(entry);
     }
-    groups.sort_by_key(|group| column_order::group_key(&group.name));
+    groups.order_by_key(|group| column_order::group_key(&group.name));
     groups
 }
 

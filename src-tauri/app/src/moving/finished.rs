@@ -4,6 +4,7 @@ use super::copies::Pair;
 use super::rehearsal::Rehearsal;
 use base::convert::saturating_u32;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Record, Subject};
 use node::Participation;
 use std::collections::{BTreeSet, HashMap};
@@ -168,7 +169,7 @@ fn gives_goods_back(record: &Record, payload: &Payload) -> bool {
 fn refused_out_of_order(old: &Workspace, rules: RuleSet, pairs: &[Pair], deals: &[u32]) -> Result<Vec<usize>> {
     let mut rehearsal = Rehearsal::new(old, rules)?;
     let mut order = Vec::from_iter(0..pairs.len());
-    order.sort_by_key(|at| deals[*at]);
+    order.order_by_key(|at| deals[*at]);
     let mut refused = Vec::new();
     for at in order {
         let copy = &pairs[at].copy;

@@ -1,6 +1,7 @@
 //! Reads the rejected records with all that belongs to them, and finds which builds on which.
 
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Hash, Opening, Record, Subject};
 use node::RejectedRecord;
 use std::collections::{BTreeMap, BTreeSet};
@@ -136,7 +137,7 @@ pub(super) fn load_all(workspace: &Workspace) -> Result<Vec<Original>> {
         .map(|original| (original.id(), &original.needs[..]))
         .collect();
     let ranks = ranks(&needs);
-    originals.sort_by_key(|original| ranks.get(&original.id()).copied());
+    originals.order_by_key(|original| ranks.get(&original.id()).copied());
     Ok(originals)
 }
 

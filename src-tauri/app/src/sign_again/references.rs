@@ -3,6 +3,7 @@
 use super::numbers::Numbers;
 use super::original::Original;
 use base::error::{Result, UserError};
+use base::sort::IndirectSort;
 use ledger::{Hash, Record, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -86,7 +87,7 @@ impl Successors {
 /// Rewrites the JSON text of private fields. A reference may straddle two pieces of a large value.
 pub(crate) fn update_fields(fields: &SaltedFields, update: impl Fn(&str) -> String) -> Result<SaltedFields> {
     let mut fields = fields.clone();
-    fields.sort_by_key(|(name, ..)| (pieces::field_of(name).to_owned(), name.len(), name.clone()));
+    fields.order_by_key(|(name, ..)| (pieces::field_of(name).to_owned(), name.len(), name.clone()));
     for field in fields.chunk_by_mut(|left, right| pieces::field_of(&left.0) == pieces::field_of(&right.0)) {
         let mut texts: Vec<&mut String> = Vec::new();
         for (name, _, value) in field {

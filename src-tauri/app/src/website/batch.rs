@@ -3,6 +3,7 @@
 use super::transfer;
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
+use base::sort::IndirectSort;
 use goods::passport::online::passports;
 use goods::passport::online::queue::{FilesLeft, Queue};
 use goods::passport::online::uploads::{Page, PageKind};
@@ -92,7 +93,7 @@ impl Batch<'_> {
             completeness.push(is_complete);
         }
         // No page waits for the many files of another.
-        files.sort_by_key(|(position, _)| *position);
+        files.order_by_key(|(position, _)| *position);
         let files: Vec<(&Subject, &SiteFile)> = files.into_iter().map(|(_, file)| file).collect();
         self.kind.save(self.workspace, &uploads)?;
         for (step, some) in files.chunks(FILES_PER_STEP).enumerate() {

@@ -17,6 +17,7 @@ use ::goods::labels::mentions;
 use ::goods::{badges, serials, trace};
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::{Subject, Time};
 use serde_json::json;
@@ -64,7 +65,7 @@ pub fn pending_cases(workspace: &Workspace) -> Result<Vec<CustomsCase>> {
         cases.push(filing_case(workspace, view, false)?);
     }
     let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
-    cases.sort_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
+    cases.order_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
     Ok(cases)
 }
 
@@ -239,7 +240,7 @@ pub(crate) fn declarant_findings(
     let mut found = weighted_findings(workspace, documents)?;
     let obstacles = ceb::export_obstacles(workspace, cargo, documents)?.into_iter();
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
-    found.sort_by_key(|found| found.finding.level);
+    found.order_by_key(|found| found.finding.level);
     Ok(found)
 }
 

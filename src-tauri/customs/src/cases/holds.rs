@@ -5,6 +5,7 @@ use super::derive::{TYPES, data_of};
 use super::types::CaseHold;
 use base::convert::saturating_u32;
 use base::error::Result;
+use base::sort::IndirectSort;
 use serde_json::json;
 use systems::customs::records::Decision;
 use systems::customs::view::FilingView;
@@ -54,6 +55,6 @@ pub(super) fn declarant_holds(workspace: &Workspace, view: &FilingView) -> Resul
         .iter()
         .filter(|related| related.subject.as_str() != view.subject);
     let mut holds = others.take(MAX_HOLDS).map(data_of).collect::<Result<Vec<CaseHold>>>()?;
-    holds.sort_by_key(|hold| std::cmp::Reverse(hold.at.time));
+    holds.order_by_key(|hold| std::cmp::Reverse(hold.at.time));
     Ok(holds)
 }

@@ -11,6 +11,7 @@ use crate::filings::types::{
 };
 use base::convert::decode_base64;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -168,7 +169,7 @@ fn keep(
 
 /// Oldest first.
 pub(super) fn sort(all: &mut [CustomsReceipt]) {
-    all.sort_by_key(|receipt| {
+    all.order_by_key(|receipt| {
         (
             receipt.at,
             receipt.outcome,

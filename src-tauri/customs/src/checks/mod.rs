@@ -27,6 +27,7 @@ pub use coverage::verified_aspects;
 
 use crate::packs::Packs;
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
+use base::sort::IndirectSort;
 pub(crate) use earlier::same_buyer;
 use formats::day::Day;
 use formats::decimal::Decimal;
@@ -146,7 +147,7 @@ enum Source {
 
 fn finish_findings(documents: &TradeDocuments, drafts: Vec<FindingDraft>) -> Vec<Finding> {
     let mut findings: Vec<Finding> = drafts.into_iter().map(|draft| draft.finish(documents)).collect();
-    findings.sort_by_key(|finding| finding.level);
+    findings.order_by_key(|finding| finding.level);
     findings
 }
 

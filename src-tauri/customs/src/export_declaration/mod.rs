@@ -25,6 +25,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::Subject;
 use prepare::prepare;
@@ -77,7 +78,7 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationIn
     let today = Day::local(workspace.clock.now());
     let mut modes = rule_files::packs(workspace)?.cn.clone();
     modes.retain(|mode| mode.rule.is_in_force(today) && mode.regime.is_some());
-    modes.sort_by_key(|mode| (mode.online, mode.regime));
+    modes.order_by_key(|mode| (mode.online, mode.regime));
     let mut authorities = Vec::new();
     for party in draft::border_authorities(workspace, &workspace.party(), BorderSide::China)? {
         authorities.push((party.to_string(), names::party_name(workspace, &party)?));

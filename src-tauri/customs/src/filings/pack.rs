@@ -3,6 +3,7 @@
 use crate::cases::rule_files::PackFile;
 use crate::packs::{DutyCalculation, Packs, RuleInfo};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use serde_json::{Value, json};
 use systems::shared::money::Bps;
 use systems::shared::places::country_name;
@@ -93,7 +94,7 @@ fn check_charges(packs: &Packs) -> Result<()> {
         return Err(ErrorCode::FilingsPackGap.with("what", part));
     }
     let mut rates: Vec<_> = eu.vat_rates.iter().collect();
-    rates.sort_by_key(|rate| (rate.country.clone(), rate.rule.from));
+    rates.order_by_key(|rate| (rate.country.clone(), rate.rule.from));
     for pair in rates.windows(2).filter(|pair| pair[0].country == pair[1].country) {
         if pair[0].rule.until.is_none_or(|until| Some(until) > pair[1].rule.from) {
             return Err(faulty(&pair[0].rule.id, "until"));

@@ -4,6 +4,7 @@ use super::prices::Median;
 use super::table::{Column, Declarations, Field};
 use crate::worklist::types::RiskModelSummary;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -220,7 +221,7 @@ impl Model {
             })
         };
         let mut found: Vec<Pattern> = self.terms.iter().filter_map(pattern).collect();
-        found.sort_by_key(|pattern| std::cmp::Reverse(pattern.points));
+        found.order_by_key(|pattern| std::cmp::Reverse(pattern.points));
         found
     }
 

@@ -6,6 +6,7 @@ use super::prices::Prices;
 use super::table::{Declarations, Field};
 use crate::worklist::types::{RiskModelSummary, RiskTrial};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::decimal::Decimal;
 use formats::spelling::{spelling_key, tokenize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -210,7 +211,7 @@ pub fn trial(model: &Model, table: &Declarations, rows: &[Labelled]) -> RiskTria
         .iter()
         .map(|(row, label)| (model.score_row(table, *row).total, *label));
     let mut ranked: Vec<(i64, bool)> = scored.collect();
-    ranked.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
+    ranked.order_by_key(|(score, _)| std::cmp::Reverse(*score));
     let share = |percent: usize| {
         let taken = (ranked.len() * percent).div_ceil(100).max(1);
         let (mut left, mut found) = (taken, 0);

@@ -5,6 +5,7 @@ use super::read::{self, ListFile};
 use super::types::{SanctionsFormat, SanctionsList};
 use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
@@ -131,7 +132,7 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<Vec<SanctionsL
 
 fn save(workspace: &Workspace, mut all: Catalogue, name: &str, listed: Value) -> Result<()> {
     all.revision = hex::encode(node::random::<8>()?);
-    all.lists.sort_by(|one, other| one.name.cmp(&other.name));
+    all.lists.order_by(|one, other| one.name.cmp(&other.name));
     let changes = [(CATALOGUE_KEY.to_owned(), json!(all)), (entries_key(name), listed)];
     workspace.local_store.put_all(LISTS_NAMESPACE, changes.into_iter())?;
     workspace.listeners.emit_session_changed();

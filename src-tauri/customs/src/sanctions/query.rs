@@ -6,6 +6,7 @@ use super::names::matcher::NameIndex;
 use super::types::{SanctionsHit, SanctionsList, SanctionsScreening};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use formats::spelling::spelling_key;
 use ledger::{Hash, Subject};
@@ -197,7 +198,7 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
         }
         let mut own: Vec<SanctionsHit> = firm.names.iter().flat_map(|name| screener.hits(name)).collect();
         // Of a firm's names in several languages, the most similar one stands for all.
-        own.sort_by_key(|hit| std::cmp::Reverse(hit.score));
+        own.order_by_key(|hit| std::cmp::Reverse(hit.score));
         let mut seen = BTreeSet::new();
         own.retain(|hit| seen.insert([hit.list.clone(), hit.reference.clone(), hit.entry.clone()]));
         for mut hit in own {
@@ -208,7 +209,7 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
             hits.push(hit);
         }
     }
-    hits.sort_by_key(|hit| (hit.cleared.is_some(), std::cmp::Reverse(hit.score)));
+    hits.order_by_key(|hit| (hit.cleared.is_some(), std::cmp::Reverse(hit.score)));
     Ok(SanctionsScreening {
         lists: catalogue.lists,
         screened: saturating_u32(all.len() as u64),

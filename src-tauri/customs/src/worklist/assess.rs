@@ -11,6 +11,7 @@ use crate::risk::prices::Prices;
 use crate::risk::table::{Declarations, Field};
 use base::error::Result;
 use base::i18n::{Language, catalog, translate};
+use base::sort::IndirectSort;
 use formats::decimal::Decimal;
 use formats::spelling::spelling_key;
 use ledger::Subject;
@@ -260,7 +261,7 @@ impl<'a> Assessor<'a> {
         shown
             .reasons
             .extend(self.model.and_then(|model| model_reason(model, lines)));
-        shown.reasons.sort_by_key(|reason| std::cmp::Reverse(reason.points));
+        shown.reasons.order_by_key(|reason| std::cmp::Reverse(reason.points));
         shown.points = (shown.reasons.iter()).fold(0, |sum: u32, reason| sum.saturating_add(reason.points));
     }
 }

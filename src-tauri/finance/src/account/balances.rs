@@ -6,6 +6,7 @@ use base::convert::{in_language, parse_subject, saturating_u32};
 use base::error::Result;
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use formats::list_file::{Cell, Sheet};
 use ledger::Subject;
@@ -108,7 +109,7 @@ pub(super) fn list(workspace: &Workspace, side: AccountSide, offset: u32, limit:
         }
     }
     let mut accounts = Vec::from_iter(accounts);
-    accounts.sort_by_key(|(_, account)| account.next_due.unwrap_or(NaiveDate::MAX));
+    accounts.order_by_key(|(_, account)| account.next_due.unwrap_or(NaiveDate::MAX));
     let row_count = saturating_u32(accounts.len() as u64);
     let mut rows = Vec::new();
     for ((firm, _), account) in accounts.into_iter().skip(offset as usize).take(limit as usize) {

@@ -3,6 +3,7 @@
 use super::supplier::paid_since;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
@@ -119,7 +120,7 @@ impl CurrencyAccount {
         }
         account
             .open_items
-            .sort_by_key(|item| (item.dates.is_none(), item.dates));
+            .order_by_key(|item| (item.dates.is_none(), item.dates));
         account
     }
 
@@ -246,7 +247,7 @@ pub fn read(
         by_currency.entry(entry.currency.clone()).or_default().push(entry);
     }
     let accounts = by_currency.into_iter().map(|(currency, mut entries)| {
-        entries.sort_by_key(|entry| (entry.day, entry.kind != EntryKind::Invoice.name()));
+        entries.order_by_key(|entry| (entry.day, entry.kind != EntryKind::Invoice.name()));
         CurrencyAccount::build(currency, entries, (from, to))
     });
     Ok(Statement {

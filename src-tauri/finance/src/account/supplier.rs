@@ -5,6 +5,7 @@ use super::parts::Part;
 use super::types::{Allocation, CashReceiptDraft};
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -71,7 +72,7 @@ pub(super) fn open_invoices(workspace: &Workspace, purchase: &str) -> Result<Vec
     let book = payables::book(workspace, &parse_subject(purchase)?)?.unwrap_or_default();
     let mut items = Vec::from_iter(book.invoices.iter().map(Payable::payable_item));
     items.retain(|item| item.open > 0);
-    items.sort_by(|one, other| one.due.cmp(&other.due));
+    items.order_by(|one, other| one.due.cmp(&other.due));
     Ok(items)
 }
 

@@ -6,6 +6,7 @@ use crate::address::{AddressColumn, Part, Side};
 use crate::spelling::{spelling_key, tokenize};
 use crate::table::{Mapping, Table};
 use crate::vocabulary;
+use base::sort::IndirectSort;
 use std::collections::BTreeSet;
 use systems::parties::records::Role;
 
@@ -102,7 +103,7 @@ fn map_addresses(sheet: SheetKind, table: &Table, mapping: &mut Mapping) {
         Some("number") => column.part == Part::House && sheet == SheetKind::Partners,
         Some(field) => field == country || ["address", "postcode", "city"].contains(&field),
     });
-    columns.sort_by_key(|(at, column)| (column.side, mapped(at).is_none()));
+    columns.order_by_key(|(at, column)| (column.side, mapped(at).is_none()));
     // A state or a floor alone is no address.
     let placed = columns
         .iter()

@@ -8,6 +8,7 @@ use crate::spelling::{is_han, spelling_key};
 use crate::units::{Dimension, Measure};
 use crate::vocabulary;
 use base::memo::Memo;
+use base::sort::IndirectSort;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -194,7 +195,7 @@ impl Column {
         found.retain(|meaning| meaning.requires_header.is_none() && self.fits(meaning));
         // A Chinese header says that the names are Chinese; its concepts do not.
         found.retain(|meaning| meaning.field != "name.zh" || concepts.contains("chinese"));
-        found.sort_by_key(|meaning| (meaning.field, std::cmp::Reverse(meaning.rank)));
+        found.order_by_key(|meaning| (meaning.field, std::cmp::Reverse(meaning.rank)));
         found.dedup_by_key(|meaning| meaning.field);
         found
     }

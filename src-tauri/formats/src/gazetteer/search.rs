@@ -2,6 +2,7 @@
 
 use super::{GazetteerEntry, TRADE_NAMES, entries_for_codes, find_airport, table};
 use crate::spelling::spelling_key;
+use base::sort::IndirectSort;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -39,7 +40,7 @@ fn ranked_matches(text: &str) -> Vec<GazetteerEntry> {
     }
     let mut found = by_name(&query);
     found.extend(matches_by_code(&query.to_uppercase()));
-    found.sort_by_key(|(rank, entry)| (*rank, Reverse(entry.size), entry.code));
+    found.order_by_key(|(rank, entry)| (*rank, Reverse(entry.size), entry.code));
     let mut seen = BTreeSet::new();
     let entries = found.into_iter().map(|(_, entry)| entry);
     entries.filter(|entry| seen.insert(entry.code)).collect()

@@ -9,6 +9,7 @@ use crate::fields::{Header, SheetKind};
 use crate::status_layout;
 use crate::units::Measure;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 
 /// Leading rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 30;
@@ -313,7 +314,7 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
             .into_iter()
             .try_for_each(|row| lines.put(row, column, cell.clone()))?;
     }
-    used.sort_by_key(|merge| (merge.rows, merge.column));
+    used.order_by_key(|merge| (merge.rows, merge.column));
     Ok(used)
 }
 

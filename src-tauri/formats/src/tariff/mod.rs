@@ -12,6 +12,7 @@ mod tests;
 
 use crate::gazetteer::types::TariffLine;
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use nomenclature::{NOMENCLATURE, NomenclatureLine};
 use spelling::{stem, tokenize};
 use std::cmp::Reverse;
@@ -82,7 +83,7 @@ fn search_by_name(text: &str, language: Language) -> Matches {
             Some((Reverse(score + 4 * features), rank, line, word))
         })
         .collect();
-    found.sort_by_key(|(score, rank, line, _)| (*score, *rank, line.code));
+    found.order_by_key(|(score, rank, line, _)| (*score, *rank, line.code));
     found.into_iter().map(|(_, _, line, word)| (line, word)).collect()
 }
 

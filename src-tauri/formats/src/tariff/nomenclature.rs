@@ -3,6 +3,7 @@
 use super::spelling::{split_names, stem, tokenize};
 use crate::gazetteer::types::TariffLine;
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -139,7 +140,7 @@ impl Nomenclature {
             list.short.insert(code, LocalText { en, zh, de });
         }
         // Longest first, so that `Baumwolle` is stripped before `Baumwoll`.
-        list.features.sort_by_key(|feature| Reverse(feature.word.len()));
+        list.features.order_by_key(|feature| Reverse(feature.word.len()));
         list
     }
 

@@ -8,6 +8,7 @@ use crate::conformity::types::CertificateTerms;
 use crate::publications;
 use base::convert::any_language;
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
@@ -90,7 +91,7 @@ fn revoke_copies(badges: &mut [Badge]) {
 /// Marks the inspections whose signer later found otherwise, unless under another standard. The time of the inspection
 /// decides, so a result that was entered late does not replace a newer one.
 fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
-    inspections.sort_by_key(|(time, _)| *time);
+    inspections.order_by_key(|(time, _)| *time);
     let mut badges: Vec<Badge> = inspections.into_iter().map(|(_, badge)| badge).collect();
     let mut later: Vec<(Option<String>, Option<String>, Option<Outcome>)> = Vec::new();
     for badge in badges.iter_mut().rev().filter(|one| one.issuer.party.is_some()) {

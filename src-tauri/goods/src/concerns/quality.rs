@@ -9,6 +9,7 @@ use super::types::ConcernKind::{self, Counterfeit, Expiry, FailedInspection, Mat
 use crate::supply_chain::expiry;
 use crate::{history, serials};
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use formats::spelling::spelling_key;
 use ledger::{Party, Subject, Time};
@@ -159,7 +160,7 @@ fn check_inspections(
     mut inspections: Vec<Inspection>,
     findings: &mut Findings,
 ) -> Result<()> {
-    inspections.sort_by_key(|inspection| inspection.at);
+    inspections.order_by_key(|inspection| inspection.at);
     let mut latest: Vec<Inspection> = Vec::new();
     for inspection in inspections {
         latest.retain(|earlier| !inspection.replaces(earlier));

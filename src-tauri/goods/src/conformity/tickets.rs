@@ -10,6 +10,7 @@ use crate::serials::query::Made;
 use crate::serials::shipped_query::ShippedSerials;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::{Months, NaiveDate};
 use formats::day::Day;
 use formats::serial_ranges::run_contains;
@@ -107,7 +108,7 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
             term_ends,
         });
     }
-    lines.sort_by_key(|line| {
+    lines.order_by_key(|line| {
         (
             line.ticket.status != TicketStatus::Open,
             std::cmp::Reverse(line.ticket.reported),

@@ -1,6 +1,7 @@
 //! Reads the EPCIS events that our firm has captured, each whole, and keeps them in memory for the next reader.
 
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::epcis::whole::WholeEvent;
 use ledger::{Hash, Party, Record, Subject, Time};
 use node::RowQuery;
@@ -136,7 +137,7 @@ fn read(
 
 /// One entry for each hash. An event near the size limit of a record may be stored both whole and as an excerpt.
 fn merge(mut records: Vec<Arc<StoredEvent>>) -> Vec<Arc<StoredEvent>> {
-    records.sort_by_key(|record| record.position);
+    records.order_by_key(|record| record.position);
     let (mut places, mut events) = (BTreeMap::new(), Vec::<Arc<StoredEvent>>::new());
     for record in records {
         let place = *places.entry(record.event.hash.clone()).or_insert(events.len());

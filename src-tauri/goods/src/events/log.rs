@@ -4,6 +4,7 @@ use super::captured::{self, StoredEvent};
 use super::event::{Event, Goods, LotName, Retraction};
 use super::replay::Replay;
 use base::error::Result;
+use base::sort::IndirectSort;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -48,7 +49,7 @@ impl EventLog {
     }
 
     pub fn new(mut events: Vec<Event>) -> Self {
-        events.sort_by(|a, b| (a.at.time, rank(a), &a.subject).cmp(&(b.at.time, rank(b), &b.subject)));
+        events.order_by(|a, b| (a.at.time, rank(a), &a.subject).cmp(&(b.at.time, rank(b), &b.subject)));
         retract_older_exports(&mut events);
         share_lots(&mut events);
         let mut replay = Replay::default();
@@ -82,7 +83,7 @@ fn rank(event: &Event) -> u8 {
 /// A record that is exported again after a correction gives another event, which replaces the first.
 fn retract_older_exports(events: &mut [Event]) {
     let mut exported: Vec<&mut Event> = events.iter_mut().filter(|one| one.exported_from.is_some()).collect();
-    exported.sort_by_key(|event| event.arrival);
+    exported.order_by_key(|event| event.arrival);
     let mut seen = BTreeSet::new();
     for event in exported.into_iter().rev() {
         // One record may give an event for each package, or for each part of a series.

@@ -1,6 +1,7 @@
 //! Stores the pages of lots that stayed in an old ledger, as sealed details that all computers of the firm read.
 
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::{Hash, Record, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -60,7 +61,7 @@ struct Cache(Mutex<Option<(Vec<Hash>, Arc<Pages>)>>);
 pub fn load(workspace: &Workspace) -> Result<Arc<Pages>> {
     let mut versions = DetailsReader::new(workspace)?.versions::<Batch>(&Subject::party(&workspace.party()))?;
     let pending: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
-    versions.sort_by_key(|record| pending.contains(record));
+    versions.order_by_key(|record| pending.contains(record));
     let cache = workspace.extension::<Cache>();
     let mut cached = cache.0.lock();
     if let Some((_, pages)) = cached.as_ref().filter(|(read, _)| *read == versions) {

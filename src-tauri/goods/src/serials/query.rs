@@ -5,6 +5,7 @@ use super::list::SerialList;
 use crate::labels;
 use crate::supply_chain::lot_identity::carton_number;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::gs1::label::escape;
 use formats::serial_ranges::range_from;
 use ledger::{Hash, Subject};
@@ -286,7 +287,7 @@ pub fn item_numbers(workspace: &Workspace, lot: &Subject) -> Result<Vec<String>>
             }
         }
     }
-    found.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+    found.order_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
     Ok(found)
 }
 

@@ -1,6 +1,7 @@
 //! Decides from the sightings of one unit whether its label has been copied.
 
 use super::types::{SerialAlarm, SightingAct as Act};
+use base::sort::IndirectSort;
 use formats::gazetteer::territory::least_distance_km;
 use ledger::Time;
 use serde::{Deserialize, Serialize};
@@ -75,7 +76,7 @@ fn is_clash(one: &Sighting, other: &Sighting) -> bool {
 /// One clash between firms is enough. With phones it takes three countries at once, or several occasions.
 fn has_impossible_travel(sightings: &[Sighting]) -> bool {
     let mut sorted: Vec<&Sighting> = sightings.iter().collect();
-    sorted.sort_by_key(|one| one.until);
+    sorted.order_by_key(|one| one.until);
     let mut occasions: BTreeMap<_, Vec<Time>> = BTreeMap::new();
     for (at, later) in sorted.iter().enumerate() {
         let clashing: Vec<_> = sorted[..at].iter().filter(|earlier| is_clash(earlier, later)).collect();

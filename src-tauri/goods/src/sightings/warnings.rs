@@ -9,6 +9,7 @@ use crate::{publications, serials};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::replies::Done;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -49,10 +50,10 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage
             is_proved: open.is_proved,
         });
     }
-    suspects.sort_by_key(|one| one.alarms.first().copied());
+    suspects.order_by_key(|one| one.alarms.first().copied());
     let mut countries = Vec::from_iter(store::totals(workspace, goods)?);
     countries.retain(|(_, count)| *count > 0);
-    countries.sort_by_key(|(country, count)| (country.is_empty(), Reverse(*count)));
+    countries.order_by_key(|(country, count)| (country.is_empty(), Reverse(*count)));
     let state = workspace.pending_state(goods)?;
     let has_serials = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.series.is_some() || lot.items > 0)
         || !labels::former::series(workspace, goods)?.is_empty();

@@ -11,6 +11,7 @@ use super::receipts::withheld;
 use super::stock::product_of;
 use crate::{history, serials};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use node::model::{DatedMove, ReadModel};
@@ -107,7 +108,7 @@ impl Stock {
                 found.push((decoded.stored.record.id(), entry));
             }
         }
-        found.sort_by_key(|(_, entry)| entry.at.time);
+        found.order_by_key(|(_, entry)| entry.at.time);
         Ok(found)
     }
 

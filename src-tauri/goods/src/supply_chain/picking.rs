@@ -7,6 +7,7 @@ use super::late_entries::lot_counts::LotCounts;
 use super::late_entries::making_day;
 use super::{expiry, late_entries, receipts, shelves, stock};
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -303,6 +304,6 @@ pub fn candidates(
             usable.push(one);
         }
     }
-    usable.sort_by_key(|one| one.priority);
+    usable.order_by_key(|one| one.priority);
     Ok(usable)
 }

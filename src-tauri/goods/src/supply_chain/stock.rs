@@ -12,6 +12,7 @@ use super::lot_records::{LotRecords, first_booked};
 use super::{inbound, receipts};
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
 use node::model::{LotStock, StockBalance, StockMove, StockPlace};
@@ -181,7 +182,7 @@ pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
     if let Some((offset, limit)) = window {
         let sign = if query.descending { -1 } else { 1 };
         page.rows
-            .sort_by_key(|row| sign * row.quantity.as_ref().and_then(Quantity::millionths).unwrap_or(-1));
+            .order_by_key(|row| sign * row.quantity.as_ref().and_then(Quantity::millionths).unwrap_or(-1));
         page.rows = page.rows.into_iter().skip(offset).take(limit).collect();
     }
     Ok(page)

@@ -8,6 +8,7 @@ use super::late_entries::recount::{self, StoredCount};
 use super::lot_identity::carton_number;
 use super::shelves::{self, Shelf};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::Subject;
 use node::model::ReadModel;
@@ -214,7 +215,7 @@ impl Sheet<'_> {
         if let Some(next) = self.next_count(first, is_whole_lot)? {
             next.require_cover(self.workspace, first, difference)?;
         }
-        counts.sort_by_key(|(_, count)| count.booked == 0);
+        counts.order_by_key(|(_, count)| count.booked == 0);
         for (stock, count) in &mut counts {
             let share = difference.max(-count.booked.min(stock.total(self.workspace)?));
             count.counted += share;

@@ -7,6 +7,7 @@ use crate::events::links::EventLinks;
 use crate::supply_chain::making;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::context::type_of;
@@ -334,7 +335,7 @@ pub(crate) fn trace(workspace: &Workspace, first: &str, others: &[String], is_wh
     for (subject, step) in &graph.steps {
         nodes.push(trace_node(workspace, subject, *step)?);
     }
-    nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
+    nodes.order_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
     let mut edges: Vec<TraceEdge> = graph.edges.into_values().map(trace_edge).collect();
     for ((from, to), event) in graph.event_edges {
         edges.extend(creating_record(workspace, &event)?.map(|record| TraceEdge {

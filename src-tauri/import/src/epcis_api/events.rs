@@ -3,6 +3,7 @@
 use super::filter::{Condition, Field};
 use super::problem::{self, Problem};
 use super::{Request, Response, collection, decode};
+use base::sort::IndirectSort;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use formats::epcis::STANDARD_CONTEXT;
@@ -125,7 +126,7 @@ impl Query {
             return Err(Problem::new(&problem::LIMIT, ""));
         }
         // Those that need the event's JSON come last.
-        parsed.conditions.sort_by_key(Condition::is_costly);
+        parsed.conditions.order_by_key(Condition::is_costly);
         Ok(parsed)
     }
 
@@ -136,7 +137,7 @@ impl Query {
     fn run(&self, mut events: Vec<Arc<StoredEvent>>) -> Result<Vec<Arc<StoredEvent>>, Problem> {
         events.retain(|one| self.matches(&one.event, one.recorded));
         if self.order_by.as_deref() == Some("eventTime") {
-            events.sort_by(|one, other| one.event.summary.time.cmp(&other.event.summary.time));
+            events.order_by(|one, other| one.event.summary.time.cmp(&other.event.summary.time));
         }
         if self.order_by.is_some() && !self.is_ascending {
             events.reverse();
@@ -159,7 +160,7 @@ fn stored(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>, Problem> {
     let mut events = captured::all(workspace)?;
     let declarations: Vec<_> = events.iter().filter_map(|event| event.declaration.clone()).collect();
     events.extend(declarations);
-    events.sort_by_key(|event| event.recorded);
+    events.order_by_key(|event| event.recorded);
     Ok(events)
 }
 

@@ -8,6 +8,7 @@ use crate::undo::marks;
 use base::convert::{in_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use formats::{countries, places};
 use goods::events::event::{Event, Goods, LotName, Retraction, amount_in, combine};
 use goods::events::log::EventLog;
@@ -378,7 +379,7 @@ impl<'a> Planner<'a> {
             }
         }
         // In numerical order, so that a range is recognised.
-        new.sort_by_key(String::len);
+        new.order_by_key(String::len);
         Ok(new)
     }
 

@@ -4,6 +4,7 @@ use super::plan::Planner;
 use super::steps::{NewLot, Run};
 use base::error::Result;
 use base::i18n;
+use base::sort::IndirectSort;
 use goods::events::event::{Event, Goods, amount_in};
 use goods::events::log::EventLog;
 use ledger::Subject;
@@ -63,7 +64,7 @@ pub(super) fn runs(planner: &mut Planner<'_>, log: &EventLog, lots: &[NewLot]) -
             },
         });
     }
-    runs.sort_by_key(|run| run.record.at.time);
+    runs.order_by_key(|run| run.record.at.time);
     Ok(runs)
 }
 

@@ -2,6 +2,7 @@
 
 use base::error::{Result, UserError};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use goods::events::types::{EventGoodsLine, EventGoodsReport, EventGoodsState};
 use goods::serials::series::issue_list;
 use ledger::Subject;
@@ -275,7 +276,7 @@ impl GoodsPlan {
             *listed += 1;
             report.lines.extend((*listed <= MAX_LINES).then(|| line.clone()));
         }
-        report.lines.sort_by_key(|line| (line.state, line.kind != "product"));
+        report.lines.order_by_key(|line| (line.state, line.kind != "product"));
         (report.containers > 0 || !report.lines.is_empty()).then(|| Box::new(report))
     }
 }

@@ -1,5 +1,6 @@
 //! Adds up what all events say of each lot that a file names.
 
+use base::sort::IndirectSort;
 use goods::events::event::{self, Event, Goods, LotName, Retraction, combine};
 use goods::events::log::EventLog;
 use goods::events::replay::{Mention, Named, Role};
@@ -47,12 +48,12 @@ pub(super) fn lots<'a>(log: &'a EventLog, named: &[&'a Named]) -> Vec<LotTotals<
         }
     }
     let mut totals: Vec<LotTotals<'a>> = lots.into_values().map(|(name, all)| add_up(name, all)).collect();
-    totals.sort_by_key(|lot| lot.first.map(|event| event.at.time));
+    totals.order_by_key(|lot| lot.first.map(|event| event.at.time));
     totals
 }
 
 fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
-    entries.sort_by_key(|(_, mention, _)| mention.event);
+    entries.order_by_key(|(_, mention, _)| mention.event);
     let is_bought_in = entries.iter().all(|(_, mention, _)| mention.role != Role::Made);
     entries.retain(|(_, mention, event)| match is_bought_in {
         true => mention.role == Role::Used || event.is_receipt(),

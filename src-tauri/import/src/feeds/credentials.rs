@@ -4,6 +4,7 @@ use super::endpoints::{CLIENT_ID, CLIENT_SECRET, Endpoint};
 use super::types::{FeedOAuth, FeedSetting};
 use base::convert::encode_base64;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::Time;
 use node::Keystore;
 use node::transport::WebResponse;
@@ -141,7 +142,7 @@ impl<'a> Credentials<'a> {
             .chain(access.map(|token| &token.text));
         let mut all: Vec<&str> = all.map(|secret| secret.trim_start_matches("Bearer ")).collect();
         // One may be a part of another.
-        all.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
+        all.order_by_key(|secret| std::cmp::Reverse(secret.len()));
         let text = all
             .iter()
             .fold(text.to_owned(), |text, secret| text.replace(secret, "…"));

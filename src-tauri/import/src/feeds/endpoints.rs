@@ -5,6 +5,7 @@ use super::types::{FeedEndpoint, FeedOAuth, FeedRun, FeedSetting};
 use super::{NAMESPACE, load, require_keys, store};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use node::transport::WebUrl;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -242,7 +243,7 @@ pub(crate) fn save(
         token,
         secrets,
     });
-    endpoints.sort_by(|one, other| one.setting.name.cmp(&other.setting.name));
+    endpoints.order_by(|one, other| one.setting.name.cmp(&other.setting.name));
     store(workspace, ENDPOINTS_KEY, &endpoints)
 }
 

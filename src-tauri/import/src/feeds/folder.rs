@@ -9,6 +9,7 @@ use crate::misread::imports;
 use base::error::{ErrorCode, Result, UserError};
 use base::files::read_file;
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use partner_files::types::PartnerFileOutcome;
 use serde::{Deserialize, Serialize};
 use shipping::tracking::types::StatusReport;
@@ -84,7 +85,7 @@ pub(super) fn status(workspace: &Workspace) -> Result<(Option<String>, Option<Us
     let needs_user = |file: &FeedFile| file.run.failed.is_some() || file.questions > 0;
     // Most PDFs hold no data.
     files.retain(|file| !is_pdf(&file.name) || needs_user(file) || file.run.new + file.run.repeats > 0);
-    files.sort_by(|a, b| (needs_user(b), &b.run.at).cmp(&(needs_user(a), &a.run.at)));
+    files.order_by(|a, b| (needs_user(b), &b.run.at).cmp(&(needs_user(a), &a.run.at)));
     let failed = files.partition_point(needs_user);
     files.truncate(failed + MAX_LISTED);
     Ok((Some(seen.folder), seen.failed, files))
@@ -166,7 +167,7 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
         let is_known = |name: &String, stamp| seen.files.get(name).is_some_and(|file| file.stamp == Some(stamp));
         changed.extend(listed.into_iter().filter(|(name, stamp)| !is_known(name, *stamp)));
     }
-    changed.sort_by_key(|(_, stamp)| *stamp);
+    changed.order_by_key(|(_, stamp)| *stamp);
     let is_settled = |(modified, _): &Stamp| modified.elapsed().is_ok_and(|age| age >= SETTLE_TIME);
     if !changed.iter().all(|(_, stamp)| is_settled(stamp)) {
         std::thread::sleep(SETTLE_TIME);

@@ -1,5 +1,6 @@
 //! Tells a shipment's events from those of its container's other voyages.
 
+use base::sort::IndirectSort;
 use chrono::DateTime;
 use formats::status_words::StatusKind::{
     self, Arrived, Departed, Discharged, EmptyPickedUp, EmptyReturned, Eta, GateIn, Loaded,
@@ -122,7 +123,7 @@ fn voyages<'a>(events: &[&'a StatusEvent], shipment: &CarriedShipment) -> Vec<Vo
         .iter()
         .filter(|event| !event.withdrawn && event.kind != StatusKind::Other);
     let mut timed = Vec::from_iter(standing.filter_map(|event| Some((millis_of(event)?, *event))));
-    timed.sort_by_key(|(time, _)| *time);
+    timed.order_by_key(|(time, _)| *time);
     let mut voyages: Vec<Voyage<'a>> = Vec::new();
     for (time, event) in timed {
         match voyages.last_mut().filter(|voyage| !voyage.ends_before(event, shipment)) {

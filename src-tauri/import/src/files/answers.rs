@@ -10,6 +10,7 @@ use super::{ImportContent, ImportFile, notes, totals};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use formats::answers::{Answers, Asked, StoredAnswer, normalize, question_id};
 use formats::table;
 use node::LocalStore;
@@ -171,7 +172,7 @@ impl Pass {
             .collect();
         report
             .questions
-            .sort_by_key(|question| std::cmp::Reverse(question.rows));
+            .order_by_key(|question| std::cmp::Reverse(question.rows));
         let mut ids: BTreeSet<&str> = report.questions.iter().map(|question| question.id.as_str()).collect();
         if let Some(all) = &report.reading {
             ids.extend(
@@ -286,7 +287,7 @@ pub(super) fn list(
             .any(|part| normalize(part).contains(&text))
     };
     let mut all: Vec<_> = all.filter(matches).collect();
-    all.sort_by(|a, b| a.id.cmp(&b.id));
+    all.order_by(|a, b| a.id.cmp(&b.id));
     Ok(RememberedAnswers {
         total: saturating_u32(all.len() as u64),
         answers: all.into_iter().skip(offset as usize).take(limit as usize).collect(),

@@ -20,6 +20,7 @@ use super::{notes, questions, row_problem};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use formats::fields::SheetKind;
 use formats::table;
 use ledger::Subject;
@@ -283,8 +284,8 @@ fn report_remarks(group: RowGroup<'_>, language: Language, report: &mut ImportRe
 /// `identical` counts the rows that are stored as the file has them, which those with a conflict are not.
 pub(super) fn summarize(values: &ImportValues, identical: usize, language: Language, report: &mut ImportReport) {
     report.accepted = values.new + values.changed;
-    report.refused.sort_by_key(|problem| problem.row);
-    report.doubtful.sort_by_key(|problem| problem.row);
+    report.refused.order_by_key(|problem| problem.row);
+    report.doubtful.order_by_key(|problem| problem.row);
     let whole = report.refused.iter().filter(|problem| problem.code == REFUSED_WHOLE);
     let whole: BTreeSet<String> = whole.map(|problem| problem.id.clone()).collect();
     let with = |applied: bool| {

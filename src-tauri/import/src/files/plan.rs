@@ -27,6 +27,7 @@ use crate::event_goods::steps::GoodsPlan;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use formats::fields::SheetKind;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
@@ -90,8 +91,8 @@ impl ImportPlan {
             // Existing rows are expected when a file is imported again.
             self.report.refused.retain(|problem| problem.code != ALREADY_EXISTS);
         }
-        self.report.refused.sort_by_key(|problem| problem.row);
-        self.report.doubtful.sort_by_key(|problem| problem.row);
+        self.report.refused.order_by_key(|problem| problem.row);
+        self.report.doubtful.order_by_key(|problem| problem.row);
         self.report.accepted = self.ready_count();
     }
 }

@@ -6,6 +6,7 @@ use super::products::prices;
 use super::ready::ReadyRow;
 use super::types::{ImportRow, ImportValues};
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::cell_value::ImportValue;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,7 +63,7 @@ pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec
 
 /// Puts the new rows first, and adds the firms. `partners` are those that the import creates.
 pub(super) fn finish(workspace: &Workspace, all: &mut ImportValues, partners: &[Payload]) -> Result<()> {
-    all.rows.sort_by_key(|row| row.state != "new");
+    all.rows.order_by_key(|row| row.state != "new");
     fill_party_names(workspace, partners, &mut all.rows)?;
     let partners = partners.iter().filter_map(Payload::partner);
     all.partners = partners

@@ -5,6 +5,7 @@ use super::rows::{QUESTION_OPEN, Remark};
 use super::types::{ImportChange, ImportReport, RowProblem};
 use super::{ImportContent, ImportFile, row_problem};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const IMPORTED: &str = "imported";
@@ -71,7 +72,7 @@ pub(super) fn count(file: &ImportFile, mut outcomes: Outcomes, language: Languag
             "unread"
         });
     }
-    report.doubtful.sort_by_key(|problem| problem.row);
+    report.doubtful.order_by_key(|problem| problem.row);
     for outcome in outcomes.into_values() {
         *report.tally.entry(outcome.to_owned()).or_default() += 1;
     }

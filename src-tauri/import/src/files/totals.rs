@@ -6,6 +6,7 @@ use super::invoices::bare_totals;
 use super::pass::column_of;
 use super::types::{CorrectedCell, ImportNote};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use formats::answers::Question;
 use formats::decimal::Decimal;
 use formats::fields::{CellType, Field, SheetKind};
@@ -88,7 +89,7 @@ pub(super) fn check(
     let left_out = file.answers.left_out();
     let found_by_reader = table.rows.iter().filter(|(row, _)| left_out.get(row) == Some(&TOTAL));
     let mut totals: Vec<_> = table.source.totals.iter().chain(found_by_reader).collect();
-    totals.sort_by_key(|(row, _)| *row);
+    totals.order_by_key(|(row, _)| *row);
     let corrections = corrections
         .iter()
         .map(|cell| ((cell.row, cell.field.as_str()), cell.value.as_str()))

@@ -2,6 +2,7 @@
 
 use super::marks;
 use base::error::Result;
+use base::sort::IndirectSort;
 use goods::supply_chain::suppliers::FOREIGN_TYPE;
 use ledger::{Hash, Record, Subject, Time};
 use serde_json::Value;
@@ -109,7 +110,7 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
         }
     }
     units.reverse();
-    units.sort_by_key(Unit::level);
+    units.order_by_key(Unit::level);
     let mut later = LaterWork {
         imported,
         uses: places.into_keys().map(|subject| (subject, Uses::default())).collect(),

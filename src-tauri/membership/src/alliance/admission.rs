@@ -5,6 +5,7 @@ use super::joining_types::{DecisionAnswer, DecisionKind};
 use super::validators::validator_change;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use node::{Network, ValidatorDescriptor};
 use systems::alliance::records::{MemberVote, MemberVoted, MemberVouched, ValidatorsProposed, ValidatorsVoted};
@@ -129,7 +130,7 @@ fn votes_for(workspace: &Workspace, network: &Network, chosen: &[Decision], vali
     let offers = chosen.iter().filter(|decision| decision.proposal.is_none());
     let candidates = offers.flat_map(|decision| &decision.candidates);
     let mut changes: Vec<_> = candidates.map(|candidate| validator_change(candidate, 1)).collect();
-    changes.sort_by_key(|change| change.key);
+    changes.order_by_key(|change| change.key);
     if !changes.is_empty() {
         payloads.push(Payload::ValidatorsProposed(ValidatorsProposed { changes, reason }));
     }

@@ -8,6 +8,7 @@ use crate::connection::running_network;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
+use base::sort::IndirectSort;
 use ledger::{Hash, Party, Record, Subject};
 use node::transport::Address;
 use node::{Clock as _, Invitation, PeerCopy, PeerRefusal, RejectedRecord, SystemClock};
@@ -210,7 +211,7 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
             reads: card.reading.is_some(),
         });
     }
-    contacts.sort_by(|one, other| {
+    contacts.order_by(|one, other| {
         any_language(&one.name)
             .cmp(any_language(&other.name))
             .then(one.node.cmp(&other.node))

@@ -6,6 +6,7 @@ pub mod types;
 
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use node::Invitation;
 use std::sync::Arc;
 use types::{MailboxLine, MailboxPage, OwnMailbox};
@@ -56,7 +57,7 @@ fn validator_lines(workspace: &Workspace) -> Result<Vec<MailboxLine>> {
         })
     });
     let mut lines: Vec<MailboxLine> = lines.collect();
-    lines.sort_by(|one, other| one.name.cmp(&other.name));
+    lines.order_by(|one, other| one.name.cmp(&other.name));
     Ok(lines)
 }
 

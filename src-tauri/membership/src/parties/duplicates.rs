@@ -1,6 +1,7 @@
 //! Finds the partners that may be the same firm as another, by name or by an identifier.
 
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::firm_names::FirmName;
 use formats::spelling::spelling_key;
 use ledger::Subject;
@@ -84,7 +85,7 @@ pub(super) fn similar(
         identifiers,
     )?);
     found.retain(|(subject, _)| Some(subject.as_str()) != except);
-    found.sort_by_key(|(_, same_identifier)| !same_identifier);
+    found.order_by_key(|(_, same_identifier)| !same_identifier);
     let describe = |(subject, same_identifier): (Subject, bool)| {
         names::row(workspace, &subject).map(|row| SimilarPartner { row, same_identifier })
     };

@@ -5,6 +5,7 @@ use super::statements::{Receipt, Signed};
 use super::types::{CopyHolder, ErasureLine, ErasureReceipt};
 use base::convert::saturating_u32;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Hash, Party};
 use node::Network;
 use serde::Deserialize as _;
@@ -114,6 +115,6 @@ pub(crate) fn erasure_lines(workspace: &Workspace) -> Result<Vec<ErasureLine>> {
             },
         });
     }
-    lines.sort_by(|one, other| other.time.cmp(&one.time));
+    lines.order_by(|one, other| other.time.cmp(&one.time));
     Ok(lines)
 }

@@ -8,6 +8,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
 use base::platform::file_name;
 use base::replies::GeneratedFile;
+use base::sort::IndirectSort;
 use formats::decimal::Decimal;
 use formats::list_file::{self, Cell, Sheet};
 use goods::supply_chain::lot_identity::carton_number;
@@ -77,7 +78,7 @@ fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>>
             contact: contact.unwrap_or_default(),
         });
     }
-    all.sort_by_key(|terms| terms.hazard == Hazard::Quality);
+    all.order_by_key(|terms| terms.hazard == Hazard::Quality);
     Ok(all)
 }
 
@@ -252,7 +253,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     if recipients.is_empty() {
         return Err(ErrorCode::RecallNoCustomer.into());
     }
-    recipients.sort_by_key(|one| language_of(&one.order.sale.country));
+    recipients.order_by_key(|one| language_of(&one.order.sale.country));
     let mut files = recall::cases::files::consumer_notices(workspace, &page, &languages(&recipients))?;
     let unknown = translate(language, "after-sale.list.lot-unknown", &[]);
     let row = |Recipient { shop, order, goods }| {

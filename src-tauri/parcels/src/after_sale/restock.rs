@@ -3,6 +3,7 @@
 use super::types::{ParcelReturn, ParcelReturnReason};
 use crate::batch;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use goods::serials::query::lots_of;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::lot_identity::carton_number;
@@ -54,7 +55,7 @@ fn by_lot(
                 named.insert(content.lot.clone());
             }
         }
-        contents.sort_by_key(|content| !named.contains(&content.lot));
+        contents.order_by_key(|content| !named.contains(&content.lot));
         for content in contents
             .iter()
             .filter(|content| Some(&content.product) == sold.product.as_ref())

@@ -6,6 +6,7 @@ use super::types::{
 use super::{find_order, recalls, restock};
 use crate::{batch, page, tracking};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize;
@@ -44,7 +45,7 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
             found.push((record.id(), one.ok_or(ErrorCode::DetailsNotHere)?));
         }
     }
-    found.sort_by_key(|(_, one)| one.at);
+    found.order_by_key(|(_, one)| one.at);
     Ok(found)
 }
 

@@ -2,6 +2,7 @@
 
 use super::types::ParcelReturnRequest;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -38,7 +39,7 @@ fn all_requests([_, ours, theirs]: Sides<'_>) -> Value {
     let known = rows(&theirs["all"]);
     let added = rows(&ours["all"]).iter().filter(|request| !known.contains(request));
     let mut all: Vec<&Value> = known.iter().chain(added).collect();
-    all.sort_by(|one, other| one["at"].as_str().cmp(&other["at"].as_str()));
+    all.order_by(|one, other| one["at"].as_str().cmp(&other["at"].as_str()));
     let closes_all = |side: &Value| side["is_open"] == false && rows(&side["all"]).len() == all.len();
     let is_open = (ours["is_open"] == true || theirs["is_open"] == true) && !closes_all(ours) && !closes_all(theirs);
     json!({ "all": all, "is_open": is_open })

@@ -3,6 +3,7 @@
 use super::printer::{CodedSheet, Printer};
 use super::{Parcel, PickedLot, Products};
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::decimal::Decimal;
 use print::format::LocaleFormat;
 use print::page::{Cell, Paper, Section, Sheet, Style, fitted_column, left_column};
@@ -21,7 +22,7 @@ fn add_instructions(printer: &Printer<'_>, parcels: &[Parcel], sheet: &mut Sheet
         }
     }
     let mut groups = Vec::from_iter(groups);
-    groups.sort_by_key(|(_, numbers)| numbers.len());
+    groups.order_by_key(|(_, numbers)| numbers.len());
     let mut rows = Vec::new();
     for (text, numbers) in groups {
         for numbers in numbers.chunks(NUMBERS_PER_ROW) {

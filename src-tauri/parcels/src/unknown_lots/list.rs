@@ -4,6 +4,7 @@ use super::in_stock::{included_since, is_in_stock};
 use super::shelf::{Held, stocks_of, unit_of};
 use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
 use base::error::Result;
+use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::shelves::labelled_lot;
 use ledger::Subject;
@@ -47,7 +48,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         let packed = unknown::of_shipment(&pending, &shipment)?.into_iter();
         all.extend(packed.filter(|goods| !products.contains(&goods.product)));
     }
-    all.sort_by(|one, other| (one.at, &one.subject).cmp(&(other.at, &other.subject)));
+    all.order_by(|one, other| (one.at, &one.subject).cmp(&(other.at, &other.subject)));
     let mut reply = UnknownLots::default();
     let mut known = BTreeMap::new();
     for product in BTreeSet::from_iter(all.iter().map(|goods| &goods.product)) {

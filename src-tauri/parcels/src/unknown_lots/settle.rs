@@ -10,6 +10,7 @@ use crate::batch::unship;
 use crate::tracking;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use trade::consumers::elsewhere::{self, Booked};
@@ -244,7 +245,7 @@ pub(super) fn settle(
         }
     }
     submit(&mut run, unread)?;
-    entries.sort_by_key(|(_, goods)| goods.first().map(|one| one.at));
+    entries.order_by_key(|(_, goods)| goods.first().map(|one| one.at));
     let mut shelf = Shelf::default();
     if answer == UnknownLotAnswer::Named {
         let shipped = entries.iter().flat_map(|(_, goods)| goods).map(|one| &one.product);

@@ -2,6 +2,7 @@
 
 use super::types::NamedLot;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use goods::supply_chain::articles::our_product;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::lot_identity::has_number;
@@ -68,7 +69,7 @@ pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<
             made,
         });
     }
-    all.sort_by_key(|held| held.made);
+    all.order_by_key(|held| held.made);
     Ok(all)
 }
 

@@ -5,6 +5,7 @@ use super::page;
 use super::types::RecallHoldings;
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::{LotNumber, Matches, all_numbers, carton_number};
 use goods::supply_chain::recall_cases::Case;
 use goods::supply_chain::recall_types::RecallTerms;
@@ -95,7 +96,7 @@ pub(super) fn hide_supplier(
         hidden.push(number);
     }
     hidden.retain(|word| word.len() >= MIN_HIDDEN_BYTES && !shown.contains(word));
-    hidden.sort_by_key(|word| std::cmp::Reverse(word.len()));
+    hidden.order_by_key(|word| std::cmp::Reverse(word.len()));
     if terms.contact == theirs.contact {
         terms.contact.clear();
     }

@@ -7,6 +7,7 @@ use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use crate::impact::{impact, impact_keeping_apart};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use goods::supply_chain::recall_cases::{self, Case};
 use goods::supply_chain::recall_types::{RecallAnswer, RecallScope, RecallStatus};
 use ledger::Subject;
@@ -155,7 +156,7 @@ pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
             all.push(notice_summary(workspace, notice)?);
         }
     }
-    all.sort_by(|one, other| other.since.cmp(&one.since));
+    all.order_by(|one, other| other.since.cmp(&one.since));
     Ok(all)
 }
 

@@ -1,6 +1,7 @@
 //! Adds up where the goods of each lot number are, over all its deliveries.
 
 use super::types::{ImpactGoods, RecallBalance};
+use base::sort::IndirectSort;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
 
@@ -58,7 +59,7 @@ impl Sums {
     /// By tier and number.
     pub(super) fn into_balances(self) -> Vec<RecallBalance> {
         let mut all = Vec::from_iter(self.0);
-        all.sort_by_key(|(_, sum)| sum.tier);
+        all.order_by_key(|(_, sum)| sum.tier);
         all.into_iter().map(|((_, _, unit), sum)| balance(sum, unit)).collect()
     }
 }

@@ -6,6 +6,7 @@ use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::freight::facts::Freight;
 use crate::tracking::log::is_same_conveyance;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use systems::view::{Row, RowFilter};
@@ -49,7 +50,7 @@ fn by_frequency<'a, T: Clone + PartialEq + 'a>(values: impl Iterator<Item = &'a 
             None => found.push((value.clone(), 1)),
         }
     }
-    found.sort_by_key(|(_, count)| Reverse(*count));
+    found.order_by_key(|(_, count)| Reverse(*count));
     found
 }
 

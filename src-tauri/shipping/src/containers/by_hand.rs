@@ -8,6 +8,7 @@ use crate::tracking::judge::Setting;
 use crate::tracking::log::Report;
 use crate::tracking::types::StatusEvent;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::status_words::{PlaceRole, StatusKind};
 use ledger::{Hash, Subject};
 use std::cmp::Ordering;
@@ -139,7 +140,7 @@ fn sign_again(intake: &mut Intake<'_, Steps<'_>>, first: &Journey, wrong: &Repor
                 .any(|known| step.rests_on(known) || step.is_told_by(known))
     });
     reports.extend(lost.iter().map(Step::report));
-    reports.sort_by_key(Report::time);
+    reports.order_by_key(Report::time);
     intake.journey.undone.clear();
     reports.into_iter().try_for_each(|report| intake.take_again(report))?;
     intake.release_if_free()

@@ -8,6 +8,7 @@ use crate::tracking::journey::Journey;
 use crate::tracking::log::{AcceptedSlip, Report, StatusLog};
 use crate::tracking::times::DAY_MILLIS;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use formats::gazetteer::days::day_at;
 use formats::gazetteer::is_same_place;
@@ -99,7 +100,7 @@ impl Journey {
             .filter(|report| report.concerns(container) && (report.place().is_none() || report.is_at(Some(place))));
         let mut etas = Vec::from_iter(signed.map(|eta| (eta.noted, eta.time)));
         etas.extend(reported.map(|report| (report.noted, report.time())));
-        etas.sort_by_key(|(noted, _)| *noted);
+        etas.order_by_key(|(noted, _)| *noted);
         etas.into_iter().map(|(_, time)| day_at(time, place)).collect()
     }
 

@@ -12,6 +12,7 @@ use crate::tracking::journey::{Journey, Step};
 use crate::tracking::judge::Setting;
 use crate::tracking::log::{Report, SplitOff, StatusLog};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use goods::supply_chain::blocking::CarriesRecalled;
 use ledger::Subject;
@@ -193,7 +194,7 @@ fn move_reports(
         reports.insert(position.unwrap_or(reports.len()), movement);
     }
     // A departure is judged by the rollovers, also by later ones.
-    reports.sort_by_key(|report| report.kind() != StatusKind::Rolled);
+    reports.order_by_key(|report| report.kind() != StatusKind::Rolled);
     reports.into_iter().try_for_each(|report| intake.take_again(report))?;
     settle(&mut intake.journey);
     intake.close()

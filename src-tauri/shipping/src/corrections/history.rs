@@ -1,6 +1,7 @@
 //! A shipment's standing records, as a correction has left them so far.
 
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::{Hash, Record, Subject, Time};
 use std::collections::BTreeSet;
 use systems::logistics::plan::plan_of;
@@ -95,7 +96,7 @@ impl History {
     pub(super) fn journey(&self) -> Vec<(Hash, &Payload)> {
         let mut events = Vec::from_iter(self.records.iter().map(|(record, payload)| (record.id(), payload)));
         events.retain(|(_, payload)| journey_time(payload).is_some());
-        events.sort_by_key(|(_, payload)| journey_time(payload));
+        events.order_by_key(|(_, payload)| journey_time(payload));
         events
     }
 

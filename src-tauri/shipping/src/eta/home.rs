@@ -8,6 +8,7 @@ use super::estimate::estimate;
 use super::history::History;
 use super::journey::Situation;
 use base::error::{Result, UserError};
+use base::sort::IndirectSort;
 use ledger::{Subject, Time};
 use node::model::{ReadModel, Related};
 use serde::de::DeserializeOwned;
@@ -28,7 +29,7 @@ pub fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<
     let mut entries = outlook.long_stays()?;
     entries.extend(outlook.deadlines_at_risk()?);
     entries.extend(outlook.likely_delays()?);
-    entries.sort_by(|a, b| a.time.cmp(&b.time));
+    entries.order_by(|a, b| a.time.cmp(&b.time));
     let rows = Vec::from_iter(entries.iter_mut().filter_map(|entry| entry.row.as_mut()));
     if !rows.is_empty() {
         workspace

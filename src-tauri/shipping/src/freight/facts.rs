@@ -7,6 +7,7 @@ use crate::tracking::journey::Journey;
 use crate::tracking::log::is_same_conveyance;
 use crate::working_status::{self, Consignment, is_awaited, rank};
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::gazetteer::days::day_at;
 use formats::status_words::StatusKind;
 use ledger::Subject;
@@ -70,7 +71,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
         is_held_by_carrier: cargo.holds.iter().any(|hold| hold.kind == StatusKind::CarrierHeld),
     };
     let mut sorted = Vec::from_iter(&progress.containers);
-    sorted.sort_by_key(|cargo| (rank(cargo), cargo.rolled.is_none(), cargo.holds.is_empty()));
+    sorted.order_by_key(|cargo| (rank(cargo), cargo.rolled.is_none(), cargo.holds.is_empty()));
     let mut lines = Vec::from_iter(sorted.into_iter().map(line));
     let rest = |line: &CargoLine| {
         (

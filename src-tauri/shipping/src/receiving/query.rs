@@ -2,6 +2,7 @@
 
 use super::types::{GoodsReceipt, RepackedPallet, SignedReceipt};
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -83,7 +84,7 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
             }
         }
     }
-    found.sort_by_key(|one| one.receipt.at.time);
+    found.order_by_key(|one| one.receipt.at.time);
     Ok(found)
 }
 

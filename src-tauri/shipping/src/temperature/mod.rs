@@ -6,6 +6,7 @@ pub(crate) mod types;
 
 use base::convert::{decode_base64, parse_subject};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::{Party, Subject};
 use logger::{BELIEVABLE, LoggerSetting, MAX_READINGS, Period, Series};
 use serde::{Deserialize, Serialize};
@@ -174,7 +175,7 @@ fn with_periods(readings: &[(i64, i32)], periods: &[Period], limits: Temperature
         }
     }
     judged.extend(readings.iter().filter(|reading| !ends.contains(*reading)));
-    judged.sort_by_key(|(time, _)| *time);
+    judged.order_by_key(|(time, _)| *time);
     (judged, partial)
 }
 

@@ -8,6 +8,7 @@ use super::matching::{Lines, Matched};
 use super::times;
 use super::types::{ShipmentStatus, StatusLine, StatusOutcome};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use ledger::{Hash, Record, Time};
 use node::Outcome;
@@ -195,7 +196,7 @@ impl Work {
             .iter()
             .filter(|(_, line)| line.event.kind == StatusKind::Discharged);
         let discharged = discharges.filter_map(|(_, line)| actual_time(line)).max();
-        lines.sort_by_key(
+        lines.order_by_key(
             |(_, line)| match (line.event.kind, line.reported.as_ref().map(|status| status.at.time)) {
                 (kind, _) if kind.is_forecast() => rows
                     .get(&line.event.row)

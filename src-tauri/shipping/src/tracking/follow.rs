@@ -9,6 +9,7 @@ use crate::containers::route::Section;
 use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::containers::walk;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
@@ -264,7 +265,7 @@ impl<S: Sink> Intake<'_, S> {
             return Ok(());
         }
         let mut waiting = Vec::from_iter(self.journey.log.entries.extract_if(.., |known| known.awaits_cargo));
-        waiting.sort_by_key(Report::time);
+        waiting.order_by_key(Report::time);
         for report in waiting {
             self.inferred.push(report.status.clone());
             self.take_again(Report {

@@ -9,6 +9,7 @@ use crate::containers::eta_slips::SignedEta;
 use crate::containers::route::Section;
 use crate::freight::{port_of_discharge, port_of_loading};
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
 use ledger::{Hash, Subject, Time};
@@ -274,7 +275,7 @@ impl Journey {
             _ => {}
         }
         self.movements
-            .sort_by_key(|step| (step.status.at.time, step.status.kind != StatusKind::Packed));
+            .order_by_key(|step| (step.status.at.time, step.status.kind != StatusKind::Packed));
     }
 
     fn note_etas(&mut self, payload: &Payload, claimed: Time) {

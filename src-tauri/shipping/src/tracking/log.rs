@@ -4,6 +4,7 @@ use super::origin::Origin;
 use super::times;
 use super::types::{ShipmentStatus, StatusEvent};
 use crate::containers::eta_slips::SignedEta;
+use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
 use ledger::{Hash, Time};
@@ -142,7 +143,7 @@ impl StatusLog {
         let mut log = self.joined();
         let all = std::mem::take(&mut log.entries).into_iter();
         (log.entries, log.more_entries) = all.partition(|report| old.contains(&report.kind()) && report.is_actual());
-        log.entries.sort_by_key(Report::time);
+        log.entries.order_by_key(Report::time);
         log
     }
 

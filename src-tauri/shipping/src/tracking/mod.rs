@@ -32,6 +32,7 @@ pub use matching::{flies_from, stop_names};
 
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::Hash;
 use parking_lot::Mutex;
 use serde_json::json;
@@ -86,7 +87,7 @@ fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, submits: 
         let shipments = matched.by_ref().take(BATCH_SHIPMENTS).collect();
         lines.extend(batch::run(workspace, shipments, overwrite, submits)?);
     }
-    lines.sort_by_key(|(position, _)| *position);
+    lines.order_by_key(|(position, _)| *position);
     let mut lines: Vec<StatusLine> = lines.into_iter().map(|(_, line)| line).collect();
     problems::pass_over_dismissed(workspace, &mut lines)?;
     let with = |outcome| lines.iter().filter(move |line| line.outcome == outcome);

@@ -5,6 +5,7 @@ use super::log::Report;
 use super::query::{open_hold, read_logs};
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;
 use ledger::{Subject, Time};
@@ -76,7 +77,7 @@ impl<'a> Positions<'a> {
             statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
         }
         statuses.retain(|status| Some(status.at.time) > state.last);
-        statuses.sort_by_key(|status| status.at.time);
+        statuses.order_by_key(|status| status.at.time);
         let mut placed = statuses
             .iter()
             .filter_map(|one| Some((one.place.as_ref()?, one.at.time)));

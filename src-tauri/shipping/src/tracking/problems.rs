@@ -4,6 +4,7 @@ use super::misread::reread_problems;
 use super::types::{StatusEvent, StatusLine, StatusOutcome, StatusProblem, StatusProblems, StatusResolution};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::firm_data::namespaces::STATUS_DISMISSED;
@@ -22,7 +23,7 @@ fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
     for id in ids {
         problems.extend(workspace.local_store.get_as::<StatusProblem>(PROBLEMS, id)?);
     }
-    problems.sort_by(|a, b| {
+    problems.order_by(|a, b| {
         (&b.received, a.line.event.row, &a.line.event.time).cmp(&(&a.received, b.line.event.row, &b.line.event.time))
     });
     Ok(problems)

@@ -3,6 +3,7 @@
 use super::log::{Report, StatusLog};
 use super::types::ShipmentStatus;
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use ledger::{Hash, Party, Subject};
 use systems::Payload;
@@ -46,7 +47,7 @@ pub fn status_log(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Shipm
 pub(super) fn read_logs(reader: &DetailsReader<'_>, shipment: &Subject, others: Vec<Party>) -> Result<Vec<Report>> {
     let mut reports = reader.read::<StatusLog>(shipment)?.unwrap_or_default().joined().entries;
     reports.extend(shared_reports(reader, shipment, others)?);
-    reports.sort_by_key(Report::time);
+    reports.order_by_key(Report::time);
     Ok(reports)
 }
 

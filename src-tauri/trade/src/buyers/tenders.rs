@@ -10,6 +10,7 @@ use crate::sales::types::{
 use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use ledger::{Party, Subject, Time};
 use systems::marketplace::records::{Declined, Enquired, Line, TenderClosed};
 use systems::marketplace::state::OrderStage;
@@ -81,7 +82,7 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
         });
     }
     if group.is_none() {
-        found.sort_by_key(|answer| answer.sheet.total.clone().map(|total| (total.currency, total.amount)));
+        found.order_by_key(|answer| answer.sheet.total.clone().map(|total| (total.currency, total.amount)));
     }
     Ok(found)
 }

@@ -5,6 +5,7 @@ use super::query::read_alone;
 use super::types::{ConsumerOrder, FurtherParcel, ParcelStage, ShopLine, ShopSale};
 use super::{FURTHER_FIELD, versions};
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use workspace::query::pending::PendingView;
@@ -32,7 +33,7 @@ fn deduct<'a>(lines: &mut [ShopLine], taken: impl Iterator<Item = &'a ShopLine>)
     for one in taken {
         let mut left = one.quantity;
         let mut alike = Vec::from_iter(lines.iter_mut().filter(|line| line.product == one.product));
-        alike.sort_by_key(|line| line.share(one.quantity) != *one);
+        alike.order_by_key(|line| line.share(one.quantity) != *one);
         for line in alike {
             let gone = line.share(left.min(line.quantity));
             left -= gone.quantity;

@@ -8,6 +8,7 @@ use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIE
 use crate::dispatches;
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject, Time};
 use serde::de::DeserializeOwned;
@@ -342,7 +343,7 @@ fn parcels_of(pending: &PendingView<'_>, order: &PendingSubject, buyer: &PartyRe
             }
         }
     }
-    parcels.sort_by_key(|parcel| parcel.is_lot_unknown);
+    parcels.order_by_key(|parcel| parcel.is_lot_unknown);
     Ok(parcels)
 }
 

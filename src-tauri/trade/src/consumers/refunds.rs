@@ -4,6 +4,7 @@ use super::query::{ReturnTotals, Versions};
 use super::types::{ConsumerOrder, ShopLine, ShopRefund, ShopSale};
 use super::{RETURN_FIELD, read, versions};
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use workspace::query::days;
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -128,6 +129,6 @@ pub(super) fn all(
         unmatched -= repeated;
     }
     refunds.append(&mut reported);
-    refunds.sort_by_key(|refund| refund.day);
+    refunds.order_by_key(|refund| refund.day);
     Ok(refunds)
 }

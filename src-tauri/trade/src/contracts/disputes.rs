@@ -3,6 +3,7 @@
 use super::types::ContestableEntry;
 use base::convert::{parse_party, parse_subject};
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Party, Subject};
 use node::PrivateValue;
 use print::values;
@@ -79,7 +80,7 @@ pub(super) fn forwarded_fields(workspace: &Workspace, payload: &Payload) -> Resu
         is_shared && FORWARDED_FIELDS.contains(&opening.name.as_str())
     });
     // The prices give the value of a claim, so they are never left out.
-    openings.sort_by_key(|opening| opening.name != "prices");
+    openings.order_by_key(|opening| opening.name != "prices");
     openings.truncate(MAX_FORWARDED);
     let field = (!openings.is_empty()).then(|| (ENCLOSED_FIELD.to_owned(), json!(openings)));
     Ok(PrivateValues::from_iter(field))

@@ -8,6 +8,7 @@ use crate::pricing::{CommercialLine, SellingUnitKind};
 use crate::sales::query::order_sheet;
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::open_ledger::Workspace;
@@ -25,7 +26,7 @@ struct Share {
 /// Divides what is open among a product's lines. As on invoices, earlier shipments have taken the first charged ones.
 fn shares(lines: &[CommercialLine], product: &Subject, open: &Quantity) -> Vec<Share> {
     let mut own: Vec<&CommercialLine> = lines.iter().filter(|line| line.product == *product).collect();
-    own.sort_by_key(|line| line.free);
+    own.order_by_key(|line| line.free);
     let mut left = open.millionths().unwrap_or_default();
     let mut shares: Vec<Share> = Vec::new();
     let mut add =

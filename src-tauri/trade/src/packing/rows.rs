@@ -5,6 +5,7 @@ use super::query::catalogue::Catalogue;
 use super::query::details::CartonDetails;
 use super::types::{Container, PackingRow};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use formats::carton_marks::CartonMark;
 use formats::decimal::Decimal;
 use ledger::Subject;
@@ -320,7 +321,7 @@ impl<'a> CartonReader<'a> {
     /// The cartons in the order of their numbers. Ranges that overlap an earlier one are left out.
     pub(super) fn finish(&mut self, problems: &mut Vec<UserError>) -> Vec<Cartons> {
         let mut cartons = std::mem::take(&mut self.cartons);
-        cartons.sort_by_key(|range| range.details.from);
+        cartons.order_by_key(|range| range.details.from);
         let mut last = 0;
         cartons.retain(|range| {
             let field = |name: &str| format!("rows.{}.{name}", range.row);

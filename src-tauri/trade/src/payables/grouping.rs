@@ -8,6 +8,7 @@ use super::numbers::{is_same, split_revision, stem_key};
 use super::reader::Facts;
 use super::tally::day_number;
 use super::types::{PayableSource, StatedInvoice};
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -117,7 +118,7 @@ impl Groups {
     }
 
     fn add_documents(&mut self, mut documents: Vec<Document>) {
-        documents.sort_by_key(|document| std::cmp::Reverse((document.source, document.as_of, document.is_void)));
+        documents.order_by_key(|document| std::cmp::Reverse((document.source, document.as_of, document.is_void)));
         let mut by_number = BTreeMap::<&str, Vec<Document>>::new();
         for document in &documents {
             by_number

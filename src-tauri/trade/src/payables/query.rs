@@ -13,6 +13,7 @@ use crate::billing::query::customer::firm_of;
 use crate::billing::types::PayableItem;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use formats::spelling::spelling_key;
 use ledger::Subject;
 use node::model::{ReadModel, Related};
@@ -326,7 +327,7 @@ pub fn entries(workspace: &Workspace, supplier: &Subject) -> Result<Vec<Supplier
     let items: Vec<Vec<SupplierEntry>> =
         read_all(current(workspace)?, ENTRIES, resolved(workspace, supplier)?.as_str())?;
     let mut entries = Vec::from_iter(items.into_iter().flatten());
-    entries.sort_by(|one, other| one.number.cmp(&other.number));
+    entries.order_by(|one, other| one.number.cmp(&other.number));
     Ok(entries)
 }
 
@@ -347,7 +348,7 @@ pub fn purchases_by_invoice(workspace: &Workspace, text: &str, limit: usize) -> 
     let wanted = spelling_key(text);
     let mut numbers = NUMBERED.targets(workspace, "")?;
     numbers.retain(|(number, _)| !wanted.is_empty() && number.contains(&wanted));
-    numbers.sort_by_key(|(number, _)| number.len());
+    numbers.order_by_key(|(number, _)| number.len());
     let mut found = Vec::new();
     for (number, _) in numbers.iter().take(limit) {
         found.extend(NUMBERED.subjects(workspace, number)?);

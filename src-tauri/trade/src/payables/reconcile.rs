@@ -11,6 +11,7 @@ use super::types::SupplierLineKind;
 use crate::billing::roles::MONEY_HOLDERS;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
+use base::sort::IndirectSort;
 use ledger::Subject;
 use node::model::ReadModel;
 use serde::{Deserialize, Serialize};
@@ -152,7 +153,7 @@ fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) ->
         let unmatched = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
         found.push((row.rank, unmatched));
     }
-    found.sort_by(|one, other| (one.0, &one.1.item).cmp(&(other.0, &other.1.item)));
+    found.order_by(|one, other| (one.0, &one.1.item).cmp(&(other.0, &other.1.item)));
     Ok(found)
 }
 

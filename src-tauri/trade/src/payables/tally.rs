@@ -4,6 +4,7 @@
 use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
 use super::types::{SupplierLine, SupplierLineKind};
+use base::sort::IndirectSort;
 use chrono::{Datelike as _, NaiveDate};
 
 /// Banks keep at most a twentieth of a transfer.
@@ -146,7 +147,7 @@ pub(super) fn itemise(amount: i64, bookings: &[Booking], lines: &[OwnLine], rest
         BookingKind::DepositUse | BookingKind::NoMoney => rest.kind == BookingKind::Payment,
         kind => kind == rest.kind,
     }));
-    candidates.sort_by_key(|booking| {
+    candidates.order_by_key(|booking| {
         lines
             .iter()
             .any(|own| own.line.is_credit() == is_credit && is_near(own.line.gross().abs(), booking.amount))

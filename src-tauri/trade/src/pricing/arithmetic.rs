@@ -1,5 +1,6 @@
 //! Rounds and divides amounts in minor units.
 
+use base::sort::IndirectSort;
 use systems::shared::money::Bps;
 
 /// A sum that stops at the limits of its type, so that a later check of its size catches it.
@@ -29,7 +30,7 @@ pub fn apportion(amount: i64, weights: &[i64]) -> Vec<i64> {
     let mut shares: Vec<i64> = exact.iter().map(rounded_down).collect();
     let left = usize::try_from(amount - sum(shares.iter().copied())).unwrap_or_default();
     let mut by_remainder: Vec<usize> = (0..shares.len()).collect();
-    by_remainder.sort_by_key(|index| -exact[*index].rem_euclid(whole));
+    by_remainder.order_by_key(|index| -exact[*index].rem_euclid(whole));
     for index in by_remainder.into_iter().take(left) {
         shares[index] += 1;
     }

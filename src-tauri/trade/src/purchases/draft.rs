@@ -9,6 +9,7 @@ use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSo
 use super::warnings;
 use base::convert::{parse_subject, short_hash};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use ledger::Subject;
@@ -43,7 +44,7 @@ fn can_be_received(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
 /// The shipments without a receipt, those that have arrived first.
 pub(super) fn open_shipments(workspace: &Workspace, purchase: &Purchase) -> Result<Vec<Subject>> {
     let mut tracked = Vec::from_iter(purchase.view.shipments.iter().zip(&purchase.shipments));
-    tracked.sort_by_key(|(sent, _)| (!sent.to_count, sent.arrived.is_none()));
+    tracked.order_by_key(|(sent, _)| (!sent.to_count, sent.arrived.is_none()));
     let mut open = Vec::new();
     for (_, shipment) in tracked {
         if !has_receipt(workspace, purchase, shipment)? && can_be_received(workspace, shipment)? {

@@ -3,6 +3,7 @@
 use super::query::{agreed_pricing, prices_and_terms, terms_record};
 use super::types::CustomerArticle;
 use base::error::Result;
+use base::sort::IndirectSort;
 use std::collections::BTreeSet;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
@@ -57,7 +58,7 @@ pub fn of_customer(workspace: &Workspace, customer: &PartyRef) -> Result<Vec<Cus
             }
         }
     }
-    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.order_by_key(|(rank, _)| *rank);
     let mut seen = BTreeSet::new();
     let articles = ranked.into_iter().map(|(_, article)| article);
     Ok(articles.filter(|article| seen.insert(article.number.clone())).collect())

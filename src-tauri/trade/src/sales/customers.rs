@@ -11,6 +11,7 @@ use super::{customer_articles, met};
 use crate::purchases::articles::{self, ChosenArticles};
 use crate::series;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::incoterms::names_origin;
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -205,7 +206,7 @@ pub(crate) fn save_price_list(
             return Err(ErrorCode::SalesListTaken.at("name").with("value", list.name));
         }
         all.lists.push(list);
-        all.lists.sort_by(|a, b| a.name.cmp(&b.name));
+        all.lists.order_by(|a, b| a.name.cmp(&b.name));
     }
     let us = Subject::party(&workspace.party());
     sign_changes(workspace, vec![details::change(workspace, &us, &all)?])

@@ -7,6 +7,7 @@ use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing};
 use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -213,7 +214,7 @@ pub fn value_shares(amounts: &[i64]) -> Vec<Bps> {
     let share = |amount: &i64| u32::try_from((i128::from(*amount) * 10_000 + goods / 2) / goods).unwrap_or_default();
     let mut shares: Vec<u32> = amounts.iter().map(|amount| share(amount).max(1)).collect();
     let mut by_share: Vec<usize> = (0..shares.len()).collect();
-    by_share.sort_by_key(|index| std::cmp::Reverse(shares[*index]));
+    by_share.order_by_key(|index| std::cmp::Reverse(shares[*index]));
     let mut sum: u32 = shares.iter().sum();
     // Each line is off by at most one point, and each round moves at least one.
     for index in by_share.into_iter().cycle().take(amounts.len().pow(2)) {

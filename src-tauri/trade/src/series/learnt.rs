@@ -6,6 +6,7 @@ use super::pattern::{Part, Pattern};
 use super::types::{CounterRestart, SeriesKind};
 use super::{MAX_COUNTER, Series, UsedNumbers};
 use base::error::{Result, UserError};
+use base::sort::IndirectSort;
 use chrono::{Datelike as _, Months, NaiveDate};
 use std::ops::Range;
 use workspace::query::numbering;
@@ -52,7 +53,7 @@ fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Exam
     if rows.is_empty() && used.kind == SeriesKind::Invoice {
         return Ok(used.rejected.clone());
     }
-    rows.sort_by_key(|row| row.rank);
+    rows.order_by_key(|row| row.rank);
     let parse = |data: &str| -> Result<Example> {
         let (day, number) = data.split_once(' ').unwrap_or_default();
         Ok(Example {

@@ -5,6 +5,7 @@ use crate::open_ledger::Workspace;
 use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
+use base::sort::IndirectSort;
 use ledger::Time;
 use node::{BackupSources, EncryptedBackup, Loss, NodeError};
 use std::io::Write as _;
@@ -106,7 +107,7 @@ impl<'a> Rotation<'a> {
     pub(super) fn prune(&self, newest: &Path, losses: &[Loss]) -> Result<()> {
         let (all, mut days) = (self.list(&[DAY_FORM, CLOSING_FORM], "")?, self.list(&[DAY_FORM], "")?);
         // Names from a time when the clock was ahead must not push out the recent ones.
-        days.sort_by_key(|path| path.as_path() > newest);
+        days.order_by_key(|path| path.as_path() > newest);
         let mut kept = BackupSources::open(&all).needed_for(losses);
         kept.extend(days.into_iter().take(KEPT).chain([newest.to_path_buf()]));
         all.iter()

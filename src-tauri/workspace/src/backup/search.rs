@@ -4,6 +4,7 @@ use super::EXTENSION;
 use super::rotation::is_of_colleague;
 use super::types::FoundBackup;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, Utc};
 use std::path::{Path, PathBuf};
 
@@ -57,7 +58,7 @@ pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
             written: time.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
         });
     }
-    found.sort_by(|a, b| (&b.written, b.path.len()).cmp(&(&a.written, a.path.len())));
+    found.order_by(|a, b| (&b.written, b.path.len()).cmp(&(&a.written, a.path.len())));
     found
 }
 

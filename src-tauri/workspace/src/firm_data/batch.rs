@@ -2,6 +2,7 @@
 
 use base::convert::{decode_base64, encode_base64};
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
 use ledger::{Hash, PublicKey};
@@ -61,7 +62,7 @@ pub fn from_parts(mut parts: Vec<Part>) -> Option<Batch> {
     if parts.first()?.count != parts.len() {
         return None;
     }
-    parts.sort_by_key(|part| part.index);
+    parts.order_by_key(|part| part.index);
     let (mut packed, mut json) = (Vec::new(), Vec::new());
     for part in parts {
         packed.extend(decode_base64(&part.data, "data").ok()?);

@@ -4,6 +4,7 @@ use crate::open_ledger::Workspace;
 use crate::query::list_types::{ListQuery, Table};
 use crate::reads::discard_if_damaged;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use ts_rs::TS;
@@ -49,7 +50,7 @@ fn replace(workspace: &Workspace, table: Table, name: &str, view: Option<SavedVi
     if views.len() > MAX_VIEWS {
         return Err(ErrorCode::ListTooManyViews.with("most", MAX_VIEWS));
     }
-    views.sort_by_key(|view| view.name.to_lowercase());
+    views.order_by_key(|view| view.name.to_lowercase());
     workspace.local_store.put(NAMESPACE, &key(table), &json!(views))?;
     Ok(views)
 }

@@ -15,6 +15,7 @@ use crate::signing::review;
 use crate::signing::types::SignResult;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use ledger::{Hash, Party, Record, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -194,7 +195,7 @@ pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
             });
         }
     }
-    notes.sort_by(|one, other| one.at.cmp(&other.at));
+    notes.order_by(|one, other| one.at.cmp(&other.at));
     let readers = others.iter().map(|party| names::party_name(workspace, party));
     Ok(NotesPage {
         notes,

@@ -3,6 +3,7 @@
 use super::timeline::{self, DecodedRecord};
 use crate::open_ledger::Workspace;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -30,7 +31,7 @@ pub fn apply(workspace: &Workspace, mut records: Vec<DecodedRecord>) -> Result<V
     for subject in records.iter().flat_map(corrected_on).collect::<BTreeSet<_>>() {
         found.extend(timeline::history_of_kinds(workspace, subject, &kinds)?);
     }
-    found.sort_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
+    found.order_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
     let corrections = Corrections::among(found.iter().map(|decoded| &decoded.payload));
     records.retain_mut(|decoded| {
         decoded.payload = match corrections.apply(&decoded.stored.record.id(), &decoded.payload) {

@@ -4,6 +4,7 @@ use super::details::{DetailsReader, MergeRules};
 use super::shape::AMENDMENT;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
+use base::sort::IndirectSort;
 use ledger::{Hash, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -191,7 +192,7 @@ pub fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>> {
         all.entry(edit.target.clone()).or_default().push(edit);
     }
     for edits in all.values_mut() {
-        edits.sort_by_key(|edit| (edit.signed, edit.position));
+        edits.order_by_key(|edit| (edit.signed, edit.position));
     }
     Ok(all)
 }

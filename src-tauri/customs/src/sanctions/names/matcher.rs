@@ -2,6 +2,7 @@
 //! common one.
 
 use super::words::{self, Class, Script, Word};
+use base::sort::IndirectSort;
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
@@ -265,7 +266,7 @@ impl NameIndex {
                 });
             }
         }
-        found.sort_by_key(|one| std::cmp::Reverse(one.score));
+        found.order_by_key(|one| std::cmp::Reverse(one.score));
         found
     }
 
@@ -333,7 +334,7 @@ fn pair_words(
         let size = pair.ours.count_ones() + pair.theirs.count_ones();
         (size > 2, std::cmp::Reverse(size))
     };
-    pairs.sort_by(|a, b| {
+    pairs.order_by(|a, b| {
         let by_similarity = b.similarity.total_cmp(&a.similarity);
         a.has_filler
             .cmp(&b.has_filler)
@@ -348,6 +349,6 @@ fn pair_words(
         }
         is_free
     });
-    pairs.sort_by_key(|pair| pair.ours);
+    pairs.order_by_key(|pair| pair.ours);
     pairs
 }

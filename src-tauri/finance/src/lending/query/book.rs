@@ -8,6 +8,7 @@ use crate::lending::roles::IN_BOOK;
 use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
 use base::convert::{parse_party, parse_subject};
 use base::error::Result;
+use base::sort::IndirectSort;
 use goods::concerns::Finder;
 use ledger::{Party, Time};
 use std::collections::BTreeMap;
@@ -109,8 +110,8 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
             status: row.status,
         });
     }
-    found.sort_by(|a, b| b.days_late.cmp(&a.days_late).then_with(|| a.due.cmp(&b.due)));
-    offers.sort_by(|a, b| a.until.cmp(&b.until));
+    found.order_by(|a, b| b.days_late.cmp(&a.days_late).then_with(|| a.due.cmp(&b.due)));
+    offers.order_by(|a, b| a.until.cmp(&b.until));
     Ok((found, offers))
 }
 

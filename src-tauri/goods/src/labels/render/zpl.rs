@@ -4,6 +4,7 @@
 use super::stock::Stock;
 use crate::labels::types::{LabelDrawing, LabelDrawingLine};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use print::fonts::FontSet;
 use print::layout::MM;
 use rustybuzz::ttf_parser::OutlineBuilder;
@@ -101,7 +102,7 @@ impl Bitmap {
                     (x, if to[1] > from[1] { 1 } else { -1 })
                 };
                 let mut crossings: Vec<(f32, i32)> = crossing.map(cross).collect();
-                crossings.sort_by(|one, other| one.0.total_cmp(&other.0));
+                crossings.order_by(|one, other| one.0.total_cmp(&other.0));
                 let mut winding = 0;
                 for pair in crossings.windows(2) {
                     winding += pair[0].1;

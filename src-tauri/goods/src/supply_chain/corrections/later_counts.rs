@@ -8,6 +8,7 @@ use crate::supply_chain::counts::{Count, Stock, lot_state};
 use crate::supply_chain::lot_records::first_booked;
 use crate::supply_chain::shelves;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::{Hash, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -140,7 +141,7 @@ pub(super) fn uphold(workspace: &Workspace, correction: &mut Correction, success
         if state.void || state.unit != before.unit {
             continue;
         }
-        counts.sort_by_key(|(count, _)| count.at.time);
+        counts.order_by_key(|(count, _)| count.at.time);
         let differences: i64 = counts.iter().map(|(count, _)| count.counted - count.booked).sum();
         let mut shift = stock.total(workspace)? + differences - Correction::before(|| former.total(workspace))?;
         for (mut count, step) in counts {

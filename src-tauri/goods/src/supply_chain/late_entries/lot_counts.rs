@@ -5,6 +5,7 @@ use super::recount::StoredCount;
 use crate::supply_chain::counts::{Stock, stock_model};
 use crate::supply_chain::shelves;
 use base::error::Result;
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::btree_map::Entry;
@@ -59,7 +60,7 @@ impl LotCounts {
             counts.extend(others.filter(|stored| days.insert(stored.count.day())));
         }
         counts.retain(|stored| stored.count.day() >= self.since);
-        counts.sort_by_key(|stored| stored.count.at.time);
+        counts.order_by_key(|stored| stored.count.at.time);
         Ok(counts)
     }
 }

@@ -16,6 +16,7 @@ use super::counts::{Stock, stock_model};
 use super::lot_identity::carton_number;
 use super::receipts;
 use base::error::Result;
+use base::sort::IndirectSort;
 use changes::StockChanges;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
@@ -80,7 +81,7 @@ impl BusinessSystem for LateEntries {
         let payloads = Vec::from_iter(correction.added.iter().map(|step| &step.payload));
         let mut affected = affected_counts(workspace, &payloads, &correction.displaced_counts)?;
         // A new stock takes from counts that the same entry may change first.
-        affected.sort_by_key(|one| one.is_new);
+        affected.order_by_key(|one| one.is_new);
         for one in affected {
             match late_entry::answer() {
                 Some(true) => one.include(workspace, correction)?,
@@ -279,7 +280,7 @@ fn own_counts(stock: &Stock, counts: Vec<StoredCount>, changes: &StockChanges, d
         absorbed = sum;
     }
     // What adds to the stock comes first, so that no step finds too little.
-    affected.sort_by_key(|one| one.added);
+    affected.order_by_key(|one| one.added);
     affected
 }
 

@@ -3,6 +3,7 @@
 use super::identity::Identity;
 use super::{numbers, replaced};
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use node::model::{ReadModel, Related};
 use node::{SealedIndex, number_key};
@@ -104,7 +105,7 @@ impl<'a> LotIndex<'a> {
         let mut found = self.related(CARTON_NUMBER, &number_key(number))?;
         found.retain(|one| one.data.as_deref() == Some(number));
         // All computers must agree on the first.
-        found.sort_by(|one, other| (one.rank, &one.subject).cmp(&(other.rank, &other.subject)));
+        found.order_by(|one, other| (one.rank, &one.subject).cmp(&(other.rank, &other.subject)));
         Ok(found.into_iter().map(|one| one.subject).collect())
     }
 

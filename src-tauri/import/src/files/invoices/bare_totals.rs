@@ -4,6 +4,7 @@ use super::grouping::has_total_label;
 use crate::files::ImportFile;
 use crate::files::pass::column_of;
 use crate::files::rows::RowParser;
+use base::sort::IndirectSort;
 use formats::answers::{Question, question_id};
 use formats::columns::Columns;
 use formats::decimal::Decimal;
@@ -94,7 +95,7 @@ pub(in crate::files) fn restore_lines(file: &ImportFile, table: &mut Arc<Table>)
         rows.push(line);
     }
     source.notes.retain(|note| !note.value.is_empty());
-    rows.sort_by_key(|(row, _)| *row);
+    rows.order_by_key(|(row, _)| *row);
 }
 
 /// Holds the invoice above each such row, unless the list is one with totals. The `differing` ones have their question.

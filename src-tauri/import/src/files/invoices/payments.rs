@@ -2,6 +2,7 @@
 
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
+use base::sort::IndirectSort;
 use formats::columns::keywords::{AccountSide, is_word};
 
 fn has_figure(row: &RowParser<'_>, field: &str) -> bool {
@@ -57,7 +58,7 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
             .conventions
             .header("amount")
             .is_none_or(|header| header.multiple == 1);
-    group.rows.sort_by_key(is_payment);
+    group.rows.order_by_key(is_payment);
     let charges = group.rows.partition_point(|row| !is_payment(row));
     let (lines, payments) = group.rows.split_at_mut(charges);
     let mut has_deductions = false;

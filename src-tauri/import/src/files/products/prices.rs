@@ -10,6 +10,7 @@ use crate::files::types::{ImportChange, ImportOptions, ImportReport, ImportValue
 use crate::files::values::money::{ONE, fraction, millionths};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use formats::answers::Question;
 use formats::cell_value::ImportValue;
 use formats::currencies::Currency;
@@ -325,7 +326,7 @@ fn list_changes(workspace: &Workspace, changed: &[RowPrice]) -> Result<Vec<Chang
         list.prices.extend(new.into_values().map(|new| new.entry(0)));
         all.lists.push(list);
     }
-    all.lists.sort_by(|a, b| a.name.cmp(&b.name));
+    all.lists.order_by(|a, b| a.name.cmp(&b.name));
     Ok(vec![details::change(
         workspace,
         &Subject::party(&workspace.party()),

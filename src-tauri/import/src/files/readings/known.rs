@@ -8,6 +8,7 @@ use crate::files::answers;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
+use base::sort::IndirectSort;
 use formats::answers::normalize;
 use formats::fields::SheetKind;
 use node::LocalStore;
@@ -66,7 +67,7 @@ pub(crate) fn list(
             .iter()
             .any(|part| normalize(part).contains(&text))
     });
-    all.sort_by_key(|&(id, reading)| (!new.contains_key(id), &reading.layout, !is_decisive(&reading.meaning)));
+    all.order_by_key(|&(id, reading)| (!new.contains_key(id), &reading.layout, !is_decisive(&reading.meaning)));
     let total = saturating_u32(all.len() as u64);
     let page = all.into_iter().skip(offset as usize).take(limit as usize);
     let readings = page.map(|(id, reading)| KnownReading {

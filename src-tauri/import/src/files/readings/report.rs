@@ -8,6 +8,7 @@ use crate::files::answers::choice_label;
 use crate::files::pass::{COLUMN, Pass};
 use base::convert::saturating_u32;
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use formats::answers::{Answers, StatusReading, question_id};
 use formats::fields::SheetKind;
 use formats::table::Table;
@@ -110,7 +111,7 @@ pub(in crate::files) fn add_statuses(
     let mut statuses = answers.readings();
     all.new += saturating_u32(statuses.iter().filter(|status| !status.is_confirmed).count() as u64);
     all.unlisted = saturating_u32(statuses.len().saturating_sub(MAX_STATUSES) as u64);
-    statuses.sort_by_key(|status| (!status.is_answered, status.is_confirmed, rank(status)));
+    statuses.order_by_key(|status| (!status.is_answered, status.is_confirmed, rank(status)));
     statuses.truncate(MAX_STATUSES);
     statuses.sort_by_cached_key(|status| (rank(status), status.value.clone()));
     for status in statuses {

@@ -2,6 +2,7 @@
 
 use super::columns::IGNORE;
 use base::error::Result;
+use base::sort::IndirectSort;
 use formats::answers::Decisions;
 use ledger::Hash;
 use node::LocalStore;
@@ -208,7 +209,7 @@ pub(super) fn decisions(local_store: &LocalStore, layout: &str, headers: &[Strin
             similar.push((nearness, columns));
         }
     }
-    similar.sort_by_key(|(nearness, _)| *nearness);
+    similar.order_by_key(|(nearness, _)| *nearness);
     for column in similar.into_iter().flat_map(|(_, columns)| columns) {
         found.columns.insert(column.text.clone(), column.meaning.clone());
         if column.is_chosen {

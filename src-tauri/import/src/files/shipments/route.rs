@@ -2,6 +2,7 @@
 
 use super::legs::same_place;
 use crate::files::rows::RowParser;
+use base::sort::IndirectSort;
 use formats::gazetteer::{self, GazetteerEntry};
 use formats::spelling::spelling_key;
 use formats::vocabulary::is_placeholder;
@@ -66,7 +67,7 @@ fn namesake_between(name: &str, before: Point, after: Point) -> Option<Place> {
         .map(with_detour)
         .collect();
     let mut found = found?;
-    found.sort_by_key(|(detour, _)| *detour);
+    found.order_by_key(|(detour, _)| *detour);
     match found.as_slice() {
         [(least, place), (next, _), ..] if *next > 3 * (*least).max(MIN_DETOUR) => Some(place.clone()),
         _ => None,

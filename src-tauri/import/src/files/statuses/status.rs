@@ -18,6 +18,7 @@ use crate::misread::imports::used_in;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{self, Language};
+use base::sort::IndirectSort;
 use formats::fields::SheetKind;
 use formats::status_layout;
 use formats::status_words::StatusKind;
@@ -189,7 +190,7 @@ pub(in crate::files) fn run(
     questions::explain_warnings(&read.questions, language, &mut report.refused);
     let problems = status.lines.iter().filter(|line| line.is_problem());
     report.refused.extend(problems.map(|line| line_problem(line, language)));
-    report.refused.sort_by_key(|problem| problem.row);
+    report.refused.order_by_key(|problem| problem.row);
     notes::add_file_notes(file, corrections, language, &mut report);
     report
         .notes

@@ -5,6 +5,7 @@ use super::words::{OTHER_MEASURES, Reading, TEMPERATURE, UNIT, Words, hundredths
 use super::{LoggerData, LoggerSetting, MAX_READINGS, clock, series_name};
 use crate::temperature::types::TemperatureUnit;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use formats::table::{Cell, raw};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -155,7 +156,7 @@ fn channels(table: &Table<'_>, preamble: &Preamble, data: &mut LoggerData) -> Ve
 /// a place changes seldom, and must not cut an excursion into pieces.
 fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
     let mut order = Vec::from_iter((0..times.len()).filter(|at| times[*at].is_some()));
-    order.sort_by_key(|at| times[*at]);
+    order.order_by_key(|at| times[*at]);
     let has_ties = order.windows(2).any(|pair| times[pair[0]] == times[pair[1]]);
     let (mut names, mut count) = (vec![String::new(); times.len()], 1);
     let distinct = |names: &[String]| BTreeSet::from_iter(order.iter().map(|at| &names[*at])).len();

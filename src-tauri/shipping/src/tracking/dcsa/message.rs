@@ -6,6 +6,7 @@ use super::version_2;
 use crate::tracking::types::StatusEvent;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::{DateTime, FixedOffset};
 use formats::status_words::StatusKind;
 use serde_json::Value;
@@ -113,7 +114,7 @@ impl Message {
         let versions = self.versions.into_values();
         let versions = versions.filter_map(|Version { origin, event }| Some(Version { origin, event: event? }));
         let mut versions = with_containers(&Vec::from_iter(versions), is_answer)?;
-        versions.sort_by_key(|version| (version.origin.updated, version.event.row));
+        versions.order_by_key(|version| (version.origin.updated, version.event.row));
         mark_haulage_in_ports(&mut versions);
         let outdated = outdated_estimates(&versions);
         let current = versions

@@ -15,6 +15,7 @@ use crate::payables::types::SupplierLineKind;
 use crate::payables::{self, DEPOSITS_PAID, INCOMPLETE_PURCHASE, PAID_ON_ACCOUNT, PAYABLE, PAYABLE_CREDIT};
 use base::convert::{check_limit, parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::Subject;
 use node::model::{MoneyBalance, ReadModel, Related, RelatedPage};
@@ -123,7 +124,7 @@ impl Firm<'_> {
             rows.extend(page.rows);
             total += page.total;
         }
-        rows.sort_by_key(|related| related.rank);
+        rows.order_by_key(|related| related.rank);
         let rows = rows.into_iter().skip(offset as usize).take(limit as usize).collect();
         Ok(RelatedPage { rows, total })
     }

@@ -7,6 +7,7 @@ use crate::packing::query::{orders_of, shipped_of};
 use crate::packing::types::Shipped;
 use base::convert::parse_subject;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
@@ -130,7 +131,7 @@ fn goods_of(pending: &PendingView<'_>, order: &OrderView, delivery: &Subject, ba
         }
     }
     let reference = back.plan.as_ref().and_then(|plan| plan.reference.as_ref());
-    orders.sort_by_key(|view| Some(&view.number) != reference);
+    orders.order_by_key(|view| Some(&view.number) != reference);
     goods.retain(|product, _| {
         let first = orders
             .iter()

@@ -2,6 +2,7 @@
 
 use super::details::PackingDetails;
 use base::error::Result;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
@@ -98,6 +99,6 @@ fn to_value(mut fields: Value) -> Value {
 
 fn changes(workspace: &Workspace, shipment: &Subject, merged: &Value) -> Result<Vec<Change>> {
     let mut packing: PackingDetails = parse_merged(merged)?;
-    packing.cartons.sort_by_key(|carton| carton.from);
+    packing.cartons.order_by_key(|carton| carton.from);
     Ok(vec![details::change(workspace, shipment, &packing)?])
 }

@@ -3,6 +3,7 @@
 use super::catalogue::{Catalogue, plus};
 use super::details::{CartonDetails, PackingDetails};
 use crate::packing::types::{Dimensions, PackedLine, PackedRange, PackingList, RangeContent};
+use base::sort::IndirectSort;
 use formats::carton_marks::CartonMark;
 use goods::supply_chain::lot_numbers::plain_number;
 use ledger::Subject;
@@ -50,7 +51,7 @@ pub(super) fn runs<'a>(packages: &'a [Package], details: &'a PackingDetails) -> 
     let is_spread = details.cartons.iter().all(|one| one.pallet.is_none());
     let pallets = details.pallets.filter(|_| is_spread).map_or(0, |pallets| pallets.count);
     let mut numbered: Vec<(u32, &Package)> = first_numbers(packages).into_iter().zip(packages).collect();
-    numbered.sort_by_key(|(first, _)| *first);
+    numbered.order_by_key(|(first, _)| *first);
     let (cartons, mut position) = (count_packages(packages), 0);
     let mut runs: Vec<Run<'a>> = Vec::new();
     for (first, package) in numbered {

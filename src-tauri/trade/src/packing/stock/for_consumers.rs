@@ -2,6 +2,7 @@
 
 use super::{Catalogue, Stock};
 use base::error::Result;
+use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::stock::on_hand;
@@ -49,7 +50,7 @@ impl Stock {
             }
             lots.retain(|free| !unfit.contains(&free.lot));
             // Returns go first, since each is a stock of its own to count.
-            lots.make_contiguous().sort_by_key(|free| {
+            lots.make_contiguous().order_by_key(|free| {
                 (
                     stock.admitted.get(&free.lot).copied(),
                     free.priority,

@@ -12,6 +12,7 @@ use crate::papers::types::{PaperChoice, PaperWarning, PaperWarningCode as Code, 
 use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
+use base::sort::IndirectSort;
 use ledger::Subject;
 use systems::shared::goods::LocalText;
 use workspace::open_ledger::Workspace;
@@ -52,7 +53,7 @@ pub(super) fn revisions_of(all: Vec<Stored>, choice: &PaperChoice) -> Vec<Revisi
             stored,
         });
     }
-    revisions.sort_by_key(|revision| revision.number);
+    revisions.order_by_key(|revision| revision.number);
     revisions
 }
 
