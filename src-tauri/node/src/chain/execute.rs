@@ -69,6 +69,8 @@ pub struct Overlay {
     applied: Vec<Record>,
     newest_number: u64,
     pub(super) transitions: Transitions,
+    /// Called after a record's transitions, so that a test can panic there.
+    pub(super) failpoint: Option<fn(&Record)>,
 }
 
 /// How a record changes a state that the block being built has already changed.
@@ -102,6 +104,7 @@ impl Overlay {
             applied: Vec::new(),
             newest_number,
             transitions: Transitions::Copying,
+            failpoint: None,
         }
     }
 
@@ -276,8 +279,9 @@ impl Overlay {
                 history_leaf,
             });
         }
-        #[cfg(test)]
-        super::cache_tests::panic_if_marked(record);
+        if let Some(failpoint) = self.failpoint {
+            failpoint(record);
+        }
         states
     }
 
@@ -365,6 +369,7 @@ impl Overlay {
     /// Moves a committed block's changes into the cache and returns them for consumers.
     pub fn commit(&mut self, changed: Vec<(Subject, ChangedSubject)>, newest_number: u64) -> Vec<SubjectUpdate> {
         self.newest_number = newest_number;
+        self.cache.reserve(changed.iter().map(|(_, changed)| &changed.next));
         changed
             .into_iter()
             .map(|(subject, changed)| {
