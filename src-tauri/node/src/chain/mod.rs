@@ -47,6 +47,9 @@ pub const MAX_BLOCK_BYTES: usize = ledger::limits::BLOCK_BYTES;
 /// Number of blocks whose changes are buffered; a consumer further behind reads the ledger.
 const MAX_RECENT_BLOCKS: usize = 8;
 
+/// A block that rewrites this many stored subjects changes about half of the ordinary page cache.
+const SCATTERED_ROWS: usize = 2_048;
+
 /// A built or validated block with its state changes, not yet written to disk.
 pub struct PreparedBlock {
     /// Its header.
@@ -131,12 +134,16 @@ impl Chain {
         Ok(chain)
     }
 
+    fn is_one_firms_ledger(&self) -> bool {
+        self.genesis.profile() == Profile::Solo && self.validators.validators().len() == 1
+    }
+
     /// Only a node that executes the records of a whole alliance may take much memory for states.
     fn limit_state_cache(&mut self) {
         if self.store.light {
             return;
         }
-        let is_solo = self.genesis.profile() == Profile::Solo && self.validators.validators().len() == 1;
+        let is_solo = self.is_one_firms_ledger();
         self.overlay.cache.set_limit(match is_solo {
             true => state_cache::SOLO_LIMIT_BYTES,
             false => state_cache::VALIDATOR_LIMIT_BYTES,
@@ -391,7 +398,12 @@ impl Chain {
 
     fn write_block(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         let header = &prepared.header;
-        self.store.grow_page_cache(self.overlay.cache.capacity_bytes())?;
+        let rewritten = prepared
+            .changed
+            .partition_point(|(_, changed)| changed.next.row.number <= self.newest_subject);
+        if rewritten >= SCATTERED_ROWS && !self.is_one_firms_ledger() {
+            self.store.expect_scattered_writes()?;
+        }
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
         self.store.save_touches(self.next_record, &prepared.subject_writes)?;

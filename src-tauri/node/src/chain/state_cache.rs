@@ -67,10 +67,6 @@ impl StateCache {
         }
     }
 
-    pub const fn capacity_bytes(&self) -> usize {
-        self.capacity_bytes
-    }
-
     /// Sets how far the capacity may grow.
     pub fn set_limit(&mut self, bytes: usize) {
         self.limit_bytes = bytes;

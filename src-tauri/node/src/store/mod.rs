@@ -81,8 +81,10 @@ const PAGE_BYTES: i64 = 8192;
 const SMALL_CACHE_KIB: i64 = 2_048;
 /// The page cache of a connection that writes whole blocks, so that one fits.
 const BLOCK_CACHE_KIB: i64 = 32_768;
-/// How far that cache grows with the states in use.
-const MAX_BLOCK_CACHE_KIB: i64 = 131_072;
+/// That cache once blocks rewrite states all over the file.
+const SCATTERED_CACHE_KIB: i64 = 131_072;
+/// What then replaces [`AUTO_CHECKPOINT_PAGES`], which three such blocks reach.
+const SCATTERED_CHECKPOINT_PAGES: i64 = 48_000;
 /// WAL size, in pages, at which a writer checkpoints automatically.
 const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
@@ -327,11 +329,14 @@ impl Store {
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
-    /// Makes room for the pages of so many bytes of states, so that rewriting one need not read its page first.
-    pub(crate) fn grow_page_cache(&self, state_bytes: usize) -> Result<()> {
-        let kib = to_sql_int(state_bytes as u64 / 1024).min(MAX_BLOCK_CACHE_KIB);
-        if kib > BLOCK_CACHE_KIB {
-            self.connection.pragma_update(None, "cache_size", -kib)?;
+    /// From now on keeps the pages of open trades in memory, and copies them from the log less often.
+    pub(crate) fn expect_scattered_writes(&self) -> Result<()> {
+        let file = &self.connection;
+        let interval: i64 = file.pragma_query_value(None, "wal_autocheckpoint", |row| row.get(0))?;
+        // Disabled checkpoints must stay so.
+        if interval == AUTO_CHECKPOINT_PAGES {
+            file.pragma_update(None, "cache_size", -SCATTERED_CACHE_KIB)?;
+            file.pragma_update(None, "wal_autocheckpoint", SCATTERED_CHECKPOINT_PAGES)?;
         }
         Ok(())
     }
