@@ -39,6 +39,8 @@ export function pressKeys(keys: readonly string[], gap: number, pause = 5_000): 
 export async function axeViolations(): Promise<string[]> {
   // jsdom does not paint, so colour contrast is checked by the end-to-end tests in the real window.
   const found = await axe.run(document.body, {
+    // Describing the elements that pass is dear, and nobody reads it.
+    resultTypes: ["violations"],
     rules: { "color-contrast": { enabled: false }, region: { enabled: false } },
   });
   return found.violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.html.slice(0, 160)).join(" | ")}`);

@@ -90,7 +90,8 @@ impl Machine {
                 Ok(reply) if predicate(&reply) => return reply,
                 _ => assert!(started.elapsed() < test_support::TIMEOUT, "{what}: {reply:#?}"),
             }
-            std::thread::park_timeout(10 * POLL_INTERVAL);
+            // Asking competes for the CPU with what is awaited, so it gets rarer.
+            std::thread::park_timeout((started.elapsed() / 4).clamp(10 * POLL_INTERVAL, 50 * POLL_INTERVAL));
         }
     }
 
