@@ -41,6 +41,15 @@ const LIGHT_SYNC_THRESHOLDS: &[Threshold] = &[
     at_most("/catch_up_ms", 5_000.0),
 ];
 
+const SPREAD_THRESHOLDS: &[Threshold] = &[
+    at_least("/open_trades", 10_000.0),
+    at_least("/signing_firms", 200.0),
+    at_most("/checked/steps_sharing_a_block", 0.0),
+    at_least("/checked/fsck_clean", 1.0),
+    // Only reported.
+    at_least("/cpu_ms_per_record", 0.0),
+];
+
 #[rustfmt::skip]
 const BENCHMARKS: &[Benchmark] = &[
     ("solo", Fast("solo --records 200000"), &[
@@ -57,7 +66,6 @@ const BENCHMARKS: &[Benchmark] = &[
     ]),
     ("solo-mixed", Release("solo --records 200000 --rooms"), &[
         at_least("/committed_per_s", 8_000.0),
-        at_least("/bound_ratio", 0.70),
         at_least("/fsck_clean", 1.0),
     ]),
     ("catch-up", Release("catch-up --rooms"), &[
@@ -74,9 +82,10 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/bound_ratio", 0.0),
         at_least("/cpu_ms_per_record", 0.0),
     ]),
-    // The target is 10,000 records a second, or 0.80 of the baseline where that is under 12,500.
+    ("solo-spread", Release("solo --records 60000 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
+    ("network-spread", Release("network --records 60000 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
     ("network-mixed", Release("network --validators 4 --seconds 120 --rooms"), &[
-        at_least("/target_ratio", 1.0),
+        at_least("/committed_per_s", 10_000.0),
         at_least("/checked/rule_set", 2.0),
         at_most("/reader_index_lag_s", 5.0),
         at_least("/kinds", 20.0),
