@@ -2405,7 +2405,11 @@ to: string | null, }
 /**
  * An absolute path; null stops them.
  */
-folder: string | null, }
+folder: string | null, 
+/**
+ * Another program copies the folder off this computer, so Home does not warn if it is on the data's drive.
+ */
+synchronised?: boolean, }
 | { "call": "saved-views", 
 /**
  * Which table.
@@ -2455,6 +2459,11 @@ anchor: string, }
  */
 network: string, }
 | { "call": "pinned", }
+| { "call": "change-time-zone", 
+/**
+ * Its IANA name, such as `Asia/Shanghai`.
+ */
+zone: string, }
 | { "call": "proxy", }
 | { "call": "notes", 
 /**
@@ -3029,6 +3038,11 @@ vouch_trader?: boolean,
  * Also vouch for them as inspectors.
  */
 vouch_inspector?: boolean, }
+| { "call": "vote-results", 
+/**
+ * RecordIds of votes or proposals.
+ */
+records: Array<string>, }
 | { "call": "colleague-save", 
 /**
  * did:key.
@@ -8564,7 +8578,15 @@ losses: Losses,
 /**
  * The file with the passphrase of the keys, which is in no backup.
  */
-passphrase_file: string | null, };
+passphrase_file: string | null, 
+/**
+ * Whether the newest is on the same drive as the data; absent if that is not known.
+ */
+on_same_drive?: boolean, 
+/**
+ * Whether the user has said that another program copies the folder off this computer.
+ */
+synchronised?: boolean, };
 
 export type DataElement = { 
 /**
@@ -11263,6 +11285,10 @@ path: string,
  * Whether it needs the passphrase or the recovery kit.
  */
 encrypted: boolean, 
+/**
+ * Present on a daily backup of a colleague's computer, which cannot replace the main computer.
+ */
+of_colleague?: boolean, 
 /**
  * When it was written.
  */
@@ -15691,6 +15717,10 @@ removed: Array<ValidatorLine>,
  */
 quorum: Quorum, 
 /**
+ * Whether records can be confirmed now.
+ */
+readiness: Readiness, 
+/**
  * A set that was decided and is in force two blocks later.
  */
 pending: Array<ValidatorView> | null, 
@@ -15698,6 +15728,10 @@ pending: Array<ValidatorView> | null,
  * Proposals that can be voted on, oldest first.
  */
 proposals: Array<ProposalView>, 
+/**
+ * The open proposals and those that ended in the last 30 days, with their outcomes, oldest first.
+ */
+proposal_results: Array<ProposalResult>, 
 /**
  * Parties that were voted on, sorted by party.
  */
@@ -19545,7 +19579,15 @@ needed: number,
 /**
  * Whether we have voted.
  */
-voted: boolean, };
+voted: boolean, 
+/**
+ * For a proposal that does nothing but add validators as applicants offered them: the codes of these applications.
+ */
+offers?: Array<string>, 
+/**
+ * For a proposal that we support: the RecordId of our confirmed vote.
+ */
+own_approval?: string, };
 
 export type PendingKey = { 
 /**
@@ -20253,6 +20295,28 @@ names: { [key in string]: LocalText },
  */
 detail: string, };
 
+export type ProposalResult = { 
+/**
+ * RecordId.
+ */
+id: string, 
+/**
+ * The reason that the proposer gave.
+ */
+reason: string, 
+/**
+ * Its votes and outcome.
+ */
+tally: VoteTally, 
+/**
+ * When it ended; while it is open, when it expires.
+ */
+until: string, 
+/**
+ * If it lapsed: its changes that have been neither made nor proposed again.
+ */
+outstanding: Array<ValidatorChange>, };
+
 export type ProposalView = { 
 /**
  * RecordId.
@@ -20506,6 +20570,26 @@ lot_numbers?: Array<[string, string]>,
  * Its net mass in all cartons, if `net_grams` is rounded.
  */
 net_total_grams?: number, };
+
+export type Readiness = { 
+/**
+ * The verdict.
+ */
+status: ReadinessStatus, 
+/**
+ * Weight of the validators that are believed able to vote.
+ */
+reachable_weight: number, 
+/**
+ * Weight that a block needs: more than two thirds.
+ */
+quorum_weight: number, 
+/**
+ * Weight of all validators.
+ */
+total_weight: number, };
+
+export type ReadinessStatus = "ready" | "offline" | "halted" | "no-quorum" | "stale";
 
 export type Reading = { 
 /**
@@ -21550,6 +21634,7 @@ export type Replies = {
 "pin-network": Array<PinnedNetwork>,
 "unpin-network": Array<PinnedNetwork>,
 "pinned": Array<PinnedNetwork>,
+"change-time-zone": Done,
 "proxy": ProxySetting,
 "notes": NotesPage,
 "note-add": SignResult,
@@ -21615,6 +21700,7 @@ export type Replies = {
 "invite": InvitationReply,
 "applications": ApplicationsPage,
 "decide": SignResult,
+"vote-results": VoteResults,
 "colleague-save": KeysPage,
 "number-letter-use": null,
 "colleague-withdraw": KeysPage,
@@ -22081,6 +22167,10 @@ key_label: string,
  */
 number_letter?: string, 
 /**
+ * The IANA name of the time zone in which the firm's days count; absent before set-up.
+ */
+time_zone?: string, 
+/**
  * did:key of the key in use.
  */
 key: string | null, 
@@ -22108,6 +22198,10 @@ time: string | null,
  * The number of reachable validators, and the total.
  */
 validators: [number, number], 
+/**
+ * True in an alliance in which at most two thirds of the validators' weight is reachable.
+ */
+no_quorum?: boolean, 
 /**
  * Whether the ledger is an alliance, whatever its validators.
  */
@@ -23641,6 +23735,10 @@ key_label: string,
  */
 number_letter?: string, 
 /**
+ * The IANA name of the time zone in which the firm's days count; absent before set-up.
+ */
+time_zone?: string, 
+/**
  * did:key of the key in use.
  */
 key: string | null, 
@@ -23668,6 +23766,10 @@ time: string | null,
  * The number of reachable validators, and the total.
  */
 validators: [number, number], 
+/**
+ * True in an alliance in which at most two thirds of the validators' weight is reachable.
+ */
+no_quorum?: boolean, 
 /**
  * Whether the ledger is an alliance, whatever its validators.
  */
@@ -26836,6 +26938,48 @@ unknown: number,
 penalties: Array<PenaltyChange>, };
 
 export type VoidRequestStatus = "asked" | "agreed" | "declined" | "withdrawn" | "expired" | "corrected";
+
+export type VoteOutcome = "open" | "passed" | "rejected" | "withdrawn" | "expired" | "superseded";
+
+export type VoteResults = { 
+/**
+ * One for each vote asked about, except for a proposal that is not confirmed.
+ */
+tallies: Array<VoteTally>, 
+/**
+ * The proposals that lapsed in the last 30 days and have outstanding changes, oldest first.
+ */
+lapsed: Array<ProposalResult>, 
+/**
+ * Whether votes can be confirmed.
+ */
+readiness: Readiness, };
+
+export type VoteTally = { 
+/**
+ * What is voted on.
+ */
+kind: DecisionKind, 
+/**
+ * The firm; for a proposal, its changes.
+ */
+name: LocalText, 
+/**
+ * What has become of it.
+ */
+outcome: VoteOutcome, 
+/**
+ * The weight for it; null once it is no longer open.
+ */
+votes: number | null, 
+/**
+ * The weight that it needs.
+ */
+needed: number, 
+/**
+ * Whether it is an open proposal after which the validators that are reachable from here would be no quorum.
+ */
+endangers_quorum: boolean, };
 
 export type VouchingOperator = { 
 /**
