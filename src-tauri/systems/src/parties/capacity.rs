@@ -36,7 +36,7 @@ impl Budget {
     };
 
     /// How many mandates like `new` still fit.
-    pub(super) fn room(self, party: &PartyState, new: &Mandate, rules: RuleSet) -> usize {
+    pub(super) fn remaining(self, party: &PartyState, new: &Mandate, rules: RuleSet) -> usize {
         let is_table = rules >= RuleSet::Four;
         let bytes_with = |count: usize| {
             let mandates = party.keys.iter().chain(std::iter::repeat_n(new, count));
@@ -57,5 +57,5 @@ impl Budget {
 /// How many more grants with such a label and such kinds the rules accept.
 #[must_use]
 pub fn grants_left(party: &PartyState, grant: &MandateGranted, rules: RuleSet) -> usize {
-    Budget::GRANT.room(party, &Mandate::from_grant(grant, 0), rules)
+    Budget::GRANT.remaining(party, &Mandate::from_grant(grant, 0), rules)
 }

@@ -108,7 +108,7 @@ fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &C
 
 fn require_room(party: &PartyState, new: &Mandate, budget: Budget, ctx: &Context<'_>) -> Result<()> {
     require(
-        budget.room(party, new, ctx.alliance.rules) > 0,
+        budget.remaining(party, new, ctx.alliance.rules) > 0,
         "parties.mandates-full",
         "key",
     )
