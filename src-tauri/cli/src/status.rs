@@ -162,7 +162,8 @@ pub(super) fn print_rules(context: &CliContext, page: &Value) {
 pub(super) fn print_stamps(context: &CliContext, stamps: &Value) {
     context.print_fields("terminal.stamps", stamps, &["difficulty", "millis"]);
     for vote in list_field(stamps, "votes") {
-        let (name, difficulty) = (localized_name(context, vote), text_field(vote, "difficulty"));
+        let name = localized_name(context, vote);
+        let difficulty = text_field(vote, "difficulty");
         context.print("open.vote-of", &[("name", &name), ("difficulty", &difficulty)]);
     }
 }

@@ -226,10 +226,8 @@ fn check_clerks_record(old: &Workspace, firm: &PartyState, stored: &StoredRecord
     if mandate.is_some_and(|mandate| mandate.holder.is_none() || mandate.revoked.is_some()) {
         return Ok(());
     }
-    let (mut held, mut files) = (
-        old.private.stored_openings(&record.id())?,
-        old.attached_to(&record.id())?,
-    );
+    let mut held = old.private.stored_openings(&record.id())?;
+    let mut files = old.attached_to(&record.id())?;
     files.retain(|file| {
         old.attachments()
             .is_some_and(|index| index.documents().size(&file.document.hash).is_some())
@@ -245,7 +243,8 @@ fn check_clerks_record(old: &Workspace, firm: &PartyState, stored: &StoredRecord
 
 /// What stops the ledger as a whole.
 fn ledger_obstacles(old: &Workspace) -> Result<Vec<UserError>> {
-    let (us, set) = (old.party(), current_validators(&old.node)?);
+    let us = old.party();
+    let set = current_validators(&old.node)?;
     let mut others: BTreeSet<_> = set.validators().iter().map(|one| one.party).collect();
     old.node.for_each_record(|stored| -> Result<()> {
         others.insert(*stored.record.party());

@@ -93,7 +93,8 @@ pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Res
 
 fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
     let (cargo, mut documents) = draft_documents(workspace, input)?;
-    let (us, today) = (workspace.party().to_string(), Day::local(workspace.clock.now()));
+    let us = workspace.party().to_string();
+    let today = Day::local(workspace.clock.now());
     if let Some(declared) = &documents.declaration {
         documents.earlier = earlier_declarations(workspace, declared, &us, None)?;
     }
