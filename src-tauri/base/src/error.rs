@@ -67,6 +67,7 @@ error_codes! {
     AmountNotReceived = "amount-not-received",
     ApplyAmbiguous = "apply.ambiguous",
     ApplyBadText = "apply.bad-text",
+    ApplyExclusion = "apply.exclusion",
     ApplyGone = "apply.gone",
     ApplyNeedless = "apply.needless",
     ApplyNeedsScope = "apply.needs-scope",

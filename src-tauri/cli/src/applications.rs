@@ -34,6 +34,9 @@ pub(super) struct AdmitArgs {
     /// Admit the firm, and leave its offer to run a validator open.
     #[arg(long)]
     member_only: bool,
+    /// Also vote for the firm's validator if another operator has proposed it, and never for a removal or suspension.
+    #[arg(long, conflicts_with_all = ["reason", "authority", "member_only"])]
+    with_validator: bool,
 }
 
 /// What a firm adds to its application.
@@ -86,33 +89,47 @@ fn has_same_offers(one: &Value, other: &Value) -> bool {
     one["offers"].is_array() && one["offers"] == other["offers"]
 }
 
-/// The entries that a command is about. A firm's name or code means its whole application: its admission, and the
-/// proposal of its validator if that changes nothing else. A number means one entry.
-fn choose<'a>(entries: &[&'a Value], who: &[String], answer: &str) -> Result<Vec<&'a Value>> {
-    let mut chosen: Vec<&'a Value> = Vec::new();
-    let mut codes: Vec<&Value> = Vec::new();
+/// Whether an entry suspends a firm or removes a validator.
+fn is_exclusion(entry: &Value) -> bool {
+    let has_removal = |name: &str| name.starts_with("− ") || name.contains(", − ");
+    entry["kind"] == "suspension" || (entry["kind"] == "proposal" && has_name(entry, &has_removal))
+}
+
+/// Finds one entry for each of `who`. A firm's name also fits its exclusion; scripts may rely on that, so it only warns.
+fn find_each<'a>(context: &CliContext, entries: &[&'a Value], who: &[String]) -> Result<Vec<&'a Value>> {
+    let mut chosen = Vec::new();
     for one in who {
         let entry = find(entries, one)?;
-        if entry["kind"] == "member" && answer != "member-only" && text_field(entry, "number") != one.trim() {
-            codes.push(&entry["code"]);
+        let number = text_field(entry, "number");
+        if is_exclusion(entry) && number != one.trim() {
+            context.eprint("tally.exclusion", &[("value", one), ("number", &number)]);
         }
         chosen.push(entry);
-    }
-    for &entry in entries {
-        let is_offered = entry["offers"].is_array() && list_field(entry, "offers").all(|code| codes.contains(&code));
-        let is_repeated_no = answer == "no" && entry["voted"] == true && entry["own_approval"].is_null();
-        if is_offered && !is_repeated_no && !chosen.iter().any(|other| has_same_offers(entry, other)) {
-            chosen.push(entry);
-        }
     }
     Ok(chosen)
 }
 
-/// The id of our confirmed vote for an open proposal.
-pub(super) fn own_approval(client: &Client, proposal: &str) -> Result<Option<Value>> {
-    let page = client.request("applications")?;
-    let entry = list_field(&page, "pending").find(|entry| entry["id"] == proposal);
-    Ok(entry.and_then(|entry| entry.get("own_approval")).cloned())
+/// Finds these applicants, and the oldest proposal that adds just their validators unless we support it already.
+fn find_with_validators<'a>(entries: &[&'a Value], who: &[String]) -> Result<Vec<&'a Value>> {
+    let mut chosen = Vec::new();
+    for one in who {
+        let entry = find(entries, one)?;
+        if is_exclusion(entry) {
+            return Err(ErrorCode::ApplyExclusion
+                .with("value", one)
+                .with("number", text_field(entry, "number")));
+        }
+        chosen.push(entry);
+    }
+    let codes: Vec<Value> = chosen.iter().map(|entry| entry["code"].clone()).collect();
+    for &entry in entries {
+        let is_offered = entry["offers"].is_array() && list_field(entry, "offers").all(|code| codes.contains(code));
+        if is_offered && !chosen.iter().any(|other| has_same_offers(entry, other)) {
+            chosen.push(entry);
+        }
+    }
+    chosen.retain(|entry| entry["own_approval"].is_null());
+    Ok(chosen)
 }
 
 fn fresh_page(client: &Client) -> Result<Value> {
@@ -216,6 +233,12 @@ fn print_entries(context: &CliContext, page: &Value) {
 /// Votes for pending entries, or on the membership of any party.
 pub(super) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
     let EntryArgs { who, json } = &args.entries;
+    if args.with_validator {
+        let client = Client::open_unlocked(context)?;
+        let page = fresh_page(&client)?;
+        let entries: Vec<&Value> = list_field(&page, "pending").collect();
+        return answer_entries(context, &client, &find_with_validators(&entries, who)?, "yes", *json);
+    }
     if args.reason.is_none() && !args.authority && !who.iter().any(|one| is_did_key(one)) {
         return decide(
             context,
@@ -238,44 +261,32 @@ pub(super) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
     Ok(0)
 }
 
-/// Gives one answer to pending entries, and prints the status of the last record and the tallies.
+/// Gives one answer to the pending entries that the arguments name.
 pub(super) fn decide(context: &CliContext, args: &EntryArgs, answer: &str) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let page = fresh_page(&client)?;
     let entries: Vec<&Value> = list_field(&page, "pending").collect();
-    let mut chosen = choose(&entries, &args.who, answer)?;
-    let mut records: Vec<Value> = Vec::new();
-    if answer == "yes" {
-        records.extend(chosen.iter().filter_map(|entry| entry.get("own_approval")).cloned());
-    }
-    let mut receipt = records.last().map(governance::confirmed_receipt);
-    // Admitting a firm by name may have cast the vote for its validator, so casting that again is no error.
-    if receipt.is_some() {
-        chosen.retain(|entry| !is_approved(entry));
-    }
+    let chosen = find_each(context, &entries, &args.who)?;
+    answer_entries(context, &client, &chosen, answer, args.json)
+}
+
+/// Signs the votes, and prints the status of the last record, the tallies, and the proposals that still await our vote.
+fn answer_entries(context: &CliContext, client: &Client, chosen: &[&Value], answer: &str, as_json: bool) -> Result<u8> {
     let ids: Vec<&Value> = chosen.iter().map(|entry| &entry["id"]).collect();
-    if !ids.is_empty() {
-        let signed = client.call(json!({ "call": "decide", "ids": ids, "answer": answer }))?;
-        records.extend(list_field(&signed, "records").map(|record| record[0].clone()));
-        if let Some(last) = list_field(&signed, "records").last() {
-            receipt = Some(governance::await_receipt(&client, last)?);
-        }
-    }
-    let Some(receipt) = receipt else {
-        return print_output(&json!({ "declined": ids }), args.json, |_| {
+    let signed = client.call(json!({ "call": "decide", "ids": ids, "answer": answer }))?;
+    if let Some(last) = list_field(&signed, "records").last() {
+        let receipt = governance::await_receipt(client, last)?;
+        let records: Vec<Value> = list_field(&signed, "records").map(|record| record[0].clone()).collect();
+        tally::print_votes(context, client, receipt, &records, as_json)?;
+    } else {
+        print_output(&json!({ "declined": ids }), as_json, |_| {
             context.print("terminal.declined", &[]);
-        });
-    };
-    tally::print_votes(context, &client, receipt, &records, args.json)?;
-    if !args.json {
+        })?;
+    }
+    if !as_json {
         print_unanswered_proposals(context, &client.request("applications")?);
     }
     Ok(0)
-}
-
-/// Whether we have voted for an entry.
-fn is_approved(entry: &Value) -> bool {
-    entry["voted"] == true && (entry["kind"] != "proposal" || entry["own_approval"].is_string())
 }
 
 fn print_unanswered_proposals(context: &CliContext, page: &Value) {
@@ -293,7 +304,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn name_means_the_admission_and_the_oldest_proposal_of_exactly_that_offer() {
+    fn applicant_is_found_with_its_offer_and_never_with_an_exclusion() {
         let member = |number: u32, name: &str, code: &str| json!({ "number": number, "id": code, "code": code, "kind": "member", "name": { "en": name } });
         let proposal = |number: u32, name: &str, offers: Value| json!({ "number": number, "kind": "proposal", "name": { "en": name }, "code": offers[0], "offers": offers });
         let list = [
@@ -306,23 +317,28 @@ mod tests {
             proposal(7, "+ Graz, + Linz", json!(["bb", "cc"])),
             proposal(8, "+ Chur", json!(["dd"])),
             proposal(9, "+ Chur", json!(["dd"])),
+            proposal(10, "− Genf", Value::Null),
+            json!({ "number": 11, "kind": "suspension", "name": { "en": "Zug" } }),
         ];
         let entries: Vec<&Value> = list.iter().collect();
-        for (who, answer, expected) in [
-            ("Wien", "yes", "1 5"),
-            ("aa", "no", "1 5"),
-            ("Wien", "member-only", "1"),
-            ("1", "yes", "1"),
-            ("Wien 6", "yes", "1 6"),
-            ("Graz", "yes", "2"),
-            ("Graz Linz", "yes", "2 3 7"),
-            ("Chur", "yes", "8"),
-            ("dd", "yes", "8"),
+        for (who, expected) in [
+            ("Wien", "1 5"),
+            ("aa", "1 5"),
+            ("1", "1 5"),
+            ("Wien 6", "1 6"),
+            ("Graz", "2"),
+            ("Graz Linz", "2 3 7"),
+            ("Chur", "8"),
+            ("dd", "8"),
         ] {
             let who: Vec<String> = who.split(' ').map(str::to_owned).collect();
-            let chosen = choose(&entries, &who, answer).unwrap();
+            let chosen = find_with_validators(&entries, &who).unwrap();
             let numbers: Vec<String> = chosen.iter().map(|entry| text_field(entry, "number")).collect();
-            assert_eq!(numbers.join(" "), expected, "{who:?} {answer}");
+            assert_eq!(numbers.join(" "), expected, "{who:?}");
+        }
+        for who in ["Bern", "Genf", "Zug"] {
+            let error = find_with_validators(&entries, &[who.to_owned()]).unwrap_err();
+            assert_eq!(error.code, "apply.exclusion", "{who}");
         }
     }
 

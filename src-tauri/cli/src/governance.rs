@@ -212,9 +212,6 @@ pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeAr
                 Ok(_) => proposal.clone(),
                 Err(_) => applications::pending_field(&client, "proposal", proposal, "id")?,
             };
-            if approve && let Some(record) = applications::own_approval(&client, &proposal)? {
-                return tally::print_vote(context, &client, confirmed_receipt(&record), change.json);
-            }
             json!({ "kind": "alliance.validators-voted.1", "body": { "proposal": proposal, "approve": approve } })
         }
         _ => json!({ "kind": "alliance.validators-proposed.1", "body": proposal_body(context, &client, change)? }),
@@ -302,11 +299,6 @@ pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
     }
     let signed = client.call(json!({ "call": "sign", "review": text_field(review, "review"), "draft": null }))?;
     await_receipt(client, &signed["records"][0])
-}
-
-/// The receipt of a record that is known to be confirmed.
-pub(super) fn confirmed_receipt(record: &Value) -> Value {
-    json!({ "record": record, "status": "confirmed" })
 }
 
 /// Waits briefly for a signed record, given as its id and status, to be confirmed.

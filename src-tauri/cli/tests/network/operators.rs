@@ -42,7 +42,7 @@ fn propose_wrong_removal(alliance: &Alliance) {
     );
 }
 
-/// Three operators run the same command, and each vote counts.
+/// Three operators admit a validator. The second votes only on its firm, and is told what is left.
 fn add_fifth(alliance: &Alliance) -> NodeProcess {
     let invitation = alliance.folder.path_of("lane/invitation.json");
     let data = alliance.folder.path_of("fifth");
@@ -60,9 +60,11 @@ fn add_fifth(alliance: &Alliance) -> NodeProcess {
     );
     let second = answer(alliance, 2, "+ Fifth", "admit", "Fifth");
     assert_says(&second, "Admission · Passed.");
-    assert_says(&second, "Open: 2 of the 3 votes needed.");
-    let repeated = run_as(alliance, 2, &["network", "admit", "+ Fifth"]);
-    assert_says(&repeated, "Open: 2 of the 3 votes needed.");
+    assert_says(&second, "+ Fifth. Vote with:");
+    let completed = run_as(alliance, 2, &["network", "admit", "Fifth", "--with-validator"]);
+    assert_says(&completed, "Open: 2 of the 3 votes needed.");
+    let repeated = sealroad(&["network", "admit", "+ Fifth", "--data", &alliance.data_dir(2)]);
+    assert_eq!(repeated.status.code(), Some(2));
     let third = answer(alliance, 0, "Votes: 2 of 3", "admit", "Fifth");
     assert_says(&third, "+ Fifth · Change of validators · Passed.");
     assert_says(
