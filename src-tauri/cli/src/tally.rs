@@ -6,8 +6,8 @@ use super::client::Client;
 use super::governance::{list_field, localized_name, print_receipt, text_field};
 use super::status::readiness_text;
 use crate::output::errln;
-use app::Result;
-use serde_json::{Value, json};
+use app::{Result, UserError};
+use serde_json::{Map, Value, json};
 
 /// The tallies of these records and the lapsed proposals. A failure is only reported: the votes are signed already, and
 /// the running instance may be of an earlier version.
@@ -75,11 +75,20 @@ pub(super) fn print_votes(
         receipt["results"] = results;
         return print_receipt(context, &receipt, true);
     }
-    print_receipt(context, &receipt, false)?;
+    let is_rejected = results["rejected"].get(text_field(&receipt, "record")).is_some();
+    if is_rejected {
+        context.print_fields("tally.rejected", &receipt, &["record"]);
+    } else {
+        print_receipt(context, &receipt, false)?;
+    }
+    for reason in results["rejected"].as_object().into_iter().flat_map(Map::values) {
+        let reason: UserError = base::json::from_value(reason.clone()).unwrap_or_else(UserError::bad_reply);
+        errln!("{}", reason.message(context.language));
+    }
     for tally in list_field(&results, "tallies") {
         errln!("{}", tally_text(context, tally));
     }
-    if receipt["status"] != "confirmed" {
+    if receipt["status"] != "confirmed" && !is_rejected {
         context.eprint("tally.not-counted", &[]);
     }
     print_warnings(context, &results);

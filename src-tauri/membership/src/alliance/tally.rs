@@ -6,9 +6,11 @@ use super::proposals::{ProposalHistory, TrackedProposal};
 use super::readiness::readiness;
 use super::tally_types::{ProposalResult, VoteOutcome, VoteResults, VoteTally};
 use super::validators::{current_validators, endangers_quorum, member_vote_weight, quorum_weight, weight_of};
+use crate::direct_exchange::parse_violation;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
-use ledger::{Hash, Party, Subject, ValidatorSet};
+use ledger::{Hash, Party, Record, Subject, ValidatorSet};
+use std::collections::BTreeMap;
 use systems::alliance::records::{MemberVoted, ValidatorChange};
 use systems::alliance::state::{MemberState, MemberStatus, is_operator};
 use systems::shared::goods::LocalText;
@@ -120,13 +122,10 @@ pub(super) fn proposal_results(workspace: &Workspace, history: &ProposalHistory)
 }
 
 /// The tally to which a record belongs; `None` if it is no vote, or its proposal is not confirmed.
-fn tally_of_record(workspace: &Workspace, history: &ProposalHistory, id: Hash) -> Result<Option<VoteTally>> {
-    let Some(record) = find_record(workspace, &id)? else {
-        return Ok(None);
-    };
+fn tally_of_record(workspace: &Workspace, history: &ProposalHistory, record: &Record) -> Result<Option<VoteTally>> {
     let proposal = match Payload::parse(record.kind(), record.body_json())? {
         Payload::MemberVoted(vote) => return member_tally(workspace, &vote).map(Some),
-        Payload::ValidatorsProposed(_) => history.find(&id),
+        Payload::ValidatorsProposed(_) => history.find(&record.id()),
         Payload::ValidatorsVoted(vote) => history.find(&vote.proposal),
         _ => None,
     };
@@ -136,17 +135,25 @@ fn tally_of_record(workspace: &Workspace, history: &ProposalHistory, id: Hash) -
 /// The tallies to which these records belong, and the proposals that have lapsed.
 pub(super) fn vote_results(workspace: &Workspace, records: &[String]) -> Result<VoteResults> {
     let history = ProposalHistory::read(workspace)?;
+    let rejected_records = workspace.node.rejected_records()?;
+    let mut rejected = BTreeMap::new();
     let mut tallies = Vec::new();
     for id in records {
         let id: Hash = id
             .parse()
             .map_err(|_| ErrorCode::UnknownRecord.at("records").with("value", id))?;
-        tallies.extend(tally_of_record(workspace, &history, id)?);
+        if let Some(record) = find_record(workspace, &id)? {
+            tallies.extend(tally_of_record(workspace, &history, &record)?);
+        } else if let Some(late) = rejected_records.iter().find(|one| one.record.id() == id) {
+            rejected.insert(id.to_string(), parse_violation(&late.violation));
+            tallies.extend(tally_of_record(workspace, &history, &late.record)?);
+        }
     }
     let mut lapsed = proposal_results(workspace, &history)?;
     lapsed.retain(|result| !result.outstanding.is_empty());
     Ok(VoteResults {
         tallies,
+        rejected,
         lapsed,
         readiness: readiness(workspace)?,
     })

@@ -2,7 +2,9 @@
 
 use super::joining_types::DecisionKind;
 use super::readiness::Readiness;
+use base::error::UserError;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use systems::alliance::records::ValidatorChange;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
@@ -62,6 +64,8 @@ pub struct ProposalResult {
 pub struct VoteResults {
     /// One for each vote asked about, except for a proposal that is not confirmed.
     pub tallies: Vec<VoteTally>,
+    /// The votes asked about that were rejected after signing, by RecordId, with the reason.
+    pub rejected: BTreeMap<String, UserError>,
     /// The proposals that lapsed in the last 30 days and have outstanding changes, oldest first.
     pub lapsed: Vec<ProposalResult>,
     /// Whether votes can be confirmed.

@@ -207,6 +207,34 @@ fn member_offers_a_validator_and_operators_vote_by_name() {
 }
 
 #[test]
+fn vote_that_arrives_after_the_decision_is_reported_as_rejected() {
+    let mut network = TestNetwork::new(4);
+    let (late, others) = network.validators.split_last_mut().unwrap();
+    let validator = late.call(json!({ "call": "network" }))["validators"][0].clone();
+    let change = json!({ "key": validator["key"], "party": validator["party"], "weight": 2 });
+    let body = json!({ "changes": [change], "reason": "larger share" });
+    let proposal = others[0].sign("alliance.validators-proposed.1", body, json!({}));
+    let vote = |operator: &Machine, approve: bool| {
+        let body = json!({ "proposal": proposal, "approve": approve });
+        operator.sign("alliance.validators-voted.1", body, json!({}))
+    };
+    wait_for_page(late, "the proposal", |page| page["pending"][0].is_object());
+    others[0].wait_until_sent();
+    others.iter_mut().for_each(Machine::stop);
+    let late_vote = vote(late, true);
+    late.stop();
+    others.iter_mut().for_each(Machine::start);
+    vote(&others[0], false);
+    others[0].wait_until_sent();
+    late.start();
+    let call = json!({ "call": "vote-results", "records": [late_vote] });
+    late.wait_until(&call, "the rejection", |results| {
+        results["rejected"][&late_vote]["code"] == "alliance.proposal-unknown"
+            && results["tallies"][0]["outcome"] == "withdrawn"
+    });
+}
+
+#[test]
 fn open_vote_on_a_network_member_is_on_home_until_we_vote() {
     let network = TestNetwork::new(2);
     let office = network.join("Zollamt", "DE", "authority");
