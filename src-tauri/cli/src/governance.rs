@@ -69,6 +69,9 @@ pub(super) struct ValidatorChangeArgs {
     /// Propose again what is outstanding of this lapsed proposal.
     #[arg(long, value_name = "PROPOSAL", conflicts_with_all = ["add", "remove", "weight", "vote"], group = "what")]
     again: Option<String>,
+    /// End this computer's reminders of this lapsed proposal.
+    #[arg(long, value_name = "PROPOSAL", conflicts_with_all = ["add", "remove", "weight", "vote", "again"], group = "what")]
+    dismiss: Option<String>,
     /// The reason; visible to all members.
     #[arg(long, default_value = "")]
     reason: String,
@@ -194,9 +197,15 @@ pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool
     })
 }
 
-/// Proposes a validator set change, or votes on a proposal.
+/// Proposes a validator set change, votes on a proposal, or dismisses a lapsed one.
 pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
+    if let Some(id) = &change.dismiss {
+        client.call(json!({ "call": "proposal-dismiss", "id": id }))?;
+        return print_output(&json!({ "dismissed": id }), change.json, |_| {
+            context.print("tally.dismissed", &[]);
+        });
+    }
     let payload = match change.vote.as_slice() {
         [proposal, choice] => {
             let approve = match choice.as_str() {

@@ -371,6 +371,7 @@ fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
             json!({ "call": "export", "subject": null, "record": id, "as": "vc" }),
             json!({ "call": "document-save", "record": id, "place": "document.1", "to": desktop.folder.with_extension("txt") }),
             json!({ "call": "vote-results", "records": [id] }),
+            json!({ "call": "proposal-dismiss", "id": id }),
             json!({ "call": "picture", "hash": id, "seller": desktop.party }),
         ],
         Target::Party(party) => {

@@ -78,6 +78,10 @@ fn renew_lapsed_removal(alliance: &Alliance) {
     let data = alliance.data_dir(0);
     let status = wait_for_validators(&data, 5);
     let lapsed = status["proposal_results"][1]["id"].as_str().unwrap();
+    wait_for_validators(&alliance.data_dir(1), 5);
+    assert_says(&run_as(alliance, 1, &["network", "pending"]), lapsed);
+    run_as(alliance, 1, &["network", "set-validators", "--dismiss", lapsed]);
+    assert!(!run_as(alliance, 1, &["network", "pending"]).contains(lapsed));
     run_as(alliance, 0, &["network", "set-validators", "--again", lapsed]);
     let status = wait_for_status(&data, "the new proposal", |status| {
         status["proposal_results"][3].is_object()

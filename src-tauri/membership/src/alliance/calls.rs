@@ -80,4 +80,13 @@ calls!(
     ) -> Result<VoteResults> {
         tally::vote_results(workspace, &records)
     }
+
+    /// End this computer's reminders of a lapsed proposal.
+    fn proposal_dismiss(
+        workspace: &Workspace,
+        /// From `ProposalResult`.
+        id: String,
+    ) -> Result<()> {
+        tally::dismiss_lapsed(workspace, &id)
+    }
 );

@@ -10,6 +10,7 @@ use crate::direct_exchange::parse_violation;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Record, Subject, ValidatorSet};
+use serde_json::json;
 use std::collections::BTreeMap;
 use systems::alliance::records::{MemberVoted, ValidatorChange};
 use systems::alliance::state::{MemberState, MemberStatus, is_operator};
@@ -22,6 +23,8 @@ use workspace::records::private::find_record;
 
 /// How long a proposal is reported after its end: 30 days.
 const REPORTED_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+/// The local store's namespace for the lapsed proposals that were dismissed here, by RecordId.
+const DISMISSED_NAMESPACE: &str = "dismissed-proposals";
 
 /// The party's name, or else `fallback`, or else the end of its id.
 pub(super) fn display_name(workspace: &Workspace, party: &Party, fallback: Option<&str>) -> Result<LocalText> {
@@ -106,6 +109,35 @@ fn is_recent(workspace: &Workspace, proposal: &TrackedProposal) -> bool {
     proposal.until.plus_millis(REPORTED_MILLIS) >= workspace.clock.now()
 }
 
+/// The outstanding changes of a proposal, unless it was dismissed here.
+fn wanted_changes(
+    workspace: &Workspace,
+    history: &ProposalHistory,
+    proposal: &TrackedProposal,
+) -> Result<Vec<ValidatorChange>> {
+    let dismissal = workspace
+        .local_store
+        .get(DISMISSED_NAMESPACE, &proposal.id.to_string())?;
+    if dismissal.is_some() {
+        return Ok(Vec::new());
+    }
+    Ok(history.outstanding(proposal))
+}
+
+/// Ends this computer's reminders of a lapsed proposal.
+pub(super) fn dismiss_lapsed(workspace: &Workspace, id: &str) -> Result<()> {
+    let history = ProposalHistory::read(workspace)?;
+    let proposal = id.parse::<Hash>().ok().and_then(|id| history.find(&id));
+    let Some(lapsed) = proposal.filter(|proposal| !history.outstanding(proposal).is_empty()) else {
+        return Err(ErrorCode::ApplyGone.with("value", id));
+    };
+    workspace
+        .local_store
+        .put(DISMISSED_NAMESPACE, &lapsed.id.to_string(), &json!(true))?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
 /// The open proposals and those that ended in the last 30 days, oldest first.
 pub(super) fn proposal_results(workspace: &Workspace, history: &ProposalHistory) -> Result<Vec<ProposalResult>> {
     let mut results = Vec::new();
@@ -115,7 +147,7 @@ pub(super) fn proposal_results(workspace: &Workspace, history: &ProposalHistory)
             reason: proposal.body.reason.clone(),
             tally: proposal_tally(workspace, proposal)?,
             until: proposal.until.to_string(),
-            outstanding: history.outstanding(proposal),
+            outstanding: wanted_changes(workspace, history, proposal)?,
         });
     }
     Ok(results)
@@ -166,7 +198,7 @@ pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     }
     let history = ProposalHistory::read(workspace)?;
     for proposal in history.proposals.iter().filter(|one| is_recent(workspace, one)) {
-        let outstanding = history.outstanding(proposal);
+        let outstanding = wanted_changes(workspace, &history, proposal)?;
         if proposal.own_approval.is_some() && !outstanding.is_empty() {
             let mut entry = home_entry("decide-lapsed", None, Some(proposal.until.to_string()), &[]);
             let changes = describe_changes(workspace, &proposal.set, &outstanding)?;

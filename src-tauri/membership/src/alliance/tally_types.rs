@@ -55,7 +55,7 @@ pub struct ProposalResult {
     pub tally: VoteTally,
     /// When it ended; while it is open, when it expires.
     pub until: String,
-    /// If it lapsed: its changes that have been neither made nor proposed again.
+    /// If it lapsed and was not dismissed: its changes that have been neither made nor proposed again.
     pub outstanding: Vec<ValidatorChange>,
 }
 

@@ -101,6 +101,8 @@ function CandidateFacts({ entry }: { entry: PendingDecision | undefined }) {
 function EndedProposal({ result, page }: { result: ProposalResult; page: NetworkPage }) {
   const { t, f } = useLocale();
   const { locked } = useSession();
+  const dismissal = useRefreshingMutation<"proposal-dismiss">();
+  const dismiss = () => dismissal.mutate({ call: "proposal-dismiss", id: result.id });
   const proposeAgain = () => {
     const isNew = (key: string) => page.validators.every((validator) => validator.key !== key);
     const changes = result.outstanding.map((change) => (isNew(change.key) ? { ...change, what: "add" } : change));
@@ -112,10 +114,16 @@ function EndedProposal({ result, page }: { result: ProposalResult; page: Network
       <span>{t(`tally.outcome.${result.tally.outcome}`)}</span>
       <Soft>{f.day(result.until)}</Soft>
       {result.outstanding.length > 0 && page.operator && !locked && (
-        <SecondaryButton size="xs" onClick={proposeAgain} data-testid="propose-again">
-          {t("tally.again")}
-        </SecondaryButton>
+        <>
+          <SecondaryButton size="xs" onClick={proposeAgain} data-testid="propose-again">
+            {t("tally.again")}
+          </SecondaryButton>
+          <SecondaryButton size="xs" onClick={dismiss} data-testid="dismiss-proposal">
+            {t("tally.dismiss")}
+          </SecondaryButton>
+        </>
       )}
+      <ErrorBanner error={dismissal.error} />
     </div>
   );
 }

@@ -143,7 +143,7 @@ describe("operator forms", () => {
     });
   });
 
-  it("propose a lapsed change again, with the candidate's address", async () => {
+  it("dismiss a lapsed change, or propose it again with the candidate's address", async () => {
     const seat = { addresses: ["wien.example:4747"], name: "Wien", node: NEWCOMER };
     const outstanding = [{ key: NEWCOMER, party: NEWCOMER, weight: 1, seat }];
     const lapsed: ProposalResult = {
@@ -162,8 +162,11 @@ describe("operator forms", () => {
     };
     const transport = renderApp(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, proposal_results: [lapsed] }),
+      "proposal-dismiss": () => null,
     });
     expect(await screen.findByTestId(`ended-${OFFENCE}`)).toHaveTextContent("Lapsed: another change passed first.");
+    await userEvent.click(screen.getByTestId("dismiss-proposal"));
+    expect(requestsOf(transport, "proposal-dismiss")).toEqual([{ call: "proposal-dismiss", id: OFFENCE }]);
     fireEvent.click(screen.getByTestId("propose-again"));
     await userEvent.click(await screen.findByTestId("review"));
     await screen.findByTestId("review-screen");
