@@ -11,6 +11,8 @@ use workspace::open_ledger::Workspace;
 
 /// Maximum difference between a block's time and our clock, in milliseconds.
 const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
+/// How long a signature in a block shows that its validator votes, in milliseconds.
+const FRESH_SIGNATURE_MILLIS: i64 = 10_000;
 
 /// Whether we have reached the height that peers report. Until then the local state is too stale to validate against.
 pub fn is_synced(workspace: &Workspace) -> Result<bool> {
@@ -112,10 +114,14 @@ pub fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32)> {
 pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCertificate>, vote: &PublicKey) -> bool {
     let signed = certificate.is_some_and(|certificate| certificate.signatures.iter().any(|one| one.key == *vote));
     let presence = workspace.network().map(|network| network.presence(vote));
+    let is_behind = workspace.network().is_some_and(|network| network.is_behind(vote));
+    // Under load, a validator's announcements can be late although it signs.
+    let fresh_after = workspace.clock.now().plus_millis(-FRESH_SIGNATURE_MILLIS);
+    let is_signing = signed && workspace.node.head().is_some_and(|head| head.time > fresh_after);
     match presence.unwrap_or(Presence::Untried) {
         // A validator that responds but lags far behind cannot vote.
-        Presence::Online => workspace.network().is_none_or(|network| !network.is_behind(vote)),
-        Presence::Untried => signed,
+        Presence::Online => is_signing || !is_behind,
+        Presence::Untried => is_signing || (signed && !is_behind),
         // If only our own connection to it is down, it is still signing blocks.
         Presence::Offline(since) => {
             let since = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);

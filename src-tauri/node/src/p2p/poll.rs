@@ -418,8 +418,11 @@ impl Poller {
         };
         let height = newest.header.height;
         if newest.commit.height == height {
-            let own_height = node.head().map_or(0, |head| head.height);
-            self.validators.note_height(peer, height, own_height);
+            // A validator whose consensus has failed still serves its head, so announcements are the better sign of life.
+            if !self.validators.is_reachable() {
+                let own_height = node.head().map_or(0, |head| head.height);
+                self.validators.note_height(peer, height, own_height);
+            }
             // This fails only if the node is stopping.
             let _stopping = node.receive_message(peer, PeerMessage::Height(height));
         }

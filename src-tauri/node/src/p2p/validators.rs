@@ -16,6 +16,8 @@ pub const VALIDATORS_ONLY: &str = "reading.validators-only";
 const MAX_LAG_BLOCKS: u64 = 5;
 /// Validators announce their height every two seconds; one that is silent for this long has stopped.
 const SILENCE_TIMEOUT: Duration = Duration::from_secs(30);
+/// A validator that has missed five announcements is no longer reported as able to vote.
+const ANNOUNCEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A validator's last height report.
 struct HeightReport {
@@ -30,6 +32,7 @@ pub struct ValidatorDirectory {
     own: PublicKey,
     descriptors: RwLock<Vec<ValidatorDescriptor>>,
     reports: RwLock<BTreeMap<PublicKey, HeightReport>>,
+    started: Instant,
     /// When another validator last sent us a consensus request.
     last_inbound: RwLock<Option<Instant>>,
     /// When a light node last completed a sync round.
@@ -48,6 +51,7 @@ impl ValidatorDirectory {
             own,
             descriptors: RwLock::new(descriptors),
             reports: RwLock::new(BTreeMap::new()),
+            started: Instant::now(),
             last_inbound: RwLock::new(None),
             last_sync_round: RwLock::new(None),
             seated: SeatedKeys::default(),
@@ -136,10 +140,22 @@ impl ValidatorDirectory {
 
     /// Whether a validator responds but does not confirm, as far as is known.
     pub fn is_behind(&self, node: &PublicKey) -> bool {
-        let reports = self.reports.read();
-        reports
-            .get(node)
-            .is_some_and(|reports| !reports.close || (self.includes_self() && reports.at.elapsed() > SILENCE_TIMEOUT))
+        self.is_behind_at(node, Instant::now())
+    }
+
+    fn is_behind_at(&self, node: &PublicKey, now: Instant) -> bool {
+        let is_validator = self.includes_self();
+        // A validator that must poll hears from each of the others less often.
+        let timeout = if self.is_reachable() {
+            ANNOUNCEMENT_TIMEOUT
+        } else {
+            SILENCE_TIMEOUT
+        };
+        let is_overdue = |since: Instant| is_validator && now.saturating_duration_since(since) > timeout;
+        match self.reports.read().get(node) {
+            Some(report) => !report.close || is_overdue(report.at),
+            None => is_overdue(self.started),
+        }
     }
 
     /// Whether exactly this descriptor is listed.
@@ -169,7 +185,20 @@ impl ValidatorDirectory {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::SecretKey;
+    use ledger::{Party, SecretKey};
+
+    #[test]
+    fn silent_validator_is_behind_even_if_it_never_reported() {
+        let [us, heard, unheard] = [1, 2, 3].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
+        let own = ValidatorDescriptor::new("Wien".to_owned(), Party::of(us), us, us, Vec::new());
+        let validators = ValidatorDirectory::new(us, vec![own]);
+        validators.note_inbound();
+        validators.note_height(heard, 100, 100);
+        for node in [heard, unheard] {
+            assert!(!validators.is_behind_at(&node, validators.started + Duration::from_secs(10)));
+            assert!(validators.is_behind_at(&node, Instant::now() + Duration::from_secs(11)));
+        }
+    }
 
     #[test]
     fn validator_far_below_our_height_is_behind() {
