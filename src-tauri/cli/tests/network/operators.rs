@@ -59,7 +59,7 @@ fn add_fifth(alliance: &Alliance) -> NodeProcess {
         "+ Fifth · Change of validators · Open: 1 of the 3 votes needed.",
     );
     let second = answer(alliance, 2, "+ Fifth", "admit", "Fifth");
-    assert_says(&second, "Admission · Passed.");
+    assert_says(&second, "Fifth · Admission · Passed.");
     assert_says(&second, "+ Fifth. Vote with:");
     let completed = run_as(alliance, 2, &["network", "admit", "Fifth", "--with-validator"]);
     assert_says(&completed, "Open: 2 of the 3 votes needed.");

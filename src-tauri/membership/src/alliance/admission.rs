@@ -2,6 +2,7 @@
 
 use super::decisions::{self, Decision};
 use super::joining_types::{DecisionAnswer, DecisionKind};
+use super::tally;
 use super::validators::validator_change;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
@@ -39,6 +40,11 @@ pub(crate) fn decide(
     chosen.retain(|decision| ids.contains(&decision.line.id));
     if let Some(id) = ids.iter().find(|id| chosen.iter().all(|one| one.line.id != **id)) {
         return Err(ErrorCode::ApplyGone.with("value", id));
+    }
+    for decision in &chosen {
+        if let Some((party, _)) = decision.member_vote {
+            tally::remember_name(workspace, party, &decision.line.name);
+        }
     }
     let mut payloads = match answer {
         DecisionAnswer::No => votes_on_proposals(&chosen, false),

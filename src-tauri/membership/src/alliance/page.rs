@@ -53,6 +53,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let seen = workspace.network().map(node::Network::status);
     let following = workspace.node.light_status()?;
     let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
+    let history = ProposalHistory::read(workspace)?;
     Ok(NetworkPage {
         profile: profile.to_owned(),
         name: genesis.name().to_owned(),
@@ -73,8 +74,8 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         quorum: certificate_quorum(&signing, certificate),
         readiness: readiness(workspace)?,
         pending: governed.pending,
-        proposals: governed.proposals,
-        proposal_results: tally::proposal_results(workspace, &ProposalHistory::read(workspace)?)?,
+        proposals: history.with_candidates(governed.proposals),
+        proposal_results: tally::proposal_results(workspace, &history)?,
         members: member_lines(workspace, &set)?,
         peers: peers.iter().map(|peer| peer_line(&descriptors, peer)).collect(),
         faults: faults

@@ -6,6 +6,7 @@ use base::error::Result;
 use ledger::{Hash, Party, Subject, Time, ValidatorSet};
 use systems::alliance::records::{ValidatorChange, ValidatorsProposed};
 use systems::alliance::state::ValidatorsState;
+use systems::alliance::view::ProposalView;
 use systems::{Alliance, BlockContext, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -74,6 +75,16 @@ impl ProposalHistory {
 
     pub(super) fn find(&self, id: &Hash) -> Option<&TrackedProposal> {
         self.proposals.iter().find(|proposal| proposal.id == *id)
+    }
+
+    /// Adds the candidates' names and addresses, which the state does not keep.
+    pub(super) fn with_candidates(&self, mut views: Vec<ProposalView>) -> Vec<ProposalView> {
+        for view in &mut views {
+            if let Some(proposal) = view.id.parse::<Hash>().ok().and_then(|id| self.find(&id)) {
+                view.changes.clone_from(&proposal.body.changes);
+            }
+        }
+        views
     }
 
     /// The changes of a lapsed proposal that have been neither made nor proposed again.

@@ -10,6 +10,7 @@ use crate::direct_exchange::parse_violation;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Record, Subject, ValidatorSet};
+use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::BTreeMap;
 use systems::alliance::records::{MemberVoted, ValidatorChange};
@@ -72,8 +73,22 @@ fn proposal_tally(workspace: &Workspace, proposal: &TrackedProposal) -> Result<V
     })
 }
 
+/// The names of the firms that we have voted on since the start. An application leaves the list with the deciding vote.
+#[derive(Default)]
+struct VotedNames(Mutex<BTreeMap<Party, String>>);
+
+/// Keeps a firm's name for the tally of our vote on it.
+pub(super) fn remember_name(workspace: &Workspace, party: Party, name: &LocalText) {
+    let names = workspace.extension::<VotedNames>();
+    names.0.lock().insert(party, any_language(name).to_owned());
+}
+
 /// The name under which a party has applied; it registers only after its admission.
 fn applicant_name(workspace: &Workspace, party: &Party) -> Result<Option<String>> {
+    let remembered = workspace.extension::<VotedNames>().0.lock().get(party).cloned();
+    if remembered.is_some() {
+        return Ok(remembered);
+    }
     let Some(network) = workspace.network() else {
         return Ok(None);
     };

@@ -23,7 +23,10 @@ export function useChangeText(): (change: ValidatorChange) => string {
   const page = useCall({ call: "network" }).data;
   return (change) => {
     const before = page?.validators.find((v) => v.key === change.key);
-    const values = { name: names(change.party), key: shortId(change.key), weight: f.number(change.weight) };
+    const known = names(change.party);
+    // A candidate registers its name only after its admission.
+    const name = known === shortId(change.party) ? (change.seat?.name ?? known) : known;
+    const values = { name, key: shortId(change.key), weight: f.number(change.weight) };
     if (change.weight === 0) return t("network.says.remove", values);
     if (!before) return t("network.says.add", values);
     return t("network.says.weight", { ...values, before: f.number(before.weight) });
