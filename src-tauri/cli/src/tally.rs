@@ -51,7 +51,12 @@ pub(super) fn print_warnings(context: &CliContext, results: &Value) {
     for result in list_field(results, "lapsed") {
         errln!("{}", result_text(context, result));
     }
-    if results["readiness"]["status"] == "no-quorum" {
+    if results["readiness"]["status"] != "no-quorum" {
+        return;
+    }
+    if list_field(results, "tallies").any(|tally| tally["kind"] == "proposal" && tally["outcome"] == "passed") {
+        context.eprint("tally.set-starting", &[]);
+    } else {
         errln!("{}", readiness_text(context, &results["readiness"]));
     }
 }
