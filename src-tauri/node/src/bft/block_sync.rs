@@ -7,7 +7,7 @@ use crate::chain::{Chain, MAX_BLOCK_BYTES};
 use crate::error::{NodeError, Result};
 use crate::store::{LEDGER_FILE, Store};
 use consensus::WalEntry;
-use ledger::{CommitCertificate, Hash, Header, PublicKey, Record};
+use ledger::{CommitCertificate, Hash, Header, PublicKey, Record, ValidatorSet, merkle};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -141,24 +141,47 @@ pub struct PeerHeights {
     pub highest: u64,
 }
 
-/// Encodes the decided blocks of these heights as messages, as many as fit in one response. The records are copied as
-/// stored; their recipient parses and verifies them.
+/// Encodes a decided block without parsing its records. It is checked first, because its recipient would take damage
+/// for forgery and ban us.
+fn encode_decided_block(store: &Store, first_set: &ValidatorSet, height: u64) -> Result<Option<Vec<u8>>> {
+    let (Some(block), Some(row)) = (store.certified_header(height)?, store.read_block_row(height)?) else {
+        return Ok(None);
+    };
+    let mut encoded = message::encode_block_start(&block.header, &block.commit);
+    let mut leaves = Vec::new();
+    if row.count > 0 {
+        store.for_each_line(row.first, row.count, |_, line| {
+            encoded.push(b'\n');
+            encoded.extend_from_slice(line);
+            leaves.push(merkle::leaf(line));
+        })?;
+    }
+    let later_set = store.validators_at(height)?;
+    let set = later_set.as_ref().unwrap_or(first_set);
+    if merkle::root(&leaves) != block.header.records_root || block.commit.verify(&block.header, set).is_err() {
+        return Err(NodeError::damaged(LEDGER_FILE, format!("block {height}")));
+    }
+    Ok(Some(encoded))
+}
+
+/// Encodes the decided blocks of these heights as messages, as many as fit in one response and up to a damaged one.
 pub fn encode_decided_blocks(store: &Store, heights: Range<u64>) -> Result<Vec<Vec<u8>>> {
+    let genesis = store
+        .genesis()?
+        .ok_or_else(|| NodeError::damaged(LEDGER_FILE, "the genesis is missing"))?;
     let mut bytes = 0;
     let mut messages = Vec::new();
     let end = heights.end.min(heights.start.saturating_add(MAX_BLOCKS_PER_RESPONSE));
     for height in heights.start..end {
-        let (Some(block), Some(row)) = (store.block(height)?, store.read_block_row(height)?) else {
+        // A full block would be read and hashed only to find that it does not fit.
+        if bytes > MAX_BLOCK_BYTES / 2 {
             break;
-        };
-        let Some(certificate) = block.certificate else { break };
-        let mut encoded = message::encode_block_start(&block.header, &certificate);
-        if row.count > 0 {
-            store.for_each_line(row.first, row.count, |_, line| {
-                encoded.push(b'\n');
-                encoded.extend_from_slice(line);
-            })?;
         }
+        let encoded = match encode_decided_block(store, genesis.validators(), height) {
+            Ok(Some(encoded)) => encoded,
+            Err(error) if messages.is_empty() => return Err(error),
+            Ok(None) | Err(_) => break,
+        };
         bytes += encoded.len();
         if bytes > MAX_BLOCK_BYTES && !messages.is_empty() {
             break;

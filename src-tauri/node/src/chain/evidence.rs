@@ -165,10 +165,8 @@ pub fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Re
                 let block = store.read_block_row(stored.height)?;
                 let block = block
                     .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {} is missing", stored.height)))?;
-                (height, tree) = (
-                    stored.height,
-                    merkle::Tree::new(store.leaves(block.first, block.count)?),
-                );
+                height = stored.height;
+                tree = store.record_tree(&block)?;
             }
             let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
             let InclusionProof { index, path, .. } = tree

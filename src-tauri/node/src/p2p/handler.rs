@@ -18,7 +18,8 @@ use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
 use std::sync::atomic::Ordering;
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, Once, Weak};
+use tracing::warn;
 use transport::{Path, PeerRequest, PeerService, Refusal, Reply, Role, Screening, decode_frames, encode_frames};
 
 /// Penalty for a malformed request, which no honest node sends.
@@ -34,6 +35,8 @@ pub struct RequestHandler {
     pub mailbox: Arc<MailboxServer>,
     stamps: StampCheck,
     certificates: VerifiedCertificates,
+    /// Peers repeat their requests, so damage is logged once.
+    damage_warning: Once,
 }
 
 impl RequestHandler {
@@ -44,6 +47,7 @@ impl RequestHandler {
             mailbox: Arc::default(),
             stamps: StampCheck::new(Arc::clone(&node.shared.stamp_terms)),
             certificates: VerifiedCertificates::new(node.network()),
+            damage_warning: Once::new(),
             node: Arc::downgrade(node),
             validators,
             contacts,
@@ -185,6 +189,10 @@ impl PeerService for RequestHandler {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };
+        if let Err(NodeError::Damaged { file, .. }) = &answered {
+            self.damage_warning
+                .call_once(|| warn!(%file, "a peer asked for damaged data; run `sealroad fsck`"));
+        }
         answered.unwrap_or_else(|error| error_reply(&error))
     }
 }

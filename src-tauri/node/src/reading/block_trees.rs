@@ -28,7 +28,7 @@ impl BlockTrees {
         if let Some(tree) = self.0.lock().get(&block.id) {
             return Ok(Arc::clone(tree));
         }
-        let tree = Arc::new(merkle::Tree::new(store.leaves(block.first, block.count)?));
+        let tree = Arc::new(store.record_tree(block)?);
         if block.count >= MIN_CACHED_RECORDS {
             let mut trees = self.0.lock();
             trees.put(block.id, Arc::clone(&tree));

@@ -19,6 +19,8 @@ mod queries;
 pub mod reading;
 pub mod receipt;
 mod retry;
+#[cfg(test)]
+mod serving_tests;
 mod snapshot;
 mod solo;
 mod upgrade;

@@ -1,6 +1,6 @@
 //! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
-use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
+use super::{BlockRow, LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Party, Subject, Time, Trusted, merkle};
@@ -382,6 +382,20 @@ impl Store {
         let mut leaves = Vec::new();
         self.for_each_line(first, count, |_, line| leaves.push(merkle::leaf(line)))?;
         Ok(leaves)
+    }
+
+    /// The Merkle tree over a non-empty block's records. It is checked against the header, because a proof from a
+    /// damaged block looks like a forgery.
+    pub(crate) fn record_tree(&self, row: &BlockRow) -> Result<merkle::Tree> {
+        let damaged = || NodeError::damaged(LEDGER_FILE, format!("the records of block {}", row.height));
+        let header = self.block(row.height)?.ok_or_else(damaged)?.header;
+        let leaves = self.leaves(row.first, row.count)?;
+        let first = *leaves.first().ok_or_else(damaged)?;
+        let tree = merkle::Tree::new(leaves);
+        let is_intact = tree
+            .prove(0)
+            .is_some_and(|proof| proof.verify(&first, &header.records_root));
+        is_intact.then_some(tree).ok_or_else(damaged)
     }
 }
 

@@ -1,0 +1,206 @@
+//! Tests that what a node serves verifies, during writes and after damage.
+
+use super::driver::Driver;
+use super::light::server::serve_page;
+use super::node::Node;
+use super::reading::Asking;
+use crate::bft::encode_decided_blocks;
+use crate::chain::Snapshot;
+use crate::chain::evidence::EvidenceDraft;
+use crate::error::{NodeError, Result};
+use crate::{DataFolder, Outcome, SimulatedClock};
+use ledger::light::page::{Known, PageRequest};
+use ledger::{
+    Clock, Evidence, Genesis, Party, Profile, RecordDraft, SecretKey, Subject, Time, Trust, Validator, ValidatorSet,
+    Verdict,
+};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::Payload;
+
+/// A solo node with one registered firm.
+struct Firm {
+    node: Node,
+    folder: DataFolder,
+    key: SecretKey,
+    party: Party,
+    now: Time,
+}
+
+impl Drop for Firm {
+    fn drop(&mut self) {
+        self.node.close();
+        let _still_open = std::fs::remove_dir_all(self.folder.path());
+    }
+}
+
+impl Firm {
+    fn new(name: &str) -> Self {
+        let now: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
+        let (key, vote) = (SecretKey::from_seed(&[1; 32]), SecretKey::from_seed(&[2; 32]));
+        let party = Party::of(key.public());
+        let validators = ValidatorSet::new(vec![Validator {
+            key: vote.public(),
+            party,
+            weight: 1,
+        }]);
+        let genesis = Genesis::new(name, Profile::Solo, Clock::System, now, [3; 16], validators.unwrap()).unwrap();
+        let path = std::env::temp_dir().join(format!("sealroad-{name}-{}", std::process::id()));
+        let folder = DataFolder::open(&path).unwrap();
+        let firm = Self {
+            node: Node::create(&folder, &genesis, vote, Arc::new(SimulatedClock::new(now))).unwrap(),
+            folder,
+            key,
+            party,
+            now,
+        };
+        let profile = json!({"name": {"en": "Firm"}, "country": "DE", "identifiers": [], "roles": ["manufacturer"]});
+        firm.confirm("parties.registered.1", &json!({ "profile": profile }));
+        firm
+    }
+
+    fn confirm(&self, kind: &str, body: &Value) {
+        let payload = Payload::parse(&kind.parse().unwrap(), &body.to_string()).unwrap();
+        let access = payload
+            .access_set_with_subscribers(&self.party, |_: &Subject| None)
+            .unwrap();
+        let exclusive = access
+            .writes
+            .iter()
+            .filter(|write| write.access == systems::Access::Exclusive);
+        let turn = |subject: &Subject| self.node.entry(subject).unwrap().map_or(0, |entry| entry.turn);
+        let seen: BTreeMap<_, _> = exclusive
+            .map(|write| (write.subject.clone(), turn(&write.subject)))
+            .collect();
+        let draft = RecordDraft {
+            network: self.node.network(),
+            kind: payload.kind(),
+            party: self.party,
+            subjects: access.subjects(),
+            reads: access.reads.clone(),
+            seen,
+            refers: Vec::new(),
+            claimed: self.now,
+            until: self.now.plus_millis(60_000),
+            nonce: [0; 16],
+            body: payload.body(),
+            commits: Vec::new(),
+        };
+        let outcome = self
+            .node
+            .submit(vec![draft.sign(&self.key).unwrap()])
+            .unwrap()
+            .remove(0)
+            .outcome;
+        assert!(matches!(outcome, Outcome::Confirmed { .. }), "{outcome:?}");
+    }
+
+    fn product(&self, number: u32) -> Subject {
+        Subject::owned("product", &self.party, &number.to_string()).unwrap()
+    }
+
+    fn define(&self, number: u32) {
+        let body = json!({"number": number.to_string(), "name": {"en": "Lamp"}, "unit": "H87"});
+        self.confirm("supply-chain.product-defined.1", &body);
+    }
+
+    fn flush(&self) {
+        self.node.with_driver(Driver::flush).unwrap();
+    }
+
+    /// The height of a file that verifies, and its number of records.
+    fn verified(&self, file: &[u8]) -> (u64, usize) {
+        let report = ledger::verify(file, &Trust::Expect(self.node.anchor()), None);
+        assert_eq!(report.verdict(), Verdict::Accepted, "{report:?}");
+        let evidence = Evidence::parse(file).unwrap();
+        (evidence.head.height, evidence.records.len())
+    }
+}
+
+#[test]
+fn records_are_confirmed_while_evidence_is_held_open() {
+    let firm = Firm::new("snapshot-held");
+    // Part of the index is in the file and part only in memory.
+    (0..20).for_each(|number| firm.define(number));
+    firm.flush();
+    firm.define(20);
+    let height = firm.node.head().unwrap().height;
+    let collect = |snapshot: &Snapshot<'_>, ()| {
+        (21..30).for_each(|number| firm.define(number));
+        firm.flush();
+        firm.define(30);
+        let drafts = (0..=30).map(|number| EvidenceDraft::of_history(snapshot, None, &firm.product(number)));
+        drafts.collect::<Result<Vec<_>>>()
+    };
+    let drafts = firm.node.with_snapshot(|_| (), collect).unwrap();
+    assert_eq!(firm.node.head().unwrap().height, height + 10);
+    for (number, draft) in drafts.into_iter().enumerate() {
+        let file = firm
+            .node
+            .read(|store| draft.finish(store, firm.node.genesis(), Vec::new()));
+        // The later products are proved absent.
+        let records = if number <= 20 { 2 } else { 0 };
+        assert_eq!(firm.verified(&file.unwrap()), (height, records), "{number}");
+    }
+    let file = firm.node.evidence(&firm.product(30), Vec::new()).unwrap();
+    assert_eq!(firm.verified(&file), (height + 10, 2));
+}
+
+#[test]
+fn evidence_built_during_writes_verifies() {
+    let firm = Firm::new("snapshot-writes");
+    let first = firm.node.head().unwrap().height + 1;
+    std::thread::scope(|scope| {
+        let writing = scope.spawn(|| {
+            for number in 0..40 {
+                firm.define(number);
+                if number % 7 == 0 {
+                    firm.flush();
+                }
+            }
+        });
+        let mut is_last = false;
+        while !is_last {
+            is_last = writing.is_finished();
+            let (height, records) = firm.verified(&firm.node.evidence(&firm.product(20), Vec::new()).unwrap());
+            assert_eq!(records, if height >= first + 20 { 2 } else { 0 });
+        }
+    });
+}
+
+#[test]
+fn a_damaged_block_is_not_served() {
+    let firm = Firm::new("serving-damage");
+    let first = firm.node.head().unwrap().height + 1;
+    (0..5).for_each(|number| firm.define(number));
+    let damage = format!(
+        r#"UPDATE bodies SET body = CAST(replace(body, 'Lamp', 'Lamb') AS BLOB)
+            WHERE first = (SELECT first FROM blocks WHERE height = {first} + 1);
+        UPDATE blocks SET certificate = CAST(replace(certificate, '"round":0', '"round":1') AS BLOB)
+            WHERE height = {first} + 3"#
+    );
+    let write = move |driver: &mut Driver| Ok(driver.chain.store.connection.execute_batch(&damage)?);
+    firm.node.with_driver(write).unwrap();
+
+    let served = [0, 1, 2, 3].map(|offset| {
+        let blocks = firm
+            .node
+            .read(|store| encode_decided_blocks(store, first + offset..u64::MAX));
+        blocks.ok().map(|blocks| blocks.len())
+    });
+    assert_eq!(served, [Some(1), None, Some(1), None]);
+
+    let page = |number| {
+        let subject = firm.product(number);
+        let request = PageRequest {
+            subjects: vec![Known { have: 0, subject }],
+            ..PageRequest::default()
+        };
+        serve_page(&firm.node, Asking::Validator, request)
+    };
+    assert_eq!(page(0).unwrap().unwrap().page.records.len(), 1);
+    assert!(matches!(page(1), Err(NodeError::Damaged { .. })));
+    let evidence = firm.node.evidence(&firm.product(1), Vec::new());
+    assert!(matches!(evidence, Err(NodeError::Damaged { .. })));
+}
