@@ -123,7 +123,7 @@ impl ProofClient {
                     return Err(NodeError::Unreachable);
                 }
                 Err(error) => {
-                    answered |= error.is_application_refusal();
+                    answered |= error.is_application_refusal() && !error.is_transient();
                     withheld |= error.code() == "node.withheld";
                     continue;
                 }

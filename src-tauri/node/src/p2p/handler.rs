@@ -168,6 +168,10 @@ impl PeerService for RequestHandler {
             return Reply::refused(404, "net.not-served", "this node does not serve it");
         }
         let answered = match request.path {
+            // Waiting would take all handlers from records and mail, and keep the peer from the next validator.
+            Path::RecordStatus | Path::Evidence | Path::Follow | Path::Attest if node.reader_index.is_rebuilding() => {
+                Err(NodeError::Busy)
+            }
             Path::Exchange => self.handle_exchange(&node, &from, &request.body),
             Path::Documents => self.serve_document(&from, &request.query),
             Path::Mailbox => self.serve_mailbox(&node, &from, &request),

@@ -22,6 +22,8 @@ use tracing::warn;
 const READ_RECORDS: u64 = 2_048;
 /// A transaction ends after this many records. It writes a page for each firm, however few they are.
 const TRANSACTION_RECORDS: u64 = 16_384;
+/// An update of more records than this takes seconds.
+const LONG_UPDATE_RECORDS: u64 = 65_536;
 
 /// The index of one ledger. The file is created on first use.
 pub struct ReaderIndex {
@@ -32,6 +34,8 @@ pub struct ReaderIndex {
     pub(super) newest_segment: Mutex<Segment>,
     /// A copy of [`OpenIndex::next`] that can be read during an update.
     indexed: AtomicU64,
+    /// The records that the running update has yet to index.
+    backlog: AtomicU64,
     pub block_trees: BlockTrees,
 }
 
@@ -51,6 +55,7 @@ impl ReaderIndex {
             recent: Mutex::default(),
             newest_segment: Mutex::default(),
             indexed: AtomicU64::new(0),
+            backlog: AtomicU64::new(0),
             block_trees: BlockTrees::default(),
         }
     }
@@ -63,6 +68,11 @@ impl ReaderIndex {
     /// How many records are indexed; 0 before the first use.
     pub fn indexed_records(&self) -> u64 {
         self.indexed.load(Ordering::Relaxed)
+    }
+
+    /// Whether a query would wait for seconds or more.
+    pub fn is_rebuilding(&self) -> bool {
+        self.backlog.load(Ordering::Relaxed) > LONG_UPDATE_RECORDS
     }
 
     /// Indexes all stored records.
@@ -78,7 +88,9 @@ impl ReaderIndex {
         query: impl FnOnce(&Stakes<'_>) -> Result<T>,
     ) -> Result<T> {
         self.with_file(store, |index| {
-            self.catch_up(index, store)?;
+            let updated = self.catch_up(index, store);
+            self.backlog.store(0, Ordering::Relaxed);
+            updated?;
             // Rolled back when dropped.
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
@@ -109,6 +121,7 @@ impl ReaderIndex {
     fn catch_up(&self, index: &mut OpenIndex, store: &Store) -> Result<()> {
         let count = record_count(store)?;
         while index.next < count {
+            self.backlog.store(count - index.next, Ordering::Relaxed);
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
             let (mut next, mut last) = (index.next, None);
@@ -170,6 +183,9 @@ impl ReaderIndex {
 
     /// Truncates the write-ahead log if it is large.
     pub fn shrink_log(&self) -> Result<()> {
+        if self.is_rebuilding() {
+            return Ok(());
+        }
         let open = self.open.lock();
         open.as_ref()
             .map_or(Ok(()), |index| crate::store::wal::shrink(&index.connection))
