@@ -56,7 +56,7 @@ pub fn node_key(index: usize) -> SecretKey {
 
 /// Production limits, except for request rates raised to what the benchmark needs.
 pub fn bench_limits() -> Limits {
-    let mut limits = Limits::default();
+    let mut limits = Limits::for_this_process();
     for row in &mut limits.routes {
         if matches!(row.path, Asked::Records | Asked::RecordStatus) {
             (row.per_minute, row.burst) = (1_000_000, 10_000);

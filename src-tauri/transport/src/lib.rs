@@ -10,6 +10,7 @@ mod download;
 mod frames;
 mod links;
 mod min_throughput;
+mod open_files;
 mod outgoing;
 mod peers;
 mod proxy;

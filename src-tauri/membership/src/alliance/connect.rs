@@ -91,7 +91,7 @@ pub fn open(
         party: Some(party),
         device: device::issue_certificate(&node, keys, party, node_key, clock.now())?,
         workers: if is_validator { VALIDATOR_IO_THREADS } else { 1 },
-        limits: Limits::default(),
+        limits: Limits::for_this_process(),
         proxy: proxy_unless_damaged(local_store, keys)?,
     };
     let network = Network::start(&node, membership)?;
