@@ -38,6 +38,8 @@ const BASELINE_RECORDS: usize = 50_000;
 pub(super) const LATENCY_SAMPLES: usize = 200;
 /// The benchmark aborts after this long without progress.
 pub(super) const STALL_TIMEOUT: Duration = Duration::from_secs(60);
+/// Tells a validator's process that the loopback address stands for the addresses of many clients.
+const MANY_CLIENTS_VARIABLE: &str = "SEALROAD_BENCH_MANY_CLIENTS";
 
 /// Derives a throwaway key from its purpose and the validator's index.
 fn derive_key(purpose: &str, index: usize) -> SecretKey {
@@ -62,8 +64,9 @@ pub fn bench_limits() -> Limits {
             (row.per_minute, row.burst) = (1_000_000, 10_000);
         }
     }
-    // All clients share the loopback address.
-    limits.connections_per_address = limits.connections;
+    if std::env::var_os(MANY_CLIENTS_VARIABLE).is_some() {
+        limits.connections_per_address = limits.connections;
+    }
     limits
 }
 
@@ -86,11 +89,12 @@ struct RecordCounts {
 }
 
 impl ValidatorProcess {
-    fn start(folder: &Path, index: usize) -> Result<Self, UserError> {
+    fn start(folder: &Path, index: usize, has_many_clients: bool) -> Result<Self, UserError> {
         let own = std::env::current_exe().map_err(bench_error)?;
         let mut child = Command::new(own)
             .args(["bench", "validator", "--seat", &index.to_string(), "--folder"])
             .arg(folder)
+            .envs(has_many_clients.then_some((MANY_CLIENTS_VARIABLE, "1")))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
@@ -136,6 +140,7 @@ pub(super) struct BenchNetwork {
     pub(super) genesis: Genesis,
     descriptors: Vec<ValidatorDescriptor>,
     processes: Vec<ValidatorProcess>,
+    has_many_clients: bool,
 }
 
 /// The request handler of a client, which serves nothing.
@@ -189,17 +194,22 @@ fn found_open(folder: &Path, descriptors: &[ValidatorDescriptor]) -> Result<(), 
 
 impl BenchNetwork {
     pub(super) fn start(path: &Path, validators: usize) -> Result<Self, UserError> {
-        Self::start_as(path, validators, Profile::Alliance)
+        Self::start_as(path, validators, Profile::Alliance, false)
+    }
+
+    /// Starts an alliance without the limit of connections from one address.
+    pub(super) fn start_for_many_clients(path: &Path, validators: usize) -> Result<Self, UserError> {
+        Self::start_as(path, validators, Profile::Alliance, true)
     }
 
     /// Starts an open network as the app founds one: on the founder's own ledger, whose vote adds the other validators.
     pub(super) fn start_open(path: &Path, validators: usize) -> Result<Self, UserError> {
-        let network = Self::start_as(path, validators, Profile::Solo)?;
+        let network = Self::start_as(path, validators, Profile::Solo, false)?;
         network.wait_for_records(if validators > 1 { 3 } else { 2 })?;
         Ok(network)
     }
 
-    fn start_as(path: &Path, validators: usize, profile: Profile) -> Result<Self, UserError> {
+    fn start_as(path: &Path, validators: usize, profile: Profile, has_many_clients: bool) -> Result<Self, UserError> {
         let is_open = profile == Profile::Solo;
         let now = SystemClock.now();
         let parties = Traffic::new(Hash::of(b""), now, 1)?.operators(validators);
@@ -228,13 +238,14 @@ impl BenchNetwork {
                 found_open(&folder, &descriptors)?;
             }
             invitation.save(&folder)?;
-            running.push(ValidatorProcess::start(&folder, index)?);
+            running.push(ValidatorProcess::start(&folder, index, has_many_clients)?);
         }
         Ok(Self {
             path: path.to_path_buf(),
             genesis,
             descriptors,
             processes: running,
+            has_many_clients,
         })
     }
 
@@ -273,7 +284,8 @@ impl BenchNetwork {
     pub(super) fn restart_last(&mut self) -> Result<(), UserError> {
         let index = self.processes.len();
         let folder = self.path.join(format!("validator-{index}"));
-        self.processes.push(ValidatorProcess::start(&folder, index)?);
+        self.processes
+            .push(ValidatorProcess::start(&folder, index, self.has_many_clients)?);
         Ok(())
     }
 

@@ -28,7 +28,7 @@ struct Load {
 pub fn measure(path: &Path, desktops: usize, window: Duration) -> Result<Value, UserError> {
     let firms = desktops.max(FIRM_COUNT);
     let end = WARM_UP.saturating_add(window);
-    let network = BenchNetwork::start(path, VALIDATOR_COUNT)?;
+    let network = BenchNetwork::start_for_many_clients(path, VALIDATOR_COUNT)?;
     let mut traffic = Traffic::with_firms(network.genesis.network(), SystemClock.now(), 1, firms)?;
     let mut founding = traffic.alliance_setup_records(VALIDATOR_COUNT)?;
     founding.push(traffic.appoint_authorities(VALIDATOR_COUNT)?);
