@@ -12,7 +12,7 @@ use node::fuzzing::{MailboxAction, MailboxRequest, MailboxResponse, Position};
 use node::transport::{Path, Transport};
 use std::time::{Duration, Instant};
 
-/// A desktop syncs with the next validator at this interval, and asks every validator for mail.
+/// A desktop syncs with the next validator at this interval, and without recent mail asks one validator for it.
 pub const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// A small firm sends this many keys with every scan.
 const SMALL_FIRM_KEYS: usize = 64;
@@ -115,7 +115,9 @@ impl<'a> Poller<'a> {
             if validator != CONTROL {
                 rounds.push(self.sync(validator, sends_keys, start)?);
             }
-            self.collect_mail()?;
+            if validator == SERVES_ALL {
+                self.collect_mail()?;
+            }
             due += POLL_INTERVAL;
             turn += 1;
         }

@@ -123,6 +123,8 @@ pub struct MailboxClient {
     pub directory: Directory,
     /// Wakes the thread that supervises the couriers.
     pub signal: WakeSignal,
+    /// The origin of the couriers' turns.
+    pub started: Instant,
     /// By vote key.
     pub links: Mutex<BTreeMap<PublicKey, Arc<Link>>>,
     /// Parties whose devices are of interest although nothing is queued for them, and whether a validator has answered.
@@ -146,6 +148,7 @@ impl MailboxClient {
             endpoint,
             mail,
             signal: WakeSignal::default(),
+            started: Instant::now(),
             links: Mutex::default(),
             acknowledged: Mutex::default(),
         })

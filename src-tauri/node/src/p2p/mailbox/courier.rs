@@ -3,6 +3,7 @@
 
 use super::client::{Failure, Link, MailboxClient, MailboxStatus};
 use super::directory::follow_parties;
+use super::schedule::{self, IDLE_INTERVAL, QUIET_AFTER};
 use super::server::RESET;
 use super::wire::{MAX_PAGE_BYTES, MAX_PARTIES, MailboxAction, MailboxRequest, MailboxResponse};
 use crate::error::Result;
@@ -22,10 +23,6 @@ use tracing::{debug, info};
 
 /// Namespace of each validator's [`Progress`], by vote key.
 const PROGRESS_SPACE: &str = "mail-progress";
-/// The time between rounds that have nothing to do, or have failed.
-const IDLE_INTERVAL: Duration = Duration::from_secs(2);
-/// With more validators than this the interval grows, so that a device's requests do not.
-const VALIDATORS_PER_INTERVAL: usize = 4;
 /// The pause after a validator of the first release has refused the route, which it counts against us.
 const UNSERVED_INTERVAL: Duration = Duration::from_secs(300);
 /// The pause after a refusal for quota, unless the quota changes.
@@ -93,10 +90,10 @@ impl Courier {
     pub fn run(mut self, node: &Weak<Node>) {
         let mut delay = Duration::ZERO;
         let mut unserved: Option<(Instant, RuleSet)> = None;
+        let mut last_active = Instant::now();
         while self.link.signal.wait(delay) {
             let Some(node) = node.upgrade() else { return };
-            let intervals = self.client.links.lock().len().div_ceil(VALIDATORS_PER_INTERVAL);
-            delay = IDLE_INTERVAL * u32::try_from(intervals.max(1)).unwrap_or(1);
+            delay = schedule::interval(self.client.links.lock().len());
             // A switch of the rule set shows that validators were updated.
             let rules = node.rule_status().current;
             if unserved.is_some_and(|(at, then)| then == rules && at.elapsed() < UNSERVED_INTERVAL) {
@@ -105,8 +102,12 @@ impl Courier {
             let collected = self.collect(&node);
             let online = collected.is_ok();
             let outcome = collected.and_then(|more| Ok(self.send(&node)? | more));
+            if !matches!(outcome, Ok(false)) {
+                last_active = Instant::now();
+            }
             match &outcome {
                 Ok(true) => delay = Duration::ZERO,
+                Ok(false) if last_active.elapsed() >= QUIET_AFTER => delay = self.until_turn().unwrap_or(delay),
                 Ok(false) => {}
                 Err(failure) if failure.code == RESET => self.start_over(),
                 Err(failure) if failure.code == "net.unknown-path" => unserved = Some((Instant::now(), rules)),
@@ -114,6 +115,16 @@ impl Courier {
             }
             self.publish_status(online, outcome);
         }
+    }
+
+    fn until_turn(&self) -> Option<Duration> {
+        let online = self.client.online_links();
+        let position = online.iter().position(|link| link.vote == self.link.vote)?;
+        Some(schedule::until_turn(
+            position,
+            online.len(),
+            self.client.started.elapsed(),
+        ))
     }
 
     fn publish_status(&self, online: bool, outcome: Result<bool, Failure>) {

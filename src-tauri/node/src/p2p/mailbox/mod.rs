@@ -5,6 +5,7 @@ pub mod client;
 mod courier;
 mod deposit;
 mod directory;
+mod schedule;
 pub mod server;
 pub mod wire;
 
