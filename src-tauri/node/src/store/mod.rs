@@ -200,16 +200,6 @@ pub fn checkpoint(path: &Path) -> Result<()> {
     Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
 }
 
-/// Rewrites and syncs a WAL file, because after a failed sync the OS treats unwritten pages as written.
-pub fn resync_wal(log: &Path) -> Result<()> {
-    use std::io::Write;
-    let failed = || NodeError::io_at("save", log);
-    let Ok(bytes) = std::fs::read(log) else { return Ok(()) };
-    let mut file = std::fs::OpenOptions::new().write(true).open(log).map_err(failed())?;
-    file.write_all(&bytes).map_err(failed())?;
-    crate::fs::sync(&file).map_err(failed())
-}
-
 fn schema_version(connection: &Connection) -> Result<i64, rusqlite::Error> {
     connection.pragma_query_value(None, "user_version", |row| row.get(0))
 }
@@ -261,7 +251,7 @@ impl Store {
     /// # Errors
     /// See [`open_database`].
     pub fn open(folder: &Path) -> Result<Self> {
-        resync_wal(&folder.join("ledger.db-wal"))?;
+        wal::resync(&folder.join("ledger.db-wal"))?;
         let path = folder.join(LEDGER_FILE);
         Self::from_connection(
             folder,

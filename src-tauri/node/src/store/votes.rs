@@ -1,7 +1,7 @@
 //! Persists this validator's signed votes and consensus write-ahead log (`votes.db`). It is written before a
 //! certificate is made, and never backed up or restored.
 
-use super::{Sql, VOTES_FILE, from_sql_int, hash_column, open_database, open_reader, resync_wal, to_sql_int};
+use super::{Sql, VOTES_FILE, from_sql_int, hash_column, open_database, open_reader, to_sql_int, wal};
 use crate::error::{NodeError, Result};
 use consensus::WalEntry;
 use ledger::{Hash, Record};
@@ -42,7 +42,7 @@ pub struct Vote {
 pub struct VoteStore(Connection);
 
 fn open(folder: &Path) -> Result<Connection> {
-    resync_wal(&folder.join("votes.db-wal"))?;
+    wal::resync(&folder.join("votes.db-wal"))?;
     open_database(&folder.join(VOTES_FILE), VOTES_FILE, FORMAT_VERSION, MIGRATIONS)
 }
 

@@ -1,7 +1,9 @@
-//! Frees the disk space of write-ahead logs, which SQLite keeps at their peak size while a database is open.
+//! Maintains the files of write-ahead logs, which SQLite keeps at their peak size while a database is open.
 
-use crate::error::Result;
+use crate::error::{NodeError, Result};
 use rusqlite::Connection;
+use std::fs::{File, OpenOptions};
+use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
@@ -9,6 +11,29 @@ use std::time::Duration;
 const KEPT_BYTES: u64 = 4 << 20;
 /// What SQLite keeps of a log on a node that is never idle. It is above what full blocks write between checkpoints.
 pub const KEPT_UNDER_LOAD_BYTES: i64 = 512 << 20;
+/// How much of a log is in memory while it is rewritten.
+const REWRITE_BUFFER_BYTES: usize = 1 << 20;
+
+/// Rewrites and syncs a log, because after a failed sync the OS treats unwritten pages as written.
+pub(super) fn resync(log: &Path) -> Result<()> {
+    let Ok(source) = File::open(log) else { return Ok(()) };
+    rewrite(source, log).map_err(NodeError::io_at("save", log))
+}
+
+/// Not with `io::copy`, which may leave the work to a file system that skips it.
+fn rewrite(source: File, log: &Path) -> std::io::Result<()> {
+    let mut source = BufReader::with_capacity(REWRITE_BUFFER_BYTES, source);
+    let mut target = OpenOptions::new().write(true).open(log)?;
+    loop {
+        let bytes = source.fill_buf()?;
+        let count = bytes.len();
+        if count == 0 {
+            return crate::fs::sync(&target);
+        }
+        target.write_all(bytes)?;
+        source.consume(count);
+    }
+}
 
 /// Whether the log of this database is worth truncating.
 pub fn is_large(database: &Path) -> bool {
@@ -36,6 +61,22 @@ pub fn shrink(writer: &Connection) -> Result<()> {
 mod tests {
     use super::*;
     use crate::store::{Sql, open_database, open_reader};
+
+    #[test]
+    fn a_log_of_several_buffers_is_rewritten_unchanged() {
+        let name = format!("sealroad-wal-{}", hex::encode(crate::random::<8>().unwrap()));
+        let folder = std::env::temp_dir().join(name);
+        std::fs::create_dir_all(&folder).unwrap();
+        let log = folder.join("test.db-wal");
+        resync(&log).unwrap();
+        assert!(!log.exists());
+
+        let bytes = b"a frame".repeat(REWRITE_BUFFER_BYTES / 3);
+        std::fs::write(&log, &bytes).unwrap();
+        resync(&log).unwrap();
+        assert!(std::fs::read(&log).unwrap() == bytes);
+        crate::fs::remove_folder(&folder).unwrap();
+    }
 
     #[test]
     fn a_large_log_is_truncated_once_no_reader_needs_it() {
