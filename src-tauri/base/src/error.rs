@@ -855,6 +855,7 @@ error_codes! {
     TicketMonths = "ticket.months",
     TicketSerial = "ticket.serial",
     TicketUnit = "ticket.unit",
+    TimeZoneRole = "time-zone-role",
     UnknownBlock = "unknown-block",
     UnknownChoice = "unknown-choice",
     UnknownCode = "unknown-code",

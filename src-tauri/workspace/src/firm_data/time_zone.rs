@@ -4,6 +4,7 @@ use super::namespaces::TIME_ZONE;
 use crate::keys;
 use crate::open_ledger::Workspace;
 use crate::reads::preference;
+use crate::roles::ColleagueRole;
 use base::error::{ErrorCode, Result};
 use node::LocalStore;
 use node::time_zone::{Tz, computer_zone, firm_zone, set_firm_zone};
@@ -63,8 +64,26 @@ pub fn apply(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
+/// Whether this computer has the root key or the role that covers everything.
+fn may_choose(workspace: &Workspace) -> Result<bool> {
+    if !workspace.is_alliance() {
+        return Ok(true);
+    }
+    let identity = workspace.identity();
+    let key = workspace.public_key(&identity.key).ok_or(ErrorCode::Locked)?;
+    let Some(firm) = keys::party_state(workspace, &identity.party)? else {
+        return Ok(*identity.party.root_key() == key);
+    };
+    let newest = firm.keys.iter().rfind(|mandate| mandate.key == key);
+    let role = newest.and_then(|mandate| ColleagueRole::with_kinds(&mandate.kinds));
+    Ok(firm.root_key() == Some(&key) || role == Some(ColleagueRole::All))
+}
+
 /// Changes the zone for all of the firm's computers.
 pub fn choose(workspace: &Workspace, name: &str) -> Result<()> {
+    if !may_choose(workspace)? {
+        return Err(ErrorCode::TimeZoneRole.into());
+    }
     let unknown = |_| ErrorCode::UnknownTimeZone.at("zone").with("value", name);
     let zone = name.trim().parse::<Tz>().map_err(unknown)?;
     write(&workspace.local_store, CHOSEN, zone)?;

@@ -322,6 +322,9 @@ fn role_of_logistics_books_and_voids_no_money() {
     let (mut first, second) = work_apart_as(ColleagueRole::Logistics, sell_to_first_customer, |_| ());
     first.start();
     assert_eq!(refusal_of_void(&second), Some(json!("shared.mandate")));
+    let keep_zone = json!({ "call": "change-time-zone", "zone": node::time_zone::firm_zone().name() });
+    assert_eq!(call_error_code(second.app(), keep_zone.clone()), "time-zone-role");
+    first.call(keep_zone);
 
     let partner = first.subject("partner", "C-2");
     let bill = json!({ "number": "R-1", "day": "2020-01-01", "due": "2020-02-01",
