@@ -25,6 +25,14 @@ fn model_context(data: &str) -> String {
         .unwrap()
 }
 
+/// Leaves the folder as a release does.
+fn forget_zone(data: &str) {
+    let store = rusqlite::Connection::open(Path::new(data).join("desk.db")).unwrap();
+    store
+        .execute("DELETE FROM desk WHERE 'time-zone' IN (space, key)", [])
+        .unwrap();
+}
+
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: the variable TZ")]
 fn days_follow_the_firms_zone_and_not_the_computers() {
@@ -56,4 +64,15 @@ fn days_follow_the_firms_zone_and_not_the_computers() {
     call(&abroad, json!({ "call": "change-time-zone", "zone": "Europe/Berlin" }));
     assert_days(&abroad, "Europe/Berlin", "2025-03-01");
     assert_ne!(model_context(&data), context);
+    drop(abroad);
+
+    forget_zone(&data);
+    assert_days(&serve_in("CST-8"), "Asia/Shanghai", "2025-03-02");
+    let scripted = serve_in("UTC");
+    assert_days(&scripted, "UTC", "2025-03-01");
+    call(
+        &scripted,
+        json!({ "call": "change-time-zone", "zone": "Asia/Shanghai" }),
+    );
+    assert_days(&scripted, "Asia/Shanghai", "2025-03-02");
 }
