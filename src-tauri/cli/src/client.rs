@@ -61,6 +61,15 @@ impl Client {
         }
     }
 
+    /// Counts days in the firm's zone, also if another process has the folder open.
+    pub(super) fn adopt_firm_zone(&self) -> Result<()> {
+        let session = self.request("session")?;
+        if let Some(zone) = session["time_zone"].as_str().and_then(|name| name.parse().ok()) {
+            node::time_zone::set_firm_zone(zone);
+        }
+        Ok(())
+    }
+
     /// Makes one call.
     pub(super) fn call(&self, mut request: Value) -> Result<Value> {
         let reply = match self {

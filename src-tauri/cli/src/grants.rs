@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use systems::credit::records::credit_file;
 use systems::grants::is_grantable;
 use systems::shared::goods::LocalText;
+use workspace::firm_data::time_zone;
 
 /// Grant subcommands.
 #[derive(Debug, Subcommand)]
@@ -50,12 +51,8 @@ pub(super) struct GrantArgs {
 /// Runs a grant subcommand.
 pub(super) fn run(context: &CliContext, command: &GrantsCommand) -> Result<u8> {
     match command {
-        GrantsCommand::Give { grant, until } => {
-            let until = until.as_deref().map(parse_last_day).transpose()?;
-            let body = until.map_or_else(|| json!({}), |until| json!({ "until": until }));
-            sign(context, "grants.given.1", grant, body)
-        }
-        GrantsCommand::End(grant) => sign(context, "grants.ended.1", grant, json!({})),
+        GrantsCommand::Give { grant, until } => sign(context, "grants.given.1", grant, until.as_deref()),
+        GrantsCommand::End(grant) => sign(context, "grants.ended.1", grant, None),
         GrantsCommand::List(JsonFlag { json }) => {
             let (client, _copy) = maintenance::open_existing(context)?;
             let page: GrantsPage = client.call_as(json!({ "call": "grants" }))?;
@@ -68,8 +65,15 @@ pub(super) fn run(context: &CliContext, command: &GrantsCommand) -> Result<u8> {
 }
 
 /// Signs a record about a grant and prints its effects.
-fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, mut body: Value) -> Result<u8> {
+fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, last_day: Option<&str>) -> Result<u8> {
+    // Until a folder is open, days count in the computer's zone.
+    let mut until = last_day.map(parse_last_day).transpose()?;
     let client = Client::open_unlocked(context)?;
+    if let Some(day) = last_day.filter(|_| !time_zone::is_variable_set()) {
+        client.adopt_firm_zone()?;
+        until = Some(parse_last_day(day)?);
+    }
+    let mut body = until.map_or_else(|| json!({}), |until| json!({ "until": until }));
     body["subject"] = json!(find_subject(&client, &grant.subject)?);
     body["reader"] = json!(find_firm(&client, &grant.to)?);
     let review = client.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }))?;

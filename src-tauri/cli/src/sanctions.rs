@@ -58,7 +58,7 @@ fn changed_on(file: &Path) -> Option<String> {
     let changed = std::fs::metadata(file).ok()?.modified().ok()?;
     let millis = changed.duration_since(std::time::UNIX_EPOCH).ok()?.as_millis();
     let time = Time::from_millis(i64::try_from(millis).ok()?).ok()?;
-    time.to_string().get(..10).map(str::to_owned)
+    Some(node::calendar::day_of(time).to_string())
 }
 
 fn import(
@@ -75,6 +75,7 @@ fn import(
         let folder = context.folder()?.display().to_string();
         context.eprint("terminal.founded", &[("folder", &folder)]);
     }
+    client.adopt_firm_zone()?;
     let mut lists: Vec<SanctionsList> = Vec::new();
     for (file, content) in files.iter().zip(contents) {
         let date = date.map(str::to_owned).or_else(|| changed_on(file));

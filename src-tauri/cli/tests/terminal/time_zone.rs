@@ -1,8 +1,9 @@
 //! Tests the firm's time zone. It holds for a whole process, so each computer zone gets its own.
 
-use super::{Server, sealroad, sealroad_command};
+use super::{Server, sealroad, sealroad_command, stdout_json};
 use serde_json::{Value, json};
 use std::path::Path;
+use std::time::{Duration, UNIX_EPOCH};
 use test_support::TempFolder;
 
 fn call(server: &Server, request: Value) -> Value {
@@ -33,6 +34,16 @@ fn forget_zone(data: &str) {
         .unwrap();
 }
 
+/// Imports a list that was saved on 1 March 2025 at 18:00 UTC.
+fn date_of_sanctions_list(folder: &TempFolder, data: &str) -> Value {
+    let list = folder.path_of("list.csv");
+    std::fs::write(&list, "Name,Alias\nZubrilov Trading,\n").unwrap();
+    let file = std::fs::File::options().write(true).open(&list).unwrap();
+    file.set_modified(UNIX_EPOCH + Duration::from_secs(1_740_852_000))
+        .unwrap();
+    stdout_json(&sealroad(&["sanctions", "import", &list, "--json", "--data", data]))[0]["date"].take()
+}
+
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: the variable TZ")]
 fn days_follow_the_firms_zone_and_not_the_computers() {
@@ -58,6 +69,7 @@ fn days_follow_the_firms_zone_and_not_the_computers() {
     let abroad = serve_in("CET-1");
     assert_days(&abroad, "Asia/Shanghai", "2025-03-02");
     assert_eq!(model_context(&data), context);
+    assert_eq!(date_of_sanctions_list(&folder, &data), "2025-03-02");
 
     let refused = call(&abroad, json!({ "call": "change-time-zone", "zone": "Berlin" }));
     assert_eq!(refused["code"], "unknown-time-zone");
