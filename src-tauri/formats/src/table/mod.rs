@@ -16,7 +16,7 @@ mod workbook;
 mod xls;
 mod xlsx;
 mod xlsx_hidden;
-mod xlsx_rows;
+mod xlsx_size;
 
 pub use encoding::is_binary;
 pub use row::Row;

@@ -11,7 +11,7 @@ const MAX_SHEETS: usize = 8;
 /// The rows that are not empty of each visible sheet; reading may stop after `rows` rows.
 pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
     if workbook::is_workbook(bytes) {
-        return workbook::with_open(bytes, |book: &mut dyn Workbook| {
+        return workbook::with_open(bytes, rows, |book: &mut dyn Workbook| {
             let sheets = book.sheets().into_iter().filter(|sheet| !sheet.hidden).take(MAX_SHEETS);
             sheets.map(|sheet| book.read(&sheet.name, rows).map(rows_of)).collect()
         });

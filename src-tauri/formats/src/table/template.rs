@@ -58,7 +58,7 @@ fn read_workbook(book: &mut dyn Workbook) -> Result<Vec<TemplateSheet>> {
 /// The visible sheets of a workbook, or the one of a CSV file.
 pub fn read(bytes: &[u8]) -> Result<Vec<TemplateSheet>> {
     if workbook::is_workbook(bytes) {
-        return workbook::with_open(bytes, read_workbook);
+        return workbook::with_open(bytes, MAX_HEAD_ROWS, read_workbook);
     }
     if encoding::is_binary(bytes) || bytes.starts_with(b"%PDF") {
         return Err(ErrorCode::BookingNoHeader.into());

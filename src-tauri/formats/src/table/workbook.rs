@@ -36,16 +36,20 @@ pub(super) fn damaged_error(what: impl ToString) -> UserError {
 /// # Errors
 /// The file is damaged, protected, empty or too large, or has no such sheet.
 pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
-    with_open(bytes, |book| read_table(book, choices))
+    with_open(bytes, usize::MAX, |book| read_table(book, choices))
 }
 
-/// Opens a workbook of any format and passes it to `read_book`.
-pub(super) fn with_open<T>(bytes: &[u8], read_book: impl FnOnce(&mut dyn Workbook) -> Result<T>) -> Result<T> {
+/// Opens a workbook of any format and passes it to `read_book`, which stops after `rows` rows of a sheet.
+pub(super) fn with_open<T>(
+    bytes: &[u8],
+    rows: usize,
+    read_book: impl FnOnce(&mut dyn Workbook) -> Result<T>,
+) -> Result<T> {
     let read = || {
         if bytes.starts_with(COMPOUND_MAGIC) {
             return read_book(&mut xls::open(bytes)?);
         }
-        let found = xlsx::inspect_archive(bytes)?;
+        let found = xlsx::inspect_archive(bytes, rows)?;
         match ods::open(bytes)? {
             Some(mut book) => read_book(&mut book),
             None => read_book(&mut xlsx::open(bytes, found)?),

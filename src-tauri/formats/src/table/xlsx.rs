@@ -2,7 +2,7 @@
 
 use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged_error, excel_sheets};
-use super::xlsx_rows::FilledRows;
+use super::xlsx_size::SheetSize;
 use super::{MAX_ROWS, Worksheet, cell, xlsx_hidden};
 use base::error::{ErrorCode, Result};
 use calamine::{Data, DataRef, Reader as _, Xlsx};
@@ -21,6 +21,7 @@ const MAX_DIMENSIONS: (u64, u64) = (1_048_576, 16_384);
 const MAX_SHARED_STRINGS: u64 = 4_000_000;
 /// Maximum formats, sheets and relationships; Excel itself allows 65,490 formats.
 const MAX_FORMATS: u64 = 300_000;
+const SHARED_STRINGS_PART: &str = "xl/sharedStrings.xml";
 
 /// An open XLSX file.
 pub(super) struct XlsxWorkbook<'a> {
@@ -87,33 +88,35 @@ impl Workbook for XlsxWorkbook<'_> {
     }
 }
 
-/// Checks a ZIP archive against the limits.
+/// Checks a ZIP archive against the limits, for a caller that stops after `rows` rows of a sheet.
 ///
 /// # Errors
 /// It is damaged or unpacks to too much.
-pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary> {
-    inspect_with_limits(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
+pub(super) fn inspect_archive(bytes: &[u8], rows: usize) -> Result<ArchiveSummary> {
+    inspect_with_limits(bytes, rows, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
 }
 
 /// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
-fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
+fn inspect_with_limits(bytes: &[u8], rows: usize, limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged_error)?;
     check_declared_sizes(&mut zip, limit, part_limit)?;
-    // Of several sheets, the long one need not be the one that is read.
-    let sheets = zip
-        .file_names_raw()
-        .filter(|name| name.starts_with(b"xl/worksheets/") && name.ends_with(b".xml"));
-    let max_rows = if sheets.count() == 1 { MAX_ROWS } else { usize::MAX };
+    let measured = if rows > MAX_ROWS {
+        measured_parts(&zip)
+    } else {
+        Vec::new()
+    };
+    let others = (0..zip.len()).filter(|i| !measured.contains(i));
+    let mut size = SheetSize::default();
     let mut remaining = limit;
     let mut summary = ArchiveSummary::default();
-    for i in 0..zip.len() {
+    for i in measured.iter().copied().chain(others) {
         let part = zip.by_index(i).map_err(damaged_error)?;
         let allowed = remaining.min(part_limit);
         let mut part = LimitedReader {
             part,
             remaining: allowed,
         };
-        summary.scan(&mut part, max_rows)?;
+        summary.scan(&mut part, measured.contains(&i).then_some(&mut size))?;
         // Parts that are not XML count too.
         let drained = std::io::copy(&mut part, &mut std::io::sink());
         if part.remaining == 0 {
@@ -124,6 +127,24 @@ fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<Arch
         remaining -= allowed - part.remaining;
     }
     Ok(summary)
+}
+
+/// The shared strings and then the only sheet. Of several sheets, a large one need not be the one that is read.
+fn measured_parts(zip: &ZipArchive<Cursor<&[u8]>>) -> Vec<usize> {
+    let mut parts = Vec::new();
+    let mut sheets = Vec::new();
+    for (i, name) in zip.file_names_raw().enumerate() {
+        if name == SHARED_STRINGS_PART.as_bytes() {
+            parts.push(i);
+        } else if name.starts_with(b"xl/worksheets/") && name.ends_with(b".xml") {
+            sheets.push(i);
+        }
+    }
+    if sheets.len() == 1 {
+        [parts, sheets].concat()
+    } else {
+        Vec::new()
+    }
 }
 
 /// Refuses without decompressing what the archive itself declares as too large. It may declare too little.
@@ -167,27 +188,30 @@ pub(super) struct ArchiveSummary {
 
 impl ArchiveSummary {
     /// Scans a part as the real parser will, stopping where it would stop.
-    fn scan(&mut self, part: impl Read, max_rows: usize) -> Result<()> {
+    fn scan(&mut self, part: impl Read, mut size: Option<&mut SheetSize>) -> Result<()> {
         let mut xml = Reader::from_reader(BufReader::new(part));
         let config = xml.config_mut();
         config.check_end_names = false;
         config.expand_empty_elements = true;
         let mut buffer = Vec::new();
-        let mut rows = FilledRows::default();
-        // The header is no row of the table.
-        while rows.count.saturating_sub(1) <= max_rows {
+        loop {
             buffer.clear();
             match xml.read_event_into(&mut buffer) {
                 Ok(Event::Start(element)) => {
-                    rows.start_element(element.local_name().as_ref());
                     self.scan_element(&element)?;
+                    if let Some(size) = &mut size {
+                        size.start_element(&element);
+                    }
                 }
-                Ok(Event::Text(text)) if rows.wants_text() => rows.add_text(&text.xml10_content()),
+                Ok(Event::Text(text)) => {
+                    if let Some(size) = &mut size {
+                        size.add_text(&text.xml10_content())?;
+                    }
+                }
                 Ok(Event::Eof) | Err(_) => return Ok(()),
                 Ok(_) => {}
             }
         }
-        Err(ErrorCode::ImportTooLong.with("expected", max_rows))
     }
 
     fn scan_element(&mut self, element: &BytesStart<'_>) -> Result<()> {
@@ -198,11 +222,12 @@ impl ArchiveSummary {
                 .filter(move |one| one.key.as_ref() == name)
                 .map(|one| one.value)
         };
-        self.formulas |= element.local_name().as_ref() == "f";
-        self.merges |= element.local_name().as_ref() == "mergeCell";
-        self.hidden_rows |=
-            element.local_name().as_ref() == "row" && attribute("hidden").any(|flag| flag == "1" || flag == "true");
-        match element.local_name().as_ref() {
+        let name = element.local_name();
+        let name: &str = name.as_ref();
+        self.formulas |= name == "f";
+        self.merges |= name == "mergeCell";
+        self.hidden_rows |= name == "row" && attribute("hidden").any(|flag| flag == "1" || flag == "true");
+        match name {
             "row" | "c" => attribute("r").try_for_each(|text| check_reference(&text)),
             "dimension" | "mergeCell" => {
                 attribute("ref").try_for_each(|text| text.split(':').try_for_each(check_reference))
@@ -263,9 +288,9 @@ mod tests {
             sheet.write_string(row, 0, "x").unwrap();
         }
         let bytes = book.save_to_buffer().unwrap();
-        inspect_with_limits(&bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
+        inspect_with_limits(&bytes, usize::MAX, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
         for (limit, part, expected) in [(2_000, MAX_PART_BYTES, "2000"), (MAX_UNPACKED_BYTES, 1_500, "1500")] {
-            let error = inspect_with_limits(&bytes, limit, part).unwrap_err();
+            let error = inspect_with_limits(&bytes, usize::MAX, limit, part).unwrap_err();
             assert_eq!(
                 (error.code.as_str(), error.values["expected"].as_str()),
                 ("import.unpacks", expected)
@@ -274,13 +299,25 @@ mod tests {
     }
 
     #[test]
-    fn the_scan_refuses_too_many_rows_but_not_empty_ones() {
-        let scan = |row: &str, count: usize| ArchiveSummary::default().scan(row.repeat(count).as_bytes(), 3);
-        let filled = "<row><c><v>1</v></c><c><is><t>Cup</t></is></c></row>";
-        scan(filled, 4).unwrap();
-        assert_eq!(scan(filled, 5).unwrap_err().code, "import.too-long");
-        scan("<row><c><f>A1</f><v/></c><c><f>B1</f><v> </v></c></row>", 9).unwrap();
-        scan(r#"<row><c t="s"><v>7</v></c><c t="s"><v>7</v></c></row>"#, 9).unwrap();
+    fn the_scan_refuses_only_filled_cells_that_would_be_read() {
+        let with_far_cell = |text: &str, other_sheets: usize| {
+            let mut book = rust_xlsxwriter::Workbook::new();
+            let sheet = book.add_worksheet();
+            sheet.write_column(0, 0, ["Name", "Cup", "Pan"]).unwrap();
+            sheet.write_string(9, 299, text).unwrap();
+            for _ in 0..other_sheets {
+                book.add_worksheet();
+            }
+            book.save_to_buffer().unwrap()
+        };
+        let error = inspect_archive(&with_far_cell("杯", 0), usize::MAX).unwrap_err();
+        assert_eq!(error.code, "import.too-wide");
+        assert_eq!(error.values["value"], "300");
+        inspect_archive(&with_far_cell("杯", 0), 2).unwrap();
+        inspect_archive(&with_far_cell("杯", 1), usize::MAX).unwrap();
+        for blank in [" ", "\r", "\u{200b}"] {
+            inspect_archive(&with_far_cell(blank, 0), usize::MAX).unwrap();
+        }
     }
 
     #[test]
