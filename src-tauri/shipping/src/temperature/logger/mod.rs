@@ -91,6 +91,20 @@ impl LoggerData {
         series
     }
 
+    /// Sorts the readings, drops repeated ones, and counts the rest.
+    fn count_within_limit(&mut self) -> Result<usize> {
+        let mut count = 0;
+        for series in self.series.values_mut() {
+            series.readings.sort_unstable();
+            series.readings.dedup();
+            count += series.readings.len();
+        }
+        if count > MAX_READINGS {
+            return Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS));
+        }
+        Ok(count)
+    }
+
     fn note_skipped(&mut self, source: &str) {
         self.report.skipped = self.report.skipped.saturating_add(1);
         quote(&mut self.report.skipped_lines, source);
@@ -120,18 +134,15 @@ pub fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerData> {
     let silent = data.series.values().filter(|series| series.readings.is_empty());
     let lost: u32 = silent.map(|series| series.unclear).sum();
     data.series.retain(|_, series| !series.readings.is_empty());
+    if data.count_within_limit()? == 0 {
+        return Err(ErrorCode::TemperatureNoReadings.at("file"));
+    }
     for series in data.series.values_mut() {
-        series.readings.sort_unstable();
-        series.readings.dedup();
         series.periods.sort_unstable();
         series.periods.dedup();
         let pairs = series.readings.windows(2).filter(|_| !is_epcis);
         let mixed = pairs.filter(|pair| pair[0].0 == pair[1].0 && pair[1].1 - pair[0].1 > SAME_SENSOR);
         series.unclear += lost + saturating_u32(mixed.count() as u64);
     }
-    match data.series.values().map(|series| series.readings.len()).sum::<usize>() {
-        0 => Err(ErrorCode::TemperatureNoReadings.at("file")),
-        1..=MAX_READINGS => Ok(data),
-        _ => Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS)),
-    }
+    Ok(data)
 }

@@ -13,6 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const STATISTICS: &str = "min|max|minim|maxim|avg|average|mean|mkt|total|mittel|durchschnitt|最高|最低|最大|最小|平均";
 /// What a logger notes beside a value that it has not measured.
 const FAULTS: &str = "err|error|fault|invalid|bad|fehler|ungültig|defekt|故障|无效";
+/// The readings are counted after this many, so that the rest of an oversized table is not interpreted.
+const COUNT_INTERVAL: usize = MAX_READINGS + 1;
 
 /// A unit as a text states it.
 #[derive(Clone)]
@@ -207,6 +209,7 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
     let times = clock::times(table, &preamble.zone, setting, &mut data.report)?;
     let (channels, devices) = (channels(table, preamble, data), devices(table, &times));
     let holds_any_measure = table.columns(Role::Temperature).next().is_none();
+    let mut added = 0_usize;
     for channel in &channels {
         let title = &table.titles[channel.column];
         let title = match channels
@@ -257,6 +260,10 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
             let value = hundredths(reading.number / channel.steps, unit);
             let series = data.add(&name, time.zip(value), || line(row));
             series.unclear += u32::from(value.is_some() && (reading.is_off_scale || remarks.has(FAULTS)));
+            added += 1;
+            if added.is_multiple_of(COUNT_INTERVAL) {
+                data.count_within_limit()?;
+            }
         }
     }
     Ok(())
