@@ -4,7 +4,7 @@ use super::query::{CATALOGUE_KEY, Catalogue, LISTS_NAMESPACE, ListEntry, catalog
 use super::read::{self, ListFile};
 use super::types::{SanctionsFormat, SanctionsList};
 use base::convert::{decode_base64, saturating_u32};
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use parking_lot::Mutex;
@@ -16,12 +16,18 @@ use workspace::query::days;
 
 const MAX_LISTS: usize = 20;
 /// Names and aliases of all lists.
-const MAX_NAMES: usize = 300_000;
+pub(super) const MAX_NAMES: usize = 300_000;
 const MAX_NAME_CHARS: usize = 60;
 
 /// Held while the catalogue is changed.
 #[derive(Default)]
 struct Changing(Mutex<()>);
+
+pub(super) fn too_many_error() -> UserError {
+    ErrorCode::SanctionsTooMany
+        .with("lists", MAX_LISTS)
+        .with("names", MAX_NAMES)
+}
 
 /// The publisher's name for its list, so that a newer file replaces it whatever it is called.
 fn default_name(format: SanctionsFormat, file_name: &str) -> String {
@@ -108,8 +114,7 @@ pub(crate) fn import(
         .iter()
         .map(|list| list.entries as usize + list.aliases as usize);
     if all.lists.len() > MAX_LISTS || names.sum::<usize>() > MAX_NAMES {
-        let error = ErrorCode::SanctionsTooMany.with("lists", MAX_LISTS);
-        return Err(error.with("names", MAX_NAMES));
+        return Err(too_many_error());
     }
     save(workspace, all, &name, json!(listed))?;
     let mut saved = catalogue(workspace)?.lists.into_iter();

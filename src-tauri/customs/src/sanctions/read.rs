@@ -1,5 +1,6 @@
 //! Reads a sanctions list: OFAC's CSV files, the XML of OFAC, the UN and the EU, or any table with a column of names.
 
+use super::lists::{MAX_NAMES, too_many_error};
 use super::query::ListEntry;
 use super::types::SanctionsFormat;
 use base::error::{ErrorCode, Result};
@@ -80,7 +81,15 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
             )?)?
         }
     };
-    file.entries.iter_mut().for_each(tidy);
+    let mut names = 0;
+    for entry in &mut file.entries {
+        tidy(entry);
+        names += entry.names.len();
+        // An alias counts only once it has found its entry.
+        if names > MAX_NAMES && !file.is_aliases {
+            return Err(too_many_error());
+        }
+    }
     file.entries.retain(|entry| !entry.names.is_empty());
     if file.entries.is_empty() {
         return Err(ErrorCode::SanctionsFormat.into());
