@@ -6,6 +6,7 @@ use super::network::bench_error;
 use super::solo::scratch_path;
 use app::{App, UserError};
 use base::convert::encode_base64;
+use chrono::{DateTime, TimeDelta};
 use serde_json::{Map, Value, json};
 use std::path::Path;
 use std::time::Instant;
@@ -13,16 +14,17 @@ use std::time::Instant;
 /// A table that exceeds one limit.
 struct Case {
     name: &'static str,
+    /// The kind of import, or `sanctions` or `logger`.
     kind: &'static str,
     header: &'static str,
-    /// `{}` stands for the row's number.
+    /// `{}` stands for the row's number, and `{time}` for as many minutes after a fixed time.
     row: &'static str,
     rows: usize,
     /// The code with which it must be refused.
     code: &'static str,
 }
 
-const CASES: [Case; 6] = [
+const CASES: [Case; 8] = [
     Case {
         name: "statuses",
         kind: "events",
@@ -73,18 +75,53 @@ const CASES: [Case; 6] = [
         rows: 200_002,
         code: "import.too-long",
     },
+    Case {
+        name: "sanctions",
+        kind: "sanctions",
+        header: "Name,Aliases",
+        row: "Firm {},Trading {};Export {};Shipping {}",
+        rows: 80_000,
+        code: "sanctions.too-many",
+    },
+    Case {
+        name: "logger",
+        kind: "logger",
+        header: "Time,Temperature 1,Temperature 2,Temperature 3",
+        row: "{time},4.5,4.7,5.1",
+        rows: 60_000,
+        code: "temperature.too-many",
+    },
 ];
 
 impl Case {
     fn to_csv(&self) -> String {
         let mut lines = vec![self.header.to_owned()];
-        lines.extend((0..self.rows).map(|number| self.row.replace("{}", &format!("{number:07}"))));
+        let mut time = DateTime::from_timestamp_nanos(0).naive_utc() + TimeDelta::days(20_000);
+        for number in 0..self.rows {
+            time += TimeDelta::minutes(1);
+            let row = self.row.replace("{}", &format!("{number:07}"));
+            lines.push(row.replace("{time}", &time.to_string()));
+        }
         lines.join("\n")
     }
 
+    fn request(&self, app: &App, file: &[u8]) -> Result<Value, UserError> {
+        let content = encode_base64(file);
+        Ok(match self.kind {
+            "sanctions" => json!({ "call": "sanctions-import", "file": self.name, "content": content }),
+            "logger" => {
+                let shipment = format!("shipment:{}:S1", app.workspace()?.party());
+                let file = json!({ "name": self.name, "content": content });
+                json!({ "call": "temperature-preview", "input": { "subject": shipment, "file": file } })
+            }
+            kind => {
+                json!({ "call": "import-preview", "name": self.name, "file": content, "as": kind, "mapping": null })
+            }
+        })
+    }
+
     fn seconds_to_refuse(&self, app: &App, file: &[u8]) -> Result<f64, UserError> {
-        let request = json!({ "call": "import-preview", "name": self.name, "file": encode_base64(file),
-            "as": self.kind, "mapping": null });
+        let request = self.request(app, file)?;
         let start = Instant::now();
         let reply = app.call(request);
         let seconds = start.elapsed().as_secs_f64();
@@ -116,6 +153,29 @@ pub fn run() -> Result<Value, UserError> {
     outcome
 }
 
+/// The shipment that the logger travels with.
+fn plan_shipment(app: &App, profile: &Value) -> Result<(), UserError> {
+    let us = app.workspace()?.party();
+    let partner = json!({ "number": "P1", "profile": profile });
+    let shipment = json!({ "number": "S1", "consignor": { "party": us.to_string() },
+        "consignee": { "partner": format!("partner:{us}:P1") }, "cargo": { "description": "Garlic", "packages": 9 },
+        "legs": [{ "from": { "name": "Xi'an" }, "to": { "name": "Duisburg" }, "mode": "rail" }] });
+    for (kind, body) in [
+        ("parties.partner-named.1", partner),
+        ("logistics.shipment-planned.1", shipment),
+    ] {
+        let review = call(
+            app,
+            json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }),
+        )?;
+        call(
+            app,
+            json!({ "call": "sign", "review": review["review"], "draft": null }),
+        )?;
+    }
+    Ok(())
+}
+
 fn measure(path: &Path) -> Result<Value, UserError> {
     let app = open(path)?;
     let profile = json!({ "name": { "en": "Bench" }, "country": "CN", "identifiers": [], "roles": ["exporter"] });
@@ -123,6 +183,7 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         &app,
         json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE }),
     )?;
+    plan_shipment(&app, &profile)?;
     let mut report = Map::new();
     let mut slowest_s = 0.0_f64;
     for case in &CASES {
