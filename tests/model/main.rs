@@ -16,6 +16,7 @@ mod office;
 mod owing;
 mod steps;
 mod story;
+mod time_zone;
 mod website;
 
 use books::Books;
