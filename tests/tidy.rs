@@ -59,6 +59,7 @@ rules! {
     purity::no_panics,
     purity::pure_crates,
     purity::no_doc_tests,
+    purity::same_lints_under_test,
     purity::test_code_apart,
     architecture::crate_edges,
     architecture::no_cycle_crosses_a_folder,

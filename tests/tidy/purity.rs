@@ -131,3 +131,25 @@ pub mod no_doc_tests {
         found
     }
 }
+
+/// A lint that a whole crate allows under `test` is hidden when Clippy checks the library with its unit tests.
+pub mod same_lints_under_test {
+    use super::super::tree::{Example, Offence, Tree};
+
+    pub const BAD: Example = &[("src/a.rs", "#![cfg_attr(\n    test,\n    allow(clippy::panic)\n)]\n")];
+    pub const GOOD: Example = &[("src/a.rs", "#[cfg(test)]\n#[allow(clippy::panic)]\nmod tests;\n")];
+
+    pub fn check(tree: &Tree) -> Vec<Offence> {
+        let mut found = Vec::new();
+        for source in tree.rust_sources() {
+            for (start, _) in source.code.match_indices("cfg_attr(") {
+                let attribute: String = source.code[start..].split_whitespace().take(3).collect();
+                if attribute.starts_with("cfg_attr(test,allow(") {
+                    let number = source.code[..start].matches('\n').count();
+                    found.push(source.offence(number, "allow this lint on the test module instead"));
+                }
+            }
+        }
+        found
+    }
+}

@@ -5,9 +5,6 @@
 //! executes the effects in order and saves before it sends. The same inputs give the same effects on every machine, so
 //! a whole network can be simulated from a seed.
 
-// Tests may unwrap their own fixtures.
-#![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
-
 mod context;
 mod effect_interpreter;
 mod engine;

@@ -1,5 +1,7 @@
 //! Tests the canonical JSON checker and writer against the protocol rules and the RFC 8785 vectors.
 
+#![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
+
 use super::*;
 use crate::testing::vectors::{CANONICAL, not_canonical};
 use proptest::prelude::*;

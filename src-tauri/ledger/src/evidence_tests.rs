@@ -1,5 +1,7 @@
 //! Tests that evidence verification accepts valid files and refuses each kind of forgery at the expected check.
 
+#![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
+
 use serde_json::json;
 
 use super::*;

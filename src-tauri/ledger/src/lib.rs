@@ -4,12 +4,6 @@
 //! random bytes are arguments. Independent verifiers are written from the protocol document, and changing this crate
 //! changes the protocol.
 
-// Tests read the corpus and the committed vectors; the crate itself touches no file.
-#![cfg_attr(
-    test,
-    allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::disallowed_methods)
-)]
-
 pub mod anchor;
 pub mod attestation;
 mod base58;

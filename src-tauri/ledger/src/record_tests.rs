@@ -1,5 +1,7 @@
 //! Tests record parsing and signature verification, and the text forms of subjects and times.
 
+#![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
+
 use serde_json::{Value, json};
 
 use super::*;

@@ -374,6 +374,7 @@ mod tests {
     }
 
     fn case_count() -> u32 {
+        #[expect(clippy::disallowed_methods, reason = "only a test reads the environment")]
         let is_long_run = std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1");
         if is_long_run { 20_000 } else { 1_000 }
     }

@@ -3,8 +3,6 @@
 //! Every type is built only by `parse`, so a value is always valid. An error names the rule and the position; the
 //! message is localised elsewhere.
 
-#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
-
 mod bank;
 mod container;
 mod country;

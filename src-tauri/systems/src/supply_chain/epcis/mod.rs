@@ -5,8 +5,6 @@
 //! Source: GS1 EPCIS 2.0 and CBV 2.0 (June 2022) with the EPCIS 2.0 JSON schema. Nothing is fetched: vocabularies and
 //! prefixes of the standard are built in, other namespaces are taken as the document declares them.
 
-#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
-
 mod context;
 mod document;
 mod error;
