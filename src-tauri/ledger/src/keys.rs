@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::str::FromStr;
+use std::sync::RwLock;
 
 use curve25519_dalek::edwards::CompressedEdwardsY;
 use curve25519_dalek::traits::IsIdentity;
@@ -64,12 +65,10 @@ impl PartialOrd for PublicKey {
 /// The base58 digits of a key.
 type Digits = [u8; MULTIBASE_LENGTH - 1];
 
-thread_local! {
-    /// Cache of validated keys. Validity depends only on the bytes, so it affects only speed: the subgroup test costs
-    /// as much as verifying a signature, and the same keys recur constantly.
-    static VALID_KEYS: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
-}
-/// Keys cached per thread before the cache is cleared: 32 KiB per thousand.
+/// Cache of validated keys. Validity depends only on the bytes, so it affects only speed: the subgroup test costs as
+/// much as verifying a signature. All threads share it, because those that serve peers are many and short-lived.
+static VALID_KEYS: RwLock<BTreeSet<[u8; 32]>> = RwLock::new(BTreeSet::new());
+/// Keys in a cache before it is cleared: 32 KiB per thousand.
 pub(crate) const MAX_CACHED_KEYS: usize = 8192;
 
 thread_local! {
@@ -86,7 +85,7 @@ impl PublicKey {
     /// # Errors
     /// Unless they are the canonical encoding of a point of the prime-order subgroup other than the identity.
     pub fn from_bytes(bytes: [u8; 32]) -> Result<Self, KeyError> {
-        if VALID_KEYS.with_borrow(|validated| validated.contains(&bytes)) {
+        if VALID_KEYS.read().is_ok_and(|validated| validated.contains(&bytes)) {
             return Ok(Self(bytes));
         }
         let point = CompressedEdwardsY(bytes).decompress().ok_or(KeyError::NotAPoint)?;
@@ -99,12 +98,12 @@ impl PublicKey {
         if !point.is_torsion_free() {
             return Err(KeyError::Torsion);
         }
-        VALID_KEYS.with_borrow_mut(|validated| {
+        if let Ok(mut validated) = VALID_KEYS.write() {
             if validated.len() >= MAX_CACHED_KEYS {
                 validated.clear();
             }
             validated.insert(bytes);
-        });
+        }
         Ok(Self(bytes))
     }
 
