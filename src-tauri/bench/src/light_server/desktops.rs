@@ -16,6 +16,8 @@ use std::time::{Duration, Instant};
 
 /// Two rotations, in which the connections are made.
 const WARM_UP: Duration = Duration::from_secs(16);
+/// A run that commits less than nine tenths of its load understates every share.
+const MIN_RECORDS_PER_S: f64 = 45.0;
 
 /// The load of the validators after the warm-up.
 struct Load {
@@ -97,6 +99,7 @@ fn report(desktops: usize, window: Duration, load: &Load, rounds: &[Round]) -> V
         "desktops": desktops,
         "seconds": window.as_secs(),
         "records_per_s": round_to_thousandths(load.records_per_s),
+        "kept_pace": load.records_per_s >= MIN_RECORDS_PER_S,
         "blocks_per_s": per_s(blocks as usize),
         "rounds_per_s": per_s(rounds.len()),
         "proved_subjects_per_s": per_s(rounds.iter().map(|round| round.proved_subjects).sum()),
