@@ -14,7 +14,7 @@ const COUNTRY_CODES =
   "RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SN SO SR SS ST SV SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR TT TV " +
   "TW TZ UA UG US UY UZ VC VE VG VI VN VU WF WS YE YT ZA ZM ZW";
 
-const COUNTRIES = COUNTRY_CODES.split(" ");
+export const COUNTRIES = COUNTRY_CODES.split(" ");
 
 /** Select options, sorted by name in the user's language. */
 export function countryChoices(f: Formats): Choice[] {

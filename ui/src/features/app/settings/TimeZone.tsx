@@ -1,5 +1,6 @@
 // The setting of the time zone in which the company's days count.
 
+import type { OptionsFilter } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCallMutation } from "../../../api/hooks";
@@ -9,6 +10,7 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { computerZone } from "../../../shared/zones";
+import { matchesZone } from "./zoneSearch";
 
 /** Options that are shown at once; typing finds the others. */
 const SHOWN_ZONES = 20;
@@ -18,6 +20,9 @@ function zoneNames(stored: string): string[] {
   const all = Intl.supportedValuesOf?.("timeZone") ?? [];
   return [...new Set([stored, computerZone(), "Asia/Shanghai", "Europe/Berlin", "UTC", ...all])];
 }
+
+const filterZones: OptionsFilter = ({ options, search }) =>
+  options.filter((option) => "value" in option && matchesZone(option.value, search)).slice(0, SHOWN_ZONES);
 
 export function TimeZoneSection() {
   const { t } = useLocale();
@@ -37,7 +42,7 @@ export function TimeZoneSection() {
           value={zone}
           onChange={setChosen}
           onFocus={(event) => event.currentTarget.select()}
-          limit={SHOWN_ZONES}
+          filter={filterZones}
           searchable
         />
         {zone !== stored && (

@@ -7,6 +7,7 @@ import { daysFromToday } from "../../../shared/format";
 import { presetPeriod } from "../../../shared/ListTools";
 import { READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
+import { matchesZone } from "./zoneSearch";
 
 it("counts days in the session's zone, and changes it on request", async () => {
   const time = "2027-02-28T17:00:00.000Z";
@@ -21,4 +22,14 @@ it("counts days in the session's zone, and changes it on request", async () => {
   await userEvent.click(await screen.findByText("Europe/Berlin"));
   await userEvent.click(screen.getByText("Change time zone"));
   expect(requestsOf(transport, "change-time-zone")).toEqual([{ call: "change-time-zone", zone: "Europe/Berlin" }]);
+});
+
+it("finds a zone by city, country or offset", () => {
+  const zones = ["Asia/Shanghai", "Asia/Hong_Kong", "Europe/Berlin", "Europe/Warsaw"];
+  const found = (search: string) => zones.filter((zone) => matchesZone(zone, search));
+  for (const search of ["Beijing", "北京", "中国时间"]) expect(found(search)).toEqual(["Asia/Shanghai"]);
+  for (const search of ["Germany", "德国", "Deutschland"]) expect(found(search)).toEqual(["Europe/Berlin"]);
+  expect(found("波兰")).toEqual(["Europe/Warsaw"]);
+  expect(found("hong kong")).toEqual(["Asia/Hong_Kong"]);
+  expect(found("UTC+8")).toEqual(["Asia/Shanghai", "Asia/Hong_Kong"]);
 });
