@@ -3,7 +3,7 @@
 use super::*;
 use crate::runtime::driver::Driver;
 use crate::store::Sql;
-use ledger::{Clock, Party, RecordDraft, SecretKey, Validator};
+use ledger::{Clock, Party, Profile, RecordDraft, SecretKey, Validator};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::{Access, Entry, Payload};
@@ -219,4 +219,29 @@ fn a_panicking_or_refused_record_leaves_no_trace() {
         });
         assert_eq!(disturbed, expected, "record {at}");
     }
+}
+
+#[test]
+fn the_page_cache_shrinks_after_a_quiet_interval() {
+    resulting_ledger("quiet", |chain| {
+        let settings = |chain: &Chain| -> [i64; 2] {
+            let file = &chain.store.connection;
+            ["cache_size", "wal_autocheckpoint"]
+                .map(|name| file.pragma_query_value(None, name, |row| row.get(0)).unwrap())
+        };
+        let commit_empty = |chain: &mut Chain, millis: i64| {
+            let built = chain.build::<Candidate>(RuleSet::NEWEST, now().plus_millis(millis), &[], true);
+            chain.commit(built.unwrap().1.unwrap(), None).unwrap();
+        };
+        commit_empty(chain, 0);
+        chain.store.set_scattered_writes(true).unwrap();
+        commit_empty(chain, cache_sizes::SHRINK_INTERVAL_MILLIS - 1);
+        assert_eq!(settings(chain), [-131_072, 48_000]);
+        commit_empty(chain, cache_sizes::SHRINK_INTERVAL_MILLIS);
+        assert_eq!(settings(chain), [-32_768, 16_000]);
+
+        chain.store.disable_checkpoints().unwrap();
+        chain.store.set_scattered_writes(true).unwrap();
+        assert_eq!(settings(chain), [-131_072, 0]);
+    });
 }

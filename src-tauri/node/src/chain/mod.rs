@@ -1,6 +1,7 @@
 //! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
 //! is independent of how blocks are decided.
 
+mod cache_sizes;
 #[cfg(test)]
 mod cache_tests;
 mod creations;
@@ -31,7 +32,7 @@ use crate::types::{Head, Outcome};
 use execute::{BlockChanges, Candidate, ChangedSubject, Overlay, Transitions, renumber_created};
 use hashing::hash_changed;
 use ledger::index::UpdateBatch;
-use ledger::{CommitCertificate, Genesis, Hash, Header, Profile, Record, Subject, Time, ValidatorSet, merkle};
+use ledger::{CommitCertificate, Genesis, Hash, Header, Record, Subject, Time, ValidatorSet, merkle};
 use std::borrow::Borrow;
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -46,9 +47,6 @@ pub const MAX_BLOCK_BYTES: usize = ledger::limits::BLOCK_BYTES;
 
 /// Number of blocks whose changes are buffered; a consumer further behind reads the ledger.
 const MAX_RECENT_BLOCKS: usize = 8;
-
-/// A block that rewrites this many stored subjects changes about half of the ordinary page cache.
-const SCATTERED_ROWS: usize = 2_048;
 
 /// A built or validated block with its state changes, not yet written to disk.
 pub struct PreparedBlock {
@@ -83,6 +81,8 @@ pub struct Chain {
     network: Hash,
     rules: RuleStatus,
     overlay: Overlay,
+    /// The block time from which a small block shrinks the caches.
+    shrink_caches_at: Time,
     newest_subject: u64,
     next_record: u64,
     /// The validator set of the next block.
@@ -110,6 +110,7 @@ impl Chain {
             network: genesis.network(),
             rules: RuleStatus::load(&store, next - 1)?,
             overlay: Overlay::new(newest_subject),
+            shrink_caches_at: Time::MIN,
             newest_subject,
             next_record: newest.map_or(0, |block| block.first + block.count),
             head: newest.map(|block| Head {
@@ -132,22 +133,6 @@ impl Chain {
         chain.next_validators = chain.load_next_validators()?;
         chain.limit_state_cache();
         Ok(chain)
-    }
-
-    fn is_one_firms_ledger(&self) -> bool {
-        self.genesis.profile() == Profile::Solo && self.validators.validators().len() == 1
-    }
-
-    /// Only a node that executes the records of a whole alliance may take much memory for states.
-    fn limit_state_cache(&mut self) {
-        if self.store.light {
-            return;
-        }
-        let is_solo = self.is_one_firms_ledger();
-        self.overlay.cache.set_limit(match is_solo {
-            true => state_cache::SOLO_LIMIT_BYTES,
-            false => state_cache::VALIDATOR_LIMIT_BYTES,
-        });
     }
 
     /// The network id.
@@ -363,7 +348,9 @@ impl Chain {
         if !self.store.in_transaction() {
             self.store.begin()?;
         }
-        let written = self.write_block(&prepared, certificate);
+        let written = self
+            .resize_caches(&prepared)
+            .and_then(|()| self.write_block(&prepared, certificate));
         let PreparedBlock {
             header,
             records,
@@ -398,12 +385,6 @@ impl Chain {
 
     fn write_block(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<()> {
         let header = &prepared.header;
-        let rewritten = prepared
-            .changed
-            .partition_point(|(_, changed)| changed.next.row.number <= self.newest_subject);
-        if rewritten >= SCATTERED_ROWS && !self.is_one_firms_ledger() {
-            self.store.expect_scattered_writes()?;
-        }
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
         self.store.save_touches(self.next_record, &prepared.subject_writes)?;

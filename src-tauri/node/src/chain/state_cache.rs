@@ -16,7 +16,7 @@ const OVERHEAD_BYTES: usize = 700;
 /// A miss adds room for this many states of its size, so that most of a growing working set is never read.
 const GROWTH_PER_MISS: usize = 8;
 /// A block that writes this many subjects shows a load at which reading them again would matter.
-const LARGE_BLOCK_SUBJECTS: usize = 256;
+pub const LARGE_BLOCK_SUBJECTS: usize = 256;
 
 /// A subject with what is known of its encoding.
 #[derive(Clone, Debug)]
@@ -103,6 +103,12 @@ impl StateCache {
         }
     }
 
+    /// Halves the capacity, but not below the initial one.
+    pub fn halve(&mut self) {
+        self.capacity_bytes = (self.capacity_bytes / 2).max(INITIAL_BYTES).min(self.limit_bytes);
+        self.trim();
+    }
+
     pub fn insert(&mut self, subject: Subject, cached: CachedSubject) {
         self.used_bytes += cached.size();
         if let Some(replaced) = self.subjects.put(subject, cached) {
@@ -170,6 +176,18 @@ mod tests {
         cache.remove(&subject(99));
         assert_eq!(cache.used_bytes, 8 * MIB);
         assert_eq!(cache.capacity_bytes, INITIAL_BYTES);
+    }
+
+    #[test]
+    fn halving_keeps_the_newest_states() {
+        let mut cache = StateCache::new();
+        cache.set_limit(64 * MIB);
+        misses(&mut cache, 0..100);
+        for kept in [32, 16, 12, 12] {
+            cache.halve();
+            assert_eq!(cache.used_bytes, kept * MIB);
+        }
+        assert_eq!(misses(&mut cache, 88..100), 0);
     }
 
     #[test]

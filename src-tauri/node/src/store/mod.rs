@@ -241,6 +241,7 @@ pub struct Store {
     parsed_outbox: pending::ParsedOutbox,
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
+    has_scattered_writes: Cell<bool>,
     last_chunk: RefCell<chunks::LastChunk>,
     parsed_blocks: RefCell<Vec<ParsedBlock>>,
 }
@@ -270,6 +271,7 @@ impl Store {
             parsed_outbox: shared.outbox,
             archive: None,
             shows_archive: Cell::new(false),
+            has_scattered_writes: Cell::new(false),
             last_chunk: RefCell::default(),
             parsed_blocks: RefCell::default(),
         };
@@ -319,15 +321,23 @@ impl Store {
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
-    /// From now on keeps the pages of open trades in memory, and copies them from the log less often.
-    pub(crate) fn expect_scattered_writes(&self) -> Result<()> {
+    /// While set, keeps the pages of open trades in memory, and copies them from the log less often.
+    pub(crate) fn set_scattered_writes(&self, is_scattered: bool) -> Result<()> {
+        if self.has_scattered_writes.get() == is_scattered {
+            return Ok(());
+        }
+        let (cache_kib, checkpoint_pages) = match is_scattered {
+            true => (SCATTERED_CACHE_KIB, SCATTERED_CHECKPOINT_PAGES),
+            false => (BLOCK_CACHE_KIB, AUTO_CHECKPOINT_PAGES),
+        };
         let file = &self.connection;
+        file.pragma_update(None, "cache_size", -cache_kib)?;
         let interval: i64 = file.pragma_query_value(None, "wal_autocheckpoint", |row| row.get(0))?;
         // Disabled checkpoints must stay so.
-        if interval == AUTO_CHECKPOINT_PAGES {
-            file.pragma_update(None, "cache_size", -SCATTERED_CACHE_KIB)?;
-            file.pragma_update(None, "wal_autocheckpoint", SCATTERED_CHECKPOINT_PAGES)?;
+        if interval > 0 {
+            file.pragma_update(None, "wal_autocheckpoint", checkpoint_pages)?;
         }
+        self.has_scattered_writes.set(is_scattered);
         Ok(())
     }
 
