@@ -321,6 +321,10 @@ impl Store {
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
+    pub(crate) const fn has_scattered_writes(&self) -> bool {
+        self.has_scattered_writes.get()
+    }
+
     /// While set, keeps the pages of open trades in memory, and copies them from the log less often.
     pub(crate) fn set_scattered_writes(&self, is_scattered: bool) -> Result<()> {
         if self.has_scattered_writes.get() == is_scattered {
