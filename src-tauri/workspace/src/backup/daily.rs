@@ -147,7 +147,7 @@ fn revision(workspace: &Workspace) -> Result<serde_json::Value> {
 
 /// Returns whether it wrote one.
 fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current: bool) -> Result<bool> {
-    let rotation = Rotation::new(workspace, folder)?;
+    let rotation = Rotation::new(workspace, folder);
     let store = &workspace.local_store;
     let mut to = rotation.first_of_day(now);
     if to.exists() {
@@ -158,6 +158,7 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     }
     let saved = revision(workspace)?;
     let lacking = rotation.write(&to)?;
+    warn_on_error("mark a colleague's backup", rotation.mark_if_of_colleague(&to));
     losses::announce(workspace, &lacking);
     store.put(NAMESPACE, REVISION_KEY, &saved)?;
     rotation.prune(&to, &lacking)?;

@@ -18,8 +18,8 @@ const DAY_FORM: &str = "0000-00-00";
 /// The same in a backup on closing, which is kept until there is a newer backup.
 const CLOSING_FORM: &str = "0000-00-00T000000000Z";
 const DRAFT_SUFFIX: &str = ".part";
-/// Begins the names of a colleague's backups, so that in a shared folder they are never taken for the main computer's.
-const COLLEAGUE_PREFIX: &str = "sealroad-colleague-";
+/// An empty file in a colleague's backup, so that in a shared folder it is not taken for the main computer's.
+const COLLEAGUE_MARK: &str = "colleague";
 const PROBE_BLOCK_BYTES: usize = 1 << 16;
 
 /// This computer's backups of one ledger in a folder, which several firms and computers may share.
@@ -30,25 +30,19 @@ pub(super) struct Rotation<'a> {
 }
 
 impl<'a> Rotation<'a> {
-    pub(super) fn new(workspace: &'a Workspace, folder: &'a Path) -> Result<Self> {
+    pub(super) fn new(workspace: &'a Workspace, folder: &'a Path) -> Self {
         let place = format!(
             "{} {} {}",
             workspace.node.network(),
             workspace.party(),
             workspace.path.display()
         );
-        let set = workspace.node.validators_of(u64::MAX)?;
-        let is_own_ledger = matches!(set.validators(), [only] if only.party == workspace.party());
-        let start = match is_own_ledger && workspace.node.is_light()? {
-            true => COLLEAGUE_PREFIX,
-            false => "sealroad-",
-        };
-        let prefix = format!("{start}{:.8}-", ledger::Hash::of(place.as_bytes()).to_string());
-        Ok(Self {
+        let prefix = format!("sealroad-{:.8}-", ledger::Hash::of(place.as_bytes()).to_string());
+        Self {
             workspace,
             folder,
             prefix,
-        })
+        }
     }
 
     fn path(&self, stamp: &str) -> PathBuf {
@@ -103,6 +97,15 @@ impl<'a> Rotation<'a> {
         })
     }
 
+    pub(super) fn mark_if_of_colleague(&self, backup: &Path) -> Result<()> {
+        let set = self.workspace.node.validators_of(u64::MAX)?;
+        let is_own_ledger = matches!(set.validators(), [only] if only.party == self.workspace.party());
+        if is_own_ledger && self.workspace.node.is_light()? {
+            std::fs::write(backup.join(COLLEAGUE_MARK), b"").map_err(|error| UserError::file(backup, &error))?;
+        }
+        Ok(())
+    }
+
     /// Deletes what the backup `newest` makes unnecessary.
     pub(super) fn prune(&self, newest: &Path, losses: &[Loss]) -> Result<()> {
         let (all, mut days) = (self.list(&[DAY_FORM, CLOSING_FORM], "")?, self.list(&[DAY_FORM], "")?);
@@ -153,8 +156,7 @@ impl<'a> Rotation<'a> {
 }
 
 pub(super) fn is_of_colleague(backup: &Path) -> bool {
-    let name = backup.file_name().unwrap_or_default();
-    name.to_string_lossy().starts_with(COLLEAGUE_PREFIX)
+    backup.join(COLLEAGUE_MARK).exists()
 }
 
 /// Tries to write so many bytes in the place of a backup's draft. Unlike the free space, this respects quotas.
