@@ -115,6 +115,7 @@ pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
     {
         let workspace = app.workspace()?;
         if only_moves_main_computer(&workspace, &invitation)? {
+            colleagues::readmission::keep_proof(&workspace, &invitation)?;
             return Ok(invitation.save(&workspace.path)?);
         }
         if workspace.node.halt_reason() != Some(Halt::Fork) {

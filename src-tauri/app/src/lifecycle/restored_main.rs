@@ -9,6 +9,7 @@ use base::error::{Result, UserError};
 use base::logging::run_logged;
 use ledger::{Hash, Record, Time};
 use membership::alliance::validators::current_validators;
+use membership::colleagues::readmission;
 use node::RestoredChain;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -72,6 +73,8 @@ pub(super) fn report(workspace: &Workspace) -> Result<()> {
     let Some((ids, network)) = returning.zip(workspace.network()) else {
         return Ok(());
     };
+    // Nothing is sent without a mandate.
+    readmission::apply_if_needed(workspace)?;
     if network.restored_chain().is_some() || workspace.node.outbox()?.iter().any(|record| ids.contains(&record.id())) {
         return Ok(());
     }

@@ -198,31 +198,41 @@ fn colleague_who_is_newer_than_the_backup_returns_after_the_main_computer_has_wo
 #[test]
 fn work_of_a_key_that_the_kit_has_replaced_waits_to_be_signed_again() {
     let mut dead = main_computer();
-    let mut colleague = add_colleague(&dead, "Li Na");
     let words = super::protection::new_kit(dead.app(), &dead.folder);
     dead.wait_until_sent();
-    let (backup, folder) = (ask(&dead, "backup"), TestFolder::new());
+    let backup = ask(&dead, "backup");
+    // Its mandate and its name are lost as well.
+    let mut colleague = add_colleague(&dead, "Li Na");
     ship(&dead, "S2");
     wait_for_shipment(&colleague, "S2");
     colleague.stop();
     dead.stop();
 
+    let folder = TestFolder::new();
     let app = folder.open();
     call_ok(
         &app,
         json!({ "call": "restore", "folder": backup["path"], "words": words }),
     );
     let main = Machine::new(app, folder);
-    let review = main.call(json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE }));
-    go_on(&main);
+    let recover = json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE });
+    main.call(recover.clone());
+    ask(&main, "confirm-votes-lost");
+    let review = main.call(recover);
     main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     main.wait_until_sent();
     colleague.start();
+    colleague.call(json!({ "call": "trust", "invitation": invite(&main, "Li Na") }));
     main.wait_until(&json!({ "call": "session" }), "the report", |session| {
         let work = &session["restore_notice"]["returns"][0];
         work["colleague"] == "Li Na" && work["rejected"].as_u64() > Some(0)
     });
-    assert_eq!(ask(&colleague, "sign-again")["records"][0]["problem"], Value::Null);
+    colleague.wait_until(&json!({ "call": "keys" }), "the name", |page| {
+        page["keys"][0]["name"] == "Li Na"
+    });
+    let signed = ask(&colleague, "sign-again");
+    let lines = signed["records"].as_array().unwrap();
+    assert_eq!(lines.last().unwrap()["problem"], Value::Null);
     wait_for_shipment(&main, "S2");
 }
 

@@ -3,6 +3,7 @@
 pub mod address;
 pub mod calls;
 pub mod invitations;
+pub mod readmission;
 
 use crate::alliance::application::{MAX_LABEL_CHARS, checked_text};
 use crate::alliance::validators::current_validators;
