@@ -1,5 +1,6 @@
 //! Finds the addresses at which colleagues reach the main computer, so that nobody types one.
 
+use crate::alliance::connect::bind_address;
 use crate::alliance::local_state::{NAMESPACE, read_validator_file};
 use base::error::{ErrorCode, Result};
 use node::Invitation;
@@ -25,22 +26,40 @@ pub fn choose(workspace: &Workspace) -> Result<String> {
     Ok(address.to_string())
 }
 
-/// Replaces the chosen address by the present one. A colleague also gets the computer's names, which outlast it.
-pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, with_names: bool) -> Result<()> {
-    let Some(chosen) = workspace.local_store.get_as::<SocketAddr>(NAMESPACE, CHOSEN_KEY)? else {
+/// Replaces the chosen address by the present one. A colleague also gets the computer's names, which outlast it, and
+/// gets all these after a typed address, which may be that of a former main computer.
+pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_colleague: bool) -> Result<()> {
+    let own = read_validator_file(&workspace.path)?.map(|own| own.node);
+    let Some(seat) = invitation.seats.iter_mut().find(|seat| Some(seat.node) == own) else {
         return Ok(());
     };
-    let own = read_validator_file(&workspace.path)?.map(|own| own.node);
-    for seat in &mut invitation.seats {
-        if Some(seat.node) == own && seat.addresses == [Address::from(chosen)] {
-            let ip = Some(own_address())
-                .filter(|ip| !ip.is_loopback())
-                .unwrap_or(chosen.ip());
-            let host = with_names.then(host_name).flatten().unwrap_or_default();
-            seat.addresses = addresses(SocketAddr::new(ip, chosen.port()), &host);
-        }
+    let [stored] = seat.addresses.as_slice() else {
+        return Ok(());
+    };
+    // Such a computer does not listen to its network.
+    if stored.is_loopback() {
+        return Ok(());
+    }
+    let present = Some(own_address()).filter(|ip| !ip.is_loopback());
+    let host = for_colleague.then(host_name).flatten().unwrap_or_default();
+    let chosen = workspace.local_store.get_as::<SocketAddr>(NAMESPACE, CHOSEN_KEY)?;
+    if let Some(chosen) = chosen.filter(|chosen| Address::from(*chosen) == *stored) {
+        seat.addresses = addresses(SocketAddr::new(present.unwrap_or(chosen.ip()), chosen.port()), &host);
+    } else if let Some(ip) = present
+        && for_colleague
+        && super::works_alone(workspace)?
+    {
+        let port = bind_address(stored, None)?.port();
+        seat.addresses = with_fallbacks(stored, SocketAddr::new(ip, port), &host);
     }
     Ok(())
+}
+
+fn with_fallbacks(typed: &Address, present: SocketAddr, host: &str) -> Vec<Address> {
+    let mut all = addresses(present, host);
+    all.retain(|address| address != typed);
+    all.insert(0, typed.clone());
+    all
 }
 
 fn host_name() -> Option<String> {
@@ -63,6 +82,14 @@ fn addresses(present: SocketAddr, host: &str) -> Vec<Address> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn typed_address_comes_first_and_once() {
+        let present = "192.0.2.7:4747".parse().unwrap();
+        let of = |typed: &str| json!(with_fallbacks(&typed.parse().unwrap(), present, ""));
+        assert_eq!(of("192.0.2.5:4747"), json!(["192.0.2.5:4747", "192.0.2.7:4747"]));
+        assert_eq!(of("192.0.2.7:4747"), json!(["192.0.2.7:4747"]));
+    }
 
     #[test]
     fn only_usable_host_names_follow_the_address() {
