@@ -1,8 +1,9 @@
 //! Tests that a firm that started alone adds colleagues, and what they can do.
 
 use crate::testing::network::{Machine, PASSPHRASE};
-use crate::testing::{TestFolder, app_with_firm, call_ok};
+use crate::testing::{TestFolder, app_with_firm, call_ok, test_profile};
 use crate::tests::import::files::preview::import_with;
+use base::convert::decode_base64;
 use serde_json::{Value, json};
 use test_support::ports::reserve_address;
 use workspace::roles::ColleagueRole;
@@ -111,6 +112,42 @@ fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
 }
 
 #[test]
+fn each_role_imports_and_books_only_what_it_covers() {
+    let main = solo_firm();
+    let customer = json!({ "number": "C", "profile": test_profile() });
+    main.sign("parties.partner-named.1", customer, json!({}));
+    assert_eq!(import_shipment(&main, "S1", "Rhine Home"), json!([]));
+    let clerk = join(&main, &invite(&main, "", "accounts"));
+    let key = wait_for_standing(&clerk, "granted")["key"].take();
+    wait_for_shipment(&clerk, "S1", "Main computer");
+    let partner = main.subject("partner", "C");
+    clerk.wait_until(&json!({ "call": "open", "subject": partner }), "the customer", |_| true);
+
+    let refused = "shared.mandate";
+    // The refusals of a shipment, an invoice and a lending limit.
+    for (role, expected) in [
+        ("accounts", json!([refused, null, null])),
+        ("sales", json!([null, null, refused])),
+        ("logistics", json!([null, refused, refused])),
+    ] {
+        main.call(json!({ "call": "colleague-save", "key": key, "name": "", "role": role }));
+        clerk.wait_until(&json!({ "call": "keys" }), role, |page| page["keys"][0]["role"] == role);
+        let shipments = import_shipment(&clerk, role, "Rhine Home");
+        let sheet = format!("Invoice No,Date,Customer,Amount (EUR),Balance\n{role},2025-03-03,Weber,5,5\n");
+        let invoices = import_with(clerk.app(), sheet, json!({ "as": "invoices" }))["report"]["refused"].take();
+        let save = json!({ "call": "lending-limit-save", "firm": { "partner": partner }, "currency": "EUR",
+            "amount": role.len() });
+        let limit = clerk.app().call(save).err().unwrap_or_default();
+        assert_eq!(
+            json!([shipments[0]["code"], invoices[0]["code"], limit["code"]]),
+            expected,
+            "{role}"
+        );
+        clerk.wait_until_sent();
+    }
+}
+
+#[test]
 fn used_withdrawn_and_expired_invitations_admit_nobody() {
     let mut main = solo_firm();
     invite(&main, "", "all");
@@ -135,6 +172,17 @@ fn used_withdrawn_and_expired_invitations_admit_nobody() {
         main.call(json!({ "call": "keys" }))["keys"].as_array().unwrap().len(),
         1
     );
+}
+
+fn assert_evidence_holds_with_a_mandate_table(main: &Machine) {
+    assert_eq!(import_shipment(main, "S1", "Rhine Home"), json!([]));
+    main.wait_until_sent();
+    let shipment = main.subject("shipment", "S1");
+    let file = main.call(json!({ "call": "export", "subject": shipment, "record": null, "as": "evidence" }));
+    let evidence = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+    assert!(String::from_utf8(evidence).unwrap().contains("scopes"));
+    let verdict = main.call(json!({ "call": "verify", "file": file["content"] }));
+    assert_eq!(verdict["report"]["verdict"], "accepted");
 }
 
 #[test]
@@ -166,6 +214,7 @@ fn no_more_colleagues_are_invited_than_can_be_admitted() {
     main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     main.wait_until_sent();
     assert_eq!(warning(), Some(json!("4")));
+    assert_evidence_holds_with_a_mandate_table(&main);
 
     let create = || membership::colleagues::invitations::create(&workspace, String::new(), ColleagueRole::Logistics);
     for _ in 0..4 {
