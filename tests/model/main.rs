@@ -90,6 +90,11 @@ fn play(office: Office, dice: Option<u64>, choices: &[Choice], counts: &mut Coun
             Step::Restart | Step::Restore | Step::Merge if clerk.office.is_shared() => clerk
                 .office
                 .hand_over(|office| answers::compare(office, &books, &clerk.invoices)),
+            _ if story.len() == STEPS_PER_FIRM / 2 && dice.is_none() && !clerk.office.is_shared() => {
+                clerk.office.take_over()?;
+                count_step(counts, "Takeover");
+                answers::compare(&clerk.office, &books, &clerk.invoices)
+            }
             _ if story.len() % stride != 0 => Ok(()),
             _ => answers::compare(&clerk.office, &books, &clerk.invoices),
         });
@@ -141,6 +146,7 @@ fn play_firms(firms: u32, default_seed: u32, play: impl Fn(&[Choice], &mut Count
 #[test]
 fn books_equal_the_model_after_every_step() {
     let counts = run(2, Office::alone, false);
+    assert_eq!(counts["Takeover"], 2);
     for correction in ["Repack", "Reprice", "Reallocate", "CancelShipment", "VoidReceipt"] {
         assert!(counts.contains_key(correction), "this seed never tries {correction}");
     }
@@ -148,7 +154,8 @@ fn books_equal_the_model_after_every_step() {
 
 #[test]
 fn books_equal_the_model_on_two_computers_that_work_apart() {
-    assert!(run(1, Office::of_two, false).contains_key("Restart"));
+    let with_sales = || Office::with_colleague("sales");
+    assert!(run(1, with_sales, false).contains_key("Restart"));
 }
 
 #[test]

@@ -115,6 +115,10 @@ impl Office {
     }
 
     pub fn of_two() -> Self {
+        Self::with_colleague("all")
+    }
+
+    pub fn with_colleague(role: &str) -> Self {
         let ((mut office, invitation), second) = (Self::validating(), TempFolder::new("model"));
         let colleague = open(&second);
         let join =
@@ -122,7 +126,13 @@ impl Office {
         let mandate =
             json!({ "key": colleague.call(join).unwrap()["key"], "label": "B", "holder": "clerk", "kinds": ["*"] });
         office.record("parties.mandate-granted", &mandate).unwrap();
+        office.wait_until_sent();
+        let save = json!({ "call": "colleague-save", "key": mandate["key"], "name": "", "role": role });
+        office.call(save).unwrap();
         wait_until_sent(&colleague);
+        test_support::wait_until("the colleague knows its role", || {
+            colleague.call(json!({ "call": "keys" })).unwrap()["keys"][0]["role"] == role
+        });
         office.other = Some(second);
         office
     }
@@ -217,6 +227,34 @@ impl Office {
                 self.call(json!({ "call": "confirm-votes-lost" }))?;
             }
         }
+        Ok(())
+    }
+
+    /// Registers a recovery kit and returns its words.
+    fn new_kit(&self) -> Outcome<String> {
+        let kit = self.call(json!({ "call": "kit-make", "to": self.folder.path(), "language": "en" }))?;
+        let page = std::fs::read_to_string(kit["file"]["path"].as_str().unwrap()).unwrap();
+        let entries = page.split("<li>").filter_map(|rest| rest.split('<').next());
+        let is_word = |entry: &&str| !entry.is_empty() && entry.bytes().all(|byte| byte.is_ascii_lowercase());
+        let words = entries.filter(is_word).collect::<Vec<_>>().join(" ");
+        self.call(json!({ "call": "kit-try", "words": words }))?;
+        self.record("parties.recovery-named", &json!({ "key": kit["key"] }))?;
+        self.wait_until_sent();
+        Ok(words)
+    }
+
+    /// A firm with one computer loses it, and goes on from a backup with the recovery kit and a new root key.
+    pub fn take_over(&mut self) -> Outcome {
+        let words = self.new_kit()?;
+        let backup = self.call(json!({ "call": "backup" }))?;
+        let folder = TempFolder::new("model");
+        self.app = Some(open(&folder));
+        self.call(json!({ "call": "restore", "folder": backup["path"], "words": words }))?;
+        self.folder = folder;
+        self.call(json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE }))?;
+        self.call(json!({ "call": "confirm-votes-lost" }))?;
+        self.sign(json!({ "call": "recover", "words": words, "reason": "lost" }))?;
+        self.wait_until_sent();
         Ok(())
     }
 
