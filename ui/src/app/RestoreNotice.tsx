@@ -9,20 +9,8 @@ import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../components/Blo
 import { ErrorBanner } from "../shared/CallStatus";
 import { navigate } from "../shared/route";
 import { useSession } from "../shared/session";
-import { finishTakeover, heldKit, saveDeviceInvitation } from "../shared/takeover";
-
-function InvitationButton() {
-  const { t } = useTranslation();
-  const save = useMutation<void, UserError>({ mutationFn: saveDeviceInvitation });
-  return (
-    <>
-      <SecondaryButton size="xs" loading={save.isPending} onClick={() => save.mutate()}>
-        {t("network.invite-save")}
-      </SecondaryButton>
-      <ErrorBanner error={save.error} />
-    </>
-  );
-}
+import { finishTakeover, heldKit } from "../shared/takeover";
+import { MainInvitation } from "./MainInvitation";
 
 /** The last step of a restore with the recovery kit. */
 function TakeoverBanner() {
@@ -44,7 +32,7 @@ function TakeoverBanner() {
         <Button size="xs" loading={finish.isPending} onClick={() => finish.mutate()} data-testid="takeover-finish">
           {t("restored.finish")}
         </Button>
-        <InvitationButton />
+        <MainInvitation />
       </ButtonRow>
       <ErrorBanner error={finish.error} />
     </Banner>
@@ -72,7 +60,7 @@ export function RestoreNoticeBanner() {
       ))}
       {lines.length > 0 && !follows_main && <Paragraph>{t("restored.check")}</Paragraph>}
       <ButtonRow>
-        {!follows_main && <InvitationButton />}
+        {!follows_main && <MainInvitation />}
         <SecondaryButton size="xs" onClick={() => close.mutate({ call: "restore-notice-close" })}>
           {t("common.close")}
         </SecondaryButton>

@@ -41,6 +41,11 @@ it("restores the main computer's backup, and replaces the root key only at the e
   const finish = await screen.findByTestId("takeover-finish");
   expect(requestsOf(transport, "restore")).toMatchObject([{ folder: "/nas/main", words: "abandon art" }]);
   expect(requestsOf(transport, "sign")).toEqual([]);
+  fireEvent.click(screen.getByText("Enter this computer's address"));
+  fill("main-address", "office.example:4747");
+  fireEvent.click(screen.getByTestId("main-invite"));
+  await waitFor(() => expect(requestsOf(transport, "invite")).toHaveLength(2));
+  expect(requestsOf(transport, "seat-make")).toMatchObject([{ address: "office.example:4747" }]);
   fireEvent.click(finish);
   await waitFor(() => expect(requestsOf(transport, "sign")).toHaveLength(1));
   expect(requestsOf(transport, "recover").map(({ passphrase }) => passphrase)).toEqual(["another horse", null]);
