@@ -4,13 +4,21 @@ import { Button } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { UserError } from "../api/generated";
-import { useRefreshingMutation } from "../api/hooks";
+import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../components/Blocks";
 import { ErrorBanner } from "../shared/CallStatus";
 import { navigate } from "../shared/route";
 import { useSession } from "../shared/session";
 import { finishTakeover, heldKit } from "../shared/takeover";
 import { MainInvitation } from "./MainInvitation";
+
+/** The colleagues that the backup knows, so that nobody is forgotten. */
+function AwaitedColleagues() {
+  const { t } = useTranslation();
+  const keys = useCall({ call: "keys" }).data?.keys ?? [];
+  const names = keys.filter((key) => key.holder === "clerk" && !key.revoked).map((key) => key.name ?? key.label);
+  return names.length ? <Paragraph>{t("restored.awaited", { names: names.join(", ") })}</Paragraph> : null;
+}
 
 /** The last step of a restore with the recovery kit. */
 function TakeoverBanner() {
@@ -26,6 +34,7 @@ function TakeoverBanner() {
   });
   return (
     <Banner tone="late" title={t("restored.fetch")} id="takeover">
+      <AwaitedColleagues />
       <Paragraph>{t("restored.fetch-how")}</Paragraph>
       <Paragraph>{t("restored.finish-when")}</Paragraph>
       <ButtonRow>
