@@ -13,6 +13,7 @@ import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
+import { NoBackupAdvice } from "../../../shared/NoBackupAdvice";
 import { RecoveryPhraseInput } from "../../../shared/RecoveryPhraseInput";
 import { navigate } from "../../../shared/route";
 import { beginTakeover, forgetKit, holdKit } from "../../../shared/takeover";
@@ -172,6 +173,7 @@ export function RestoreForm(props: { onBack(): void }) {
         )}
         <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
       </FormFoot>
+      {found.every((one) => one.of_colleague) && <NoBackupAdvice />}
     </SubmitForm>
   );
 }

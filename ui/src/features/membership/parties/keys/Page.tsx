@@ -21,6 +21,7 @@ import {
 import { QueryStatus } from "../../../../shared/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
 import { joinParts, useLocale } from "../../../../shared/format";
+import { NoBackupAdvice } from "../../../../shared/NoBackupAdvice";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/route";
 import { StateChip } from "../../../../shared/State";
 import { useSession } from "../../../../shared/session";
@@ -188,6 +189,7 @@ function KeysOverview() {
               <p>{t("colleagues.away-why")}</p>
               <InvitationDrop />
               <p>{t("restored.main-lost")}</p>
+              <NoBackupAdvice />
             </Banner>
           )}
           <RootKeySection page={page} canManage={isRoot} />

@@ -14,6 +14,7 @@ import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../../shared/co
 import { assembleBody } from "../../../../shared/form/assemble";
 import { Fields } from "../../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../../shared/form/spec";
+import { NoBackupAdvice } from "../../../../shared/NoBackupAdvice";
 import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
 import { ReviewScreen } from "../../../../shared/ReviewScreen";
 import { navigate } from "../../../../shared/route";
@@ -166,6 +167,7 @@ export function RecoverPage() {
     <PageFrame layout="narrow" data-testid="recover">
       <PageHead title={t("keyring.recover")} subtitle={t("keyring.recover-lead")} />
       {session.follows_main && <Banner tone="late" title={t("restored.main-lost")} id="main-lost" />}
+      {lacksMainComputer && <NoBackupAdvice />}
       <ErrorBanner error={recovery.takeoverError} />
       {mutation.isError && isFormLevelError(mutation.error) && <ErrorBanner error={mutation.error} />}
       {!lacksMainComputer && (
