@@ -43,6 +43,9 @@ fn print_status(context: &CliContext, page: &Value) {
     }
     if let Some(halt) = page["halted"].as_str() {
         context.print(halt, &[]);
+        if halt == "halt.votes-missing" && page["profile"] != "solo" {
+            context.print("readiness.not-voting", &[]);
+        }
     }
     if let Some(readiness) = page.get("readiness").filter(|_| page["profile"] != "solo") {
         outln!("{}", readiness_text(context, readiness));

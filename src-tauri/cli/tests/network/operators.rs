@@ -3,6 +3,7 @@
 use crate::common::{Alliance, NodeProcess, node_status, run_json, sealroad, split_args, wait_for_status};
 use crate::monitoring::{http_get, read_logs};
 use serde_json::{Value, json};
+use std::path::Path;
 use test_support::ports::reserve_address;
 
 /// Runs a command as an operator, and returns all that it prints.
@@ -110,7 +111,18 @@ fn lose_and_regain_quorum(alliance: &mut Alliance, fifth: &NodeProcess) {
     assert_says(&status, "No quorum: weight 3 of 5");
     assert_says(&status, "✗ Rail lane 3");
     assert_eq!(node_status(&alliance.data_dir(3))["readiness"]["status"], "offline");
+    let restored = alliance.data_dir(2);
+    for name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
+        let _absent = node::fs::remove_file(&Path::new(&restored).join(name));
+    }
     alliance.start(2);
+    wait_for_status(&restored, "its withheld vote", |status| {
+        status["readiness"]["status"] == "not-voting"
+    });
+    assert_says(&run_as(alliance, 2, &["status"]), "--nothing-later");
+    alliance.kill(2);
+    let _confirmed = NodeProcess::start(&["validator", "--data", &restored, "--nothing-later"]);
+    wait_for_validators(&restored, 5);
     wait_for_status(&data, "readiness", |_| http_get(fifth, "/ready", None).0 == 200);
 }
 

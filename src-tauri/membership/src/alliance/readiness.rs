@@ -23,6 +23,8 @@ pub enum ReadinessStatus {
     Halted,
     /// At most two thirds of the validators' weight is reachable.
     NoQuorum,
+    /// The quorum needs this validator, which does not vote because its vote log is missing or old.
+    NotVoting,
     /// A quorum is reachable, but no block of the last two minutes is here.
     Stale,
 }
@@ -68,6 +70,8 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
         ReadinessStatus::Ready
     } else if !set.is_quorum(reachable) {
         ReadinessStatus::NoQuorum
+    } else if !set.is_quorum(reachable.saturating_sub(workspace.node.withheld_weight())) {
+        ReadinessStatus::NotVoting
     } else if newest.is_none_or(|block| block.header.time < stale_before) {
         ReadinessStatus::Stale
     } else {
@@ -103,6 +107,11 @@ impl ReadinessLog {
             ReadinessStatus::Ready => tracing::info!(reachable_weight, total_weight, "ready: a quorum is reachable"),
             ReadinessStatus::NoQuorum => {
                 tracing::warn!(reachable_weight, quorum_weight, total_weight, "no quorum");
+            }
+            ReadinessStatus::NotVoting => {
+                tracing::warn!(
+                    "no quorum without this validator, whose vote log is missing or old; see --nothing-later"
+                );
             }
             ReadinessStatus::Stale => tracing::warn!("a quorum is reachable, but there is no recent block"),
             // The node logs a halt with its reason, and a locked node has nothing to report.

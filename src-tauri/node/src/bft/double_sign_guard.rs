@@ -68,11 +68,22 @@ impl BftNode {
         !set.is_quorum(set.weight().saturating_sub(own_weight))
     }
 
+    /// Our weight while we may not sign the next height and the operator has confirmed nothing; otherwise 0.
+    pub fn withheld_weight(&self, chain: &Chain) -> u64 {
+        let blocked = self.recovering || chain.height() < self.signing_floor;
+        if !blocked || self.operator_confirmed {
+            return 0;
+        }
+        chain
+            .validators()
+            .get(&self.key)
+            .map_or(0, |validator| validator.weight)
+    }
+
     /// Whether consensus is blocked until the operator confirms that this validator, whose vote log is lost, signed
     /// nothing later.
     pub fn needs_operator_confirmation(&self, chain: &Chain, now: Now) -> bool {
-        let blocked = self.recovering || chain.height() < self.signing_floor;
-        if !blocked || self.operator_confirmed || chain.validators().get(&self.key).is_none() {
+        if self.withheld_weight(chain) == 0 {
             return false;
         }
         let stalled = now.millis.saturating_sub(self.last_commit_millis) > 2 * HEARTBEAT_MILLIS;

@@ -30,6 +30,12 @@ pub struct NodeMetrics {
 }
 
 impl Node {
+    /// This validator's weight while it does not vote for fear of signing twice; otherwise 0.
+    #[must_use]
+    pub fn withheld_weight(&self) -> u64 {
+        self.shared.gauges.read().withheld_weight
+    }
+
     /// The current metrics. It never waits for the writer thread.
     #[must_use]
     pub fn metrics(&self) -> NodeMetrics {

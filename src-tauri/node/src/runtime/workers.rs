@@ -171,6 +171,7 @@ pub struct Gauges {
     pub mempool_len: usize,
     pub round: Option<u32>,
     pub validators: usize,
+    pub withheld_weight: u64,
 }
 
 fn publish_gauges(driver: &Driver, shared: &SharedState) {
@@ -178,6 +179,7 @@ fn publish_gauges(driver: &Driver, shared: &SharedState) {
         mempool_len: driver.bft().map_or(0, BftNode::mempool_len),
         round: driver.active_round().map(|(_, round)| round),
         validators: driver.validators().validators().len(),
+        withheld_weight: driver.bft().map_or(0, |bft| bft.withheld_weight(&driver.chain)),
     };
     let before = std::mem::replace(&mut *shared.gauges.write(), gauges);
     if let Some(round) = gauges.round.filter(|round| *round > 0 && before.round != Some(*round)) {

@@ -47,6 +47,7 @@ function FaultMargin({ page }: { page: NetworkReply }) {
   // A halt has its own banner.
   if (status === "halted") return null;
   if (status === "offline") return <Banner tone="signed" title={t("network.margin.locked")} id="margin" />;
+  if (status === "not-voting") return <Banner tone="refused" title={t("readiness.not-voting")} id="margin" />;
   if (status === "no-quorum")
     return (
       <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
