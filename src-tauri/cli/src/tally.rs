@@ -48,13 +48,18 @@ pub(super) fn result_text(context: &CliContext, result: &Value) -> String {
 
 /// Reports the lapsed proposals, and why no vote can be confirmed if that is so.
 pub(super) fn print_warnings(context: &CliContext, results: &Value) {
-    for result in list_field(results, "lapsed") {
-        errln!("{}", result_text(context, result));
+    let has_changed_set =
+        list_field(results, "tallies").any(|tally| tally["kind"] == "proposal" && tally["outcome"] == "passed");
+    // After any other vote they would only distract from its tally.
+    if has_changed_set || list_field(results, "tallies").next().is_none() {
+        for result in list_field(results, "lapsed") {
+            errln!("{}", result_text(context, result));
+        }
     }
     if results["readiness"]["status"] != "no-quorum" {
         return;
     }
-    if list_field(results, "tallies").any(|tally| tally["kind"] == "proposal" && tally["outcome"] == "passed") {
+    if has_changed_set {
         context.eprint("tally.set-starting", &[]);
     } else {
         errln!("{}", readiness_text(context, &results["readiness"]));
