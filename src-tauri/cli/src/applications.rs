@@ -176,12 +176,14 @@ fn print_page(context: &CliContext, client: &Client, as_json: bool) -> Result<u8
     while Instant::now() < until && client.request("applications")?["own"]["stage"] == "sending" {
         std::thread::sleep(POLL_INTERVAL);
     }
-    print_output(&fresh_page(client)?, as_json, |page| {
+    let page = fresh_page(client)?;
+    let network = client.request("network")?;
+    print_output(&page, as_json, |page| {
         print_own(context, &page["own"]);
         if list_field(page, "pending").next().is_none() {
             context.print("terminal.pending-none", &[]);
         }
-        print_entries(context, page);
+        print_entries(context, page, &network);
         if page["own"].is_null() {
             tally::print_warnings(context, &tally::fetch_results(context, client, &[]));
         }
@@ -204,7 +206,7 @@ fn print_own(context: &CliContext, own: &Value) {
     context.print_fields("terminal.application-code", own, &["code"]);
 }
 
-fn print_entries(context: &CliContext, page: &Value) {
+fn print_entries(context: &CliContext, page: &Value, network: &Value) {
     for entry in list_field(page, "pending") {
         let addresses = list_field(entry, "addresses")
             .filter_map(Value::as_str)
@@ -224,6 +226,7 @@ fn print_entries(context: &CliContext, page: &Value) {
         }
         parts.retain(|part| !part.is_empty());
         outln!("{:>3}  {}", text_field(entry, "number"), parts.join(" · "));
+        tally::print_proposal_details(context, network, &entry["id"]);
     }
     if list_field(page, "pending").any(|entry| entry["code"].is_string()) {
         context.print("joining.compare", &[]);

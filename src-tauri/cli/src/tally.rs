@@ -30,10 +30,17 @@ pub(super) fn tally_text(context: &CliContext, tally: &Value) -> String {
         ],
     );
     let mut parts = vec![localized_name(context, tally), kind, outcome];
-    if tally["endangers_quorum"] == true {
-        parts.push(context.translate("consequences.quorum-endangered", &[]));
-    }
+    parts.extend(risks(context, tally));
     parts.join(" · ")
+}
+
+/// What could go wrong if a proposal passed.
+fn risks(context: &CliContext, tally: &Value) -> Vec<String> {
+    let mut risks = Vec::new();
+    if tally["endangers_quorum"] == true {
+        risks.push(context.translate("consequences.quorum-endangered", &[]));
+    }
+    risks
 }
 
 /// What has become of a proposal, with the command that renews it if it has lapsed.
@@ -63,6 +70,37 @@ pub(super) fn print_warnings(context: &CliContext, results: &Value) {
         context.eprint("tally.set-starting", &[]);
     } else {
         errln!("{}", readiness_text(context, &results["readiness"]));
+    }
+}
+
+/// Reports who made an open proposal and why, and the keys that it changes, since validators can share a name.
+pub(super) fn print_proposal_details(context: &CliContext, network: &Value, id: &Value) {
+    let Some(proposal) = list_field(network, "proposals").find(|proposal| proposal["id"] == *id) else {
+        return;
+    };
+    let proposer = list_field(network, "validators").find(|validator| validator["party"] == proposal["by"]);
+    let name = proposer.map_or_else(|| text_field(proposal, "by"), |one| localized_name(context, one));
+    let reason = text_field(proposal, "reason");
+    let mut lines = vec![context.translate("tally.proposed-by", &[("name", &name), ("reason", &reason)])];
+    for validator in list_field(network, "validators") {
+        if list_field(proposal, "changes").any(|change| change["key"] == validator["key"]) {
+            let code = if validator["reached"] == true {
+                "tally.reachable"
+            } else {
+                "tally.unreachable"
+            };
+            lines.push(format!(
+                "{} · {}",
+                text_field(validator, "key"),
+                context.translate(code, &[])
+            ));
+        }
+    }
+    if let Some(result) = list_field(network, "proposal_results").find(|result| result["id"] == *id) {
+        lines.extend(risks(context, &result["tally"]));
+    }
+    for line in lines {
+        errln!("     {line}");
     }
 }
 

@@ -37,6 +37,7 @@ fn wait_for_validators(data: &str, count: usize) -> Value {
 fn propose_wrong_removal(alliance: &Alliance) {
     let proposed = run_as(alliance, 0, &["network", "set-validators", "--remove", "Rail lane 2"]);
     assert_says(&proposed, "would have no quorum");
+    assert_says(&run_as(alliance, 0, &["network", "pending"]), " · can be reached");
     assert_says(
         &answer(alliance, 0, "− Rail lane 2", "decline", "Rail lane 2"),
         "Withdrawn.",

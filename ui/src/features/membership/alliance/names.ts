@@ -2,7 +2,7 @@
 
 import type { ValidatorChange } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { shortId, useLocale } from "../../../shared/format";
+import { joinParts, shortId, useLocale } from "../../../shared/format";
 
 /** Looks up a party's name by its did:key, falling back to the shortened key. */
 export function usePartyName(): (party: string) => string {
@@ -27,7 +27,8 @@ export function useChangeText(): (change: ValidatorChange) => string {
     // A candidate registers its name only after its admission.
     const name = known === shortId(change.party) ? (change.seat?.name ?? known) : known;
     const values = { name, key: shortId(change.key), weight: f.number(change.weight) };
-    if (change.weight === 0) return t("network.says.remove", values);
+    const reachability = before && t(before.reached ? "tally.reachable" : "tally.unreachable");
+    if (change.weight === 0) return joinParts(t("network.says.remove", values), reachability);
     if (!before) return t("network.says.add", values);
     return t("network.says.weight", { ...values, before: f.number(before.weight) });
   };
