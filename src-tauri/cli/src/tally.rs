@@ -40,6 +40,9 @@ fn risks(context: &CliContext, tally: &Value) -> Vec<String> {
     if tally["endangers_quorum"] == true {
         risks.push(context.translate("consequences.quorum-endangered", &[]));
     }
+    if tally["concentrates_weight"] == true {
+        risks.push(context.translate("consequences.weight-concentrated", &[]));
+    }
     risks
 }
 

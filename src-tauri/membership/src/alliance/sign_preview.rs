@@ -1,7 +1,7 @@
 //! Previews the effects of signing a vote or a change of the validator set.
 
 use super::stamps::millis_per_record;
-use super::validators::{current_validators, endangers_quorum};
+use super::validators::{concentrates_weight, current_validators, endangers_quorum};
 use base::error::Result;
 use ledger::Validator;
 use systems::Payload;
@@ -30,7 +30,11 @@ fn proposal_effects(workspace: &Workspace, changes: &[ValidatorChange]) -> Resul
     if quorum_needs_new_validators(workspace, changes)? {
         effects.push(effect_message("consequence.new-needed", []));
     }
-    if endangers_quorum(workspace, &current_validators(&workspace.node)?, changes) {
+    let set = current_validators(&workspace.node)?;
+    if concentrates_weight(&set, changes) {
+        effects.push(effect_message("consequence.weight-concentrated", []));
+    }
+    if endangers_quorum(workspace, &set, changes) {
         effects.push(effect_message("consequence.quorum-endangered", []));
     }
     Ok(effects)

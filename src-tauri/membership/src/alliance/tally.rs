@@ -5,7 +5,9 @@ use super::page::{party_name, validator_name};
 use super::proposals::{ProposalHistory, TrackedProposal};
 use super::readiness::readiness;
 use super::tally_types::{ProposalResult, VoteOutcome, VoteResults, VoteTally};
-use super::validators::{current_validators, endangers_quorum, member_vote_weight, quorum_weight, weight_of};
+use super::validators::{
+    concentrates_weight, current_validators, endangers_quorum, member_vote_weight, quorum_weight, weight_of,
+};
 use crate::direct_exchange::parse_violation;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
@@ -69,6 +71,7 @@ fn proposal_tally(workspace: &Workspace, proposal: &TrackedProposal) -> Result<V
         outcome: proposal.outcome,
         votes: is_open.then(|| saturating_u32(proposal.yes_weight)),
         needed: saturating_u32(quorum_weight(&proposal.set)),
+        concentrates_weight: is_open && concentrates_weight(&proposal.set, &proposal.body.changes),
         endangers_quorum: is_open && endangers_quorum(workspace, &proposal.set, &proposal.body.changes),
     })
 }
@@ -117,6 +120,7 @@ fn member_tally(workspace: &Workspace, vote: &MemberVoted) -> Result<VoteTally> 
         votes: is_open.then(|| saturating_u32(weight)),
         needed: saturating_u32(member_vote_weight(&set, vote.standing)),
         endangers_quorum: false,
+        concentrates_weight: false,
     })
 }
 

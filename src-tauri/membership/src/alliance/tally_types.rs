@@ -42,6 +42,8 @@ pub struct VoteTally {
     pub needed: u32,
     /// Whether it is an open proposal after which the validators that are reachable from here would be no quorum.
     pub endangers_quorum: bool,
+    /// Whether it is an open proposal that raises the largest share of one operator, to a third or more.
+    pub concentrates_weight: bool,
 }
 
 /// A proposed change of validators and what has become of it.

@@ -79,6 +79,30 @@ pub(super) fn endangers_quorum(workspace: &Workspace, set: &ValidatorSet, change
     down > 0 && down * 3 >= total
 }
 
+/// Whether these changes raise the largest share of one operator, to a third or more. No block is then made without it.
+pub(super) fn concentrates_weight(set: &ValidatorSet, changes: &[ValidatorChange]) -> bool {
+    let before = operator_weights(set, &[]);
+    let after = operator_weights(set, changes);
+    let largest_before = before.values().copied().max().unwrap_or(0);
+    let largest = after.values().copied().max().unwrap_or(0);
+    let total: u128 = after.values().sum();
+    largest * 3 >= total && largest * u128::from(set.weight()) > largest_before * total
+}
+
+/// Each operator's weight after these changes, which may not have been validated yet.
+fn operator_weights(set: &ValidatorSet, changes: &[ValidatorChange]) -> BTreeMap<Party, u128> {
+    let mut weights: BTreeMap<Party, u128> = BTreeMap::new();
+    for validator in set.validators() {
+        if changes.iter().all(|change| change.key != validator.key) {
+            *weights.entry(validator.party).or_default() += u128::from(validator.weight);
+        }
+    }
+    for change in changes {
+        *weights.entry(change.party).or_default() += u128::from(change.weight);
+    }
+    weights
+}
+
 /// The change that gives a validator this weight and publishes its address.
 pub fn validator_change(descriptor: &ValidatorDescriptor, weight: u64) -> ValidatorChange {
     ValidatorChange {
@@ -130,6 +154,40 @@ pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCer
                 .now()
                 .plus_millis(MAX_CLOCK_SKEW_MILLIS.saturating_sub(since));
             signed && workspace.node.head().is_some_and(|head| head.time > lost)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::{SecretKey, Validator};
+
+    #[test]
+    fn weight_is_concentrated_when_one_share_rises_to_a_third() {
+        let mut keys = [1, 2, 3, 4, 5].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
+        keys.sort_unstable();
+        let validators = keys.map(|key| Validator {
+            key,
+            party: Party::of(key),
+            weight: 1,
+        });
+        for (size, changed, weight, expected) in [
+            (5, 0, 10, true),
+            (5, 0, 2, true),
+            (5, 0, 0, false),
+            (4, 0, 0, true),
+            (1, 1, 1, false),
+        ] {
+            let set = ValidatorSet::new(validators[..size].to_vec()).unwrap();
+            let key = keys[changed];
+            let change = ValidatorChange {
+                key,
+                party: Party::of(key),
+                weight,
+                seat: None,
+            };
+            assert_eq!(concentrates_weight(&set, &[change]), expected, "{size} {weight}");
         }
     }
 }

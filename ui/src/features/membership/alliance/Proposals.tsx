@@ -132,8 +132,7 @@ export function ProposalsSection({ page, pending }: { page: NetworkPage; pending
   const { t } = useLocale();
   const { locked } = useSession();
   const ended = page.proposal_results.filter((result) => result.tally.outcome !== "open").reverse();
-  const endangersQuorum = (id: string) =>
-    page.proposal_results.some((result) => result.id === id && result.tally.endangers_quorum);
+  const tallyOf = (id: string) => page.proposal_results.find((result) => result.id === id)?.tally;
   if (!page.proposals.length && !page.pending && !ended.length) return null;
   return (
     <Section title={t("network.proposals")} id="proposals">
@@ -142,7 +141,10 @@ export function ProposalsSection({ page, pending }: { page: NetworkPage; pending
         <article key={proposal.id} className="sr-card" data-testid={`proposal-${proposal.id}`}>
           <ProposalBody proposal={proposal} />
           <CandidateFacts entry={pending.find((entry) => entry.id === proposal.id)} />
-          {endangersQuorum(proposal.id) && (
+          {tallyOf(proposal.id)?.concentrates_weight && (
+            <Banner tone="late" title={t("consequences.weight-concentrated")} id="weight-concentrated" />
+          )}
+          {tallyOf(proposal.id)?.endangers_quorum && (
             <Banner tone="refused" title={t("consequences.quorum-endangered")} id="quorum-endangered" />
           )}
           {page.operator && !locked && <VoteButtons proposal={proposal} party={page.party} />}

@@ -157,6 +157,7 @@ describe("operator forms", () => {
         votes: null,
         needed: 3,
         endangers_quorum: false,
+        concentrates_weight: false,
       },
       outstanding,
     };
