@@ -20,7 +20,7 @@ import { MailboxSection } from "../mailbox/Mailbox";
 import { InviteDialog } from "./Invite";
 import { hasVouching, MembersSection } from "./Members";
 import { PeersSection } from "./Peers";
-import { ProposalsSection } from "./Proposals";
+import { EndedProposalsSection, ProposalsSection } from "./Proposals";
 import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
 import { StampsSection } from "./Stamps";
 import { RestoreTrustBanner } from "./Trust";
@@ -225,6 +225,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
       {isAlliance && page.stamps && <StampsSection stamps={page.stamps} mayVote={operator} />}
       <ValidatorsSection page={page} showActions={isAlliance} />
+      {isAlliance && <EndedProposalsSection page={page} />}
       {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
       {isAlliance && !locked && <MailboxSection />}
       {isAlliance && <MembersSection page={page} />}

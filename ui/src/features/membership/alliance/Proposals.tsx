@@ -131,9 +131,8 @@ function EndedProposal({ result, page }: { result: ProposalResult; page: Network
 export function ProposalsSection({ page, pending }: { page: NetworkPage; pending: PendingDecision[] }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  const ended = page.proposal_results.filter((result) => result.tally.outcome !== "open").reverse();
   const tallyOf = (id: string) => page.proposal_results.find((result) => result.id === id)?.tally;
-  if (!page.proposals.length && !page.pending && !ended.length) return null;
+  if (!page.proposals.length && !page.pending) return null;
   return (
     <Section title={t("network.proposals")} id="proposals">
       {page.pending && <Paragraph>{t("network.pending", { count: page.pending.length })}</Paragraph>}
@@ -153,6 +152,17 @@ export function ProposalsSection({ page, pending }: { page: NetworkPage; pending
           </p>
         </article>
       ))}
+    </Section>
+  );
+}
+
+/** The proposals that ended in the last 30 days, newest first. */
+export function EndedProposalsSection({ page }: { page: NetworkPage }) {
+  const { t } = useLocale();
+  const ended = page.proposal_results.filter((result) => result.tally.outcome !== "open").reverse();
+  if (!ended.length) return null;
+  return (
+    <Section title={t("tally.ended")} id="past-proposals">
       {ended.map((result) => (
         <EndedProposal key={result.id} result={result} page={page} />
       ))}
