@@ -10,6 +10,7 @@ import { NetworkTable } from "./NetworkTable";
 function PeerRow({ peer }: { peer: PeerLine }) {
   const { t } = useLocale();
   const duration = useDurationFormat();
+  const waitLabel = peer.standing === "heard" ? "network.next-attempt" : "network.wait";
   return (
     <tr data-testid={`peer-${peer.key}`}>
       <th scope="row">
@@ -20,8 +21,12 @@ function PeerRow({ peer }: { peer: PeerLine }) {
       </th>
       <td>{peer.seen === null ? <Soft>{t("network.never")}</Soft> : duration.ago(peer.seen)}</td>
       <td>
-        <StateChip state={peer.standing} title={t("network.points", { count: peer.points })} />
-        {peer.wait > 0 && <Subline>{t("network.wait", { span: duration.long(peer.wait) })}</Subline>}
+        {peer.standing === "heard" ? (
+          t("network.not-blocked")
+        ) : (
+          <StateChip state={peer.standing} title={t("network.points", { count: peer.points })} />
+        )}
+        {peer.wait > 0 && <Subline>{t(waitLabel, { span: duration.long(peer.wait) })}</Subline>}
       </td>
     </tr>
   );
