@@ -52,6 +52,9 @@ fn print_status(context: &CliContext, page: &Value) {
     }
     context.print_fields("terminal.status-quorum", &page["quorum"], &["weight", "of", "needed"]);
     print_validators(context, page);
+    if page["following"].is_object() {
+        context.print("readiness.follower", &[]);
+    }
     print_proposals(context, page);
     print_rules(context, page);
     if let Some(stamps) = page.get("stamps") {

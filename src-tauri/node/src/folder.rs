@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 const LOCK_FILE: &str = "lock";
 /// Describes the lock's holder. Windows lets no other process read a locked file; elsewhere 0.1.0 looks into the lock.
 const HOLDER_FILE: &str = if cfg!(windows) { "lock-holder" } else { LOCK_FILE };
-const LEDGER_FILE: &str = "ledger.db";
+pub(crate) const LEDGER_FILE: &str = "ledger.db";
 /// Staging folder of a restore in progress, inside the data folder.
 pub(crate) const RESTORING_DIR: &str = "restoring";
 /// Holds the plain files of backups while they are encrypted or decrypted.

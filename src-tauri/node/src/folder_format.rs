@@ -2,7 +2,7 @@
 //! before a newer one does. Every migration comes after it, because nothing is opened without a `DataFolder`.
 
 use crate::error::{NodeError, Result, warn_on_error};
-use crate::folder::write_atomic;
+use crate::folder::{LEDGER_FILE, write_atomic};
 use crate::fs;
 use crate::snapshot::Snapshot;
 use semver::Version;
@@ -81,7 +81,8 @@ pub(crate) fn prepare(folder: &Path, program: &FolderFormat) -> Result<()> {
     program.write(folder)?;
     let Some(backup) = backup else { return Ok(()) };
     tracing::info!(to = %backup.path.display(), "backup written before the update");
-    if let Some(observer) = OBSERVER.get() {
+    // Keys that were copied into a new folder are no earlier version to go back to.
+    if let Some(observer) = OBSERVER.get().filter(|_| folder.join(LEDGER_FILE).exists()) {
         observer(&backup.path);
     }
     for old in Snapshot::list(folder).iter().skip(KEPT) {
