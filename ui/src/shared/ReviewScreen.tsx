@@ -320,6 +320,8 @@ export function ReviewScreen(props: ReviewProps) {
   const session = useSession();
   const { review } = props;
   const { sign, busy, failed } = useSignAndLeave(props);
+  // Several records often fail for one reason.
+  const problems = new Map(review.problems.map((p) => [`${errorMessage(t, p)} ${p.values.restated}`, p]));
   const canSign = review.problems.length === 0 && (!failed || failed.retry);
   useEffect(() => {
     document.getElementById("page")?.scrollTo?.(0, 0);
@@ -331,8 +333,8 @@ export function ReviewScreen(props: ReviewProps) {
         title={t("review.title")}
         subtitle={t("review.lead", { name: f.local(session.party_view?.profile.name) })}
       />
-      {review.problems.map((p) => (
-        <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`}>
+      {[...problems].map(([key, p]) => (
+        <Banner key={key} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`}>
           <RestatedLink problem={p} />
         </Banner>
       ))}

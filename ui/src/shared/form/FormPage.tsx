@@ -31,6 +31,7 @@ import { FormFiles, useFormFiles } from "./FormFiles";
 import { toFormValues } from "./fill";
 import { PrivateFieldInputs } from "./PrivateFieldInputs";
 import { useRowLabel } from "./pickers";
+import { RoleNotice } from "./RoleNotice";
 import { useRelatedSubject } from "./relatedSubject";
 import {
   type Field,
@@ -44,7 +45,14 @@ import {
 
 export function FormPage(props: FormPageProps) {
   const Page = props.form.Page ?? DeclaredFormPage;
-  return useCurrentReplies() ? <Page {...props} /> : <LoadingSkeleton />;
+  const isCurrent = useCurrentReplies();
+  if (!isCurrent) return <LoadingSkeleton />;
+  return (
+    <>
+      <RoleNotice form={props.form.kind} />
+      <Page {...props} />
+    </>
+  );
 }
 
 /** Loads the form's context and initial values, then renders it. */

@@ -5,6 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../../test/render";
+import { CLERK_KEY, KEYS_PAGE } from "./fixtures";
 
 it("invites a colleague with three clicks, and asks for a backup place", async () => {
   const user = userEvent.setup();
@@ -22,4 +23,13 @@ it("invites a colleague with three clicks, and asks for a backup place", async (
 it("does not call a revoked computer up to date", async () => {
   renderApp({ ...READY_SESSION, shared: true, key_standing: "ended" }, "#/");
   expect(await screen.findByTestId("status-asof")).toHaveTextContent("receives nothing new");
+});
+
+it("names the role above a form that it does not cover", async () => {
+  const ours = { key: CLERK_KEY.key, fingerprint: "", standing: "granted" as const };
+  const keys = [{ ...CLERK_KEY, role: "logistics" as const }];
+  renderApp({ ...READY_SESSION, key_standing: "granted" }, "#/form/sales.price-list", {
+    keys: () => ({ ...KEYS_PAGE, ours, keys }),
+  });
+  expect(await screen.findByTestId("role-notice")).toHaveTextContent("Logistics");
 });
