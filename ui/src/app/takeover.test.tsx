@@ -21,6 +21,7 @@ it("restores the main computer's backup, and replaces the root key only at the e
   const transport = renderApp(FIRST_RUN_SESSION, "#/", {
     "backups-in": () => [
       { path: "/nas/colleague", encrypted: true, written: null, of_colleague: true },
+      { path: "/nas/former", encrypted: true, written: null, superseded: true },
       { path: "/nas/main", encrypted: true, written: null },
     ],
     invite: () => ({ file: { name: "invitation.json", content: "", path: null, size: 0 } }),

@@ -282,4 +282,11 @@ fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
     ship(&main, "S4");
     wait_for_shipment(&colleague, "S4");
     assert_in_step(&main, &colleague);
+
+    main.call(json!({ "call": "set-daily-backup", "folder": drive.0 }));
+    let all = main.call(json!({ "call": "backups-in", "folder": drive.0 }));
+    for listed in all.as_array().unwrap() {
+        let is_former = found.iter().any(|former| former["path"] == listed["path"]);
+        assert_eq!(listed["superseded"] == true, is_former, "{listed}");
+    }
 }

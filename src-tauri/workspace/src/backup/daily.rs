@@ -1,5 +1,6 @@
 //! Writes a backup each day, on closing and after a new key, into a folder that the user has chosen.
 
+use super::origin::Origin;
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
 use super::{drive, losses, passphrase_file};
@@ -158,7 +159,7 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     }
     let saved = revision(workspace)?;
     let lacking = rotation.write(&to)?;
-    warn_on_error("mark a colleague's backup", rotation.mark_if_of_colleague(&to));
+    warn_on_error("note the backup's origin", Origin::write(workspace, &to));
     losses::announce(workspace, &lacking);
     store.put(NAMESPACE, REVISION_KEY, &saved)?;
     rotation.prune(&to, &lacking)?;

@@ -4,6 +4,7 @@ pub mod calls;
 pub mod daily;
 mod drive;
 pub mod losses;
+mod origin;
 pub mod restore;
 pub mod rotation;
 pub mod search;

@@ -18,8 +18,6 @@ const DAY_FORM: &str = "0000-00-00";
 /// The same in a backup on closing, which is kept until there is a newer backup.
 const CLOSING_FORM: &str = "0000-00-00T000000000Z";
 const DRAFT_SUFFIX: &str = ".part";
-/// An empty file in a colleague's backup, so that in a shared folder it is not taken for the main computer's.
-const COLLEAGUE_MARK: &str = "colleague";
 const PROBE_BLOCK_BYTES: usize = 1 << 16;
 
 /// This computer's backups of one ledger in a folder, which several firms and computers may share.
@@ -97,15 +95,6 @@ impl<'a> Rotation<'a> {
         })
     }
 
-    pub(super) fn mark_if_of_colleague(&self, backup: &Path) -> Result<()> {
-        let set = self.workspace.node.validators_of(u64::MAX)?;
-        let is_own_ledger = matches!(set.validators(), [only] if only.party == self.workspace.party());
-        if is_own_ledger && self.workspace.node.is_light()? {
-            std::fs::write(backup.join(COLLEAGUE_MARK), b"").map_err(|error| UserError::file(backup, &error))?;
-        }
-        Ok(())
-    }
-
     /// Deletes what the backup `newest` makes unnecessary.
     pub(super) fn prune(&self, newest: &Path, losses: &[Loss]) -> Result<()> {
         let (all, mut days) = (self.list(&[DAY_FORM, CLOSING_FORM], "")?, self.list(&[DAY_FORM], "")?);
@@ -153,10 +142,6 @@ impl<'a> Rotation<'a> {
         }
         Ok(spare)
     }
-}
-
-pub(super) fn is_of_colleague(backup: &Path) -> bool {
-    backup.join(COLLEAGUE_MARK).exists()
 }
 
 /// Tries to write so many bytes in the place of a backup's draft. Unlike the free space, this respects quotas.

@@ -1,7 +1,7 @@
 //! Finds the backups in a folder, for a user who knows only their drive.
 
 use super::EXTENSION;
-use super::rotation::is_of_colleague;
+use super::origin::Origin;
 use super::types::FoundBackup;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -45,16 +45,23 @@ pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
     let mut paths = subfolders(folder);
     let below: Vec<PathBuf> = paths.iter().flat_map(|path| subfolders(path)).collect();
     paths.extend(below);
+    let origins: Vec<Origin> = paths.iter().filter_map(|path| Origin::read(path)).collect();
+    let is_superseded = |origin: &Origin| origins.iter().any(|other| origin.is_superseded_by(other));
     let mut found = Vec::new();
     for path in paths.iter().filter(|path| is_backup(path)) {
         // A day's first backup is older than those on closing, whose names continue its own.
         let later = format!("{}T", path.with_extension("").display());
         let same_day = paths.iter().filter(|other| other.to_string_lossy().starts_with(&later));
         let time = same_day.chain([path]).filter_map(|path| written(path)).min();
+        let origin = Origin::read(path);
         found.push(FoundBackup {
             path: path.display().to_string(),
             encrypted: matches!(node::EncryptedBackup::open(path), Ok(Some(_))),
-            of_colleague: is_of_colleague(path).then_some(true),
+            of_colleague: origin
+                .as_ref()
+                .is_some_and(|origin| origin.is_colleague)
+                .then_some(true),
+            superseded: origin.as_ref().is_some_and(is_superseded).then_some(true),
             written: time.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
         });
     }

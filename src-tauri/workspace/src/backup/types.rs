@@ -82,6 +82,10 @@ pub struct FoundBackup {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub of_colleague: Option<bool>,
+    /// Present if another backup in the folder knows a later root key of the firm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub superseded: Option<bool>,
     /// When it was written.
     pub written: Option<String>,
 }

@@ -94,13 +94,15 @@ function BackupChoice(props: { found: FoundBackup[]; value: string; onChange(pat
   );
 }
 
-/** The backups in a folder, and the chosen one: at first the newest that is not a colleague's. */
+/** The backups in a folder, and the chosen one: at first the newest of the present main computer. */
 function useBackups(folder: string) {
   const [searched] = useDebouncedValue(folder, SEARCH_DELAY_MS);
   const search = useCall({ call: "backups-in", folder: searched }, { enabled: searched !== "" });
   const [path, choose] = useState<string | null>(null);
   const found = (searched === folder && search.data) || [];
-  const chosen = found.find((one) => one.path === path) ?? found.find((one) => !one.of_colleague) ?? found[0];
+  const ofMain = found.filter((one) => !one.of_colleague);
+  const proposed = ofMain.find((one) => !one.superseded) ?? ofMain[0] ?? found[0];
+  const chosen = found.find((one) => one.path === path) ?? proposed;
   return { found, chosen, choose, searchAgain: search.refetch };
 }
 
@@ -161,6 +163,7 @@ export function RestoreForm(props: { onBack(): void }) {
       />
       {chosen && <BackupChoice found={found} value={chosen.path} onChange={choose} />}
       {chosen?.of_colleague && <Hint>{t("restored.of-colleague")}</Hint>}
+      {chosen?.superseded && <Hint>{t("restored.superseded")}</Hint>}
       <SecretInput secret={secret} isEncrypted={isEncrypted} submitted={submitted} onChange={setSecret} />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
