@@ -2,10 +2,12 @@
 
 import { Button } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { UserError } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
-import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../components/Blocks";
+import { call } from "../api/host";
+import { Banner, ButtonRow, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
 import { ErrorBanner } from "../shared/CallStatus";
 import { navigate } from "../shared/route";
 import { useSession } from "../shared/session";
@@ -20,12 +22,32 @@ function AwaitedColleagues() {
   return names.length ? <Paragraph>{t("restored.awaited", { names: names.join(", ") })}</Paragraph> : null;
 }
 
+async function countRecords(): Promise<number> {
+  const { total } = await call({ call: "records", from: null, to: null, height: null, offset: 0, limit: 1 });
+  return total;
+}
+
+/** Returns a test of whether records have arrived since mounting. Colleagues' reports cannot be read yet. */
+function useArrivalCheck(): () => Promise<boolean> {
+  const atStart = useRef<Promise<number | null> | null>(null);
+  useEffect(() => {
+    atStart.current = countRecords().catch(() => null);
+  }, []);
+  return async () => {
+    const before = await atStart.current;
+    return before !== null && (await countRecords()) > before;
+  };
+}
+
 /** The last step of a restore with the recovery kit. */
 function TakeoverBanner() {
   const { t } = useTranslation();
   const client = useQueryClient();
+  const hasWorkArrived = useArrivalCheck();
+  const [isWarned, setWarned] = useState(false);
   const finish = useMutation<void, UserError>({
     mutationFn: async () => {
+      if (!isWarned && !(await hasWorkArrived())) return setWarned(true);
       const kit = heldKit();
       if (kit) await finishTakeover(kit.words, t("keyring.lost"));
       else navigate(["keys", "recover"]);
@@ -37,9 +59,10 @@ function TakeoverBanner() {
       <AwaitedColleagues />
       <Paragraph>{t("restored.fetch-how")}</Paragraph>
       <Paragraph>{t("restored.finish-when")}</Paragraph>
+      {isWarned && <Warning>{t("restored.nothing-yet")}</Warning>}
       <ButtonRow>
         <Button size="xs" loading={finish.isPending} onClick={() => finish.mutate()} data-testid="takeover-finish">
-          {t("restored.finish")}
+          {t(isWarned ? "restored.finish-anyway" : "restored.finish")}
         </Button>
         <MainInvitation />
       </ButtonRow>
@@ -67,6 +90,7 @@ export function RestoreNoticeBanner() {
       {[...new Set(lines)].map((line) => (
         <Paragraph key={line}>{line}</Paragraph>
       ))}
+      {lines.length > 0 && !isWhole && <Paragraph>{t("restored.late-why")}</Paragraph>}
       {lines.length > 0 && !follows_main && <Paragraph>{t("restored.check")}</Paragraph>}
       <ButtonRow>
         {!follows_main && <MainInvitation />}

@@ -48,6 +48,10 @@ it("restores the main computer's backup, and replaces the root key only at the e
   await waitFor(() => expect(requestsOf(transport, "invite")).toHaveLength(2));
   expect(requestsOf(transport, "seat-make")).toMatchObject([{ address: "office.example:4747" }]);
   fireEvent.click(finish);
+  await screen.findByText("Finish anyway");
+  expect(requestsOf(transport, "sign")).toEqual([]);
+  await waitFor(() => expect(finish).toBeEnabled());
+  fireEvent.click(finish);
   await waitFor(() => expect(requestsOf(transport, "sign")).toHaveLength(1));
   expect(requestsOf(transport, "recover").map(({ passphrase }) => passphrase)).toEqual(["another horse", null]);
 });
