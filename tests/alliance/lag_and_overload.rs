@@ -62,8 +62,8 @@ fn blocks_shrink_after_failed_rounds_and_grow_again() {
     (0..VALIDATOR_COUNT).for_each(|at| alliance.submit(at, &records));
     alliance.run_until("the fourth round", |_| sizes.borrow().len() == 4);
     alliance.drop_messages(|_, _| false);
-    alliance.run_until("four blocks", |all| all.driver(0).height() == height + 4);
-    assert_eq!(*sizes.borrow(), [1_750, 1_750, 1_024, 512, 512, 682, 44]);
+    alliance.run_until("three blocks", |all| all.driver(0).height() == height + 3);
+    assert_eq!(*sizes.borrow(), [1_750, 1_750, 1_024, 512, 1_024, 214]);
     assert!(alliance.has_record(0, records.last().unwrap()));
 }
 

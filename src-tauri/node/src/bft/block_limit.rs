@@ -10,6 +10,8 @@ use std::sync::Arc;
 
 /// Below this size, a block's fixed costs outweigh its records.
 const MIN_RECORDS: usize = MAX_BLOCK_RECORDS / 16;
+/// On overloaded machines rounds fail at any size, and smaller blocks would only add to the cost of each record.
+const MIN_FIRST_ROUND_RECORDS: usize = MAX_BLOCK_RECORDS / 4;
 /// The bytes of a block shrink with its records.
 const BYTES_PER_RECORD: usize = MAX_BLOCK_BYTES / MAX_BLOCK_RECORDS;
 
@@ -58,7 +60,7 @@ impl BlockLimit {
         self.records = match failed {
             // Three good blocks undo a halving, so one faulty proposer in four cannot keep blocks small.
             0 => (self.records + self.records / 3).min(MAX_BLOCK_RECORDS),
-            _ => self.halved(failed),
+            _ => self.halved(failed).max(MIN_FIRST_ROUND_RECORDS),
         };
         self.announcers.retain(|(of, _)| *of > height);
     }
@@ -189,7 +191,7 @@ mod tests {
             (1, 0, 2_730),
             (1, 0, 3_640),
             (1, 0, 4_096),
-            (7, 1_000, 256),
+            (7, 1_000, 1_024),
         ];
         for (height, (announcers, round, expected)) in (1..).zip(heights) {
             for seed in 0..announcers {
@@ -198,6 +200,7 @@ mod tests {
             limit.on_decided(height, round);
             assert_eq!(limit.records, expected, "height {height}");
         }
+        assert_eq!([1, 2, 3].map(|failed| limit.halved(failed)), [512, 256, 256]);
         assert!(limit.announcers.is_empty());
     }
 }
