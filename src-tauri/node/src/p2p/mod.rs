@@ -11,6 +11,8 @@ mod direct_sync;
 mod documents;
 mod follow;
 mod handler;
+#[cfg(test)]
+mod handler_tests;
 mod mail;
 mod mailbox;
 mod poll;

@@ -75,6 +75,12 @@ impl ReaderIndex {
         self.backlog.load(Ordering::Relaxed) > LONG_UPDATE_RECORDS
     }
 
+    /// Stops an update before its next batch, until the guard is dropped.
+    #[cfg(test)]
+    pub fn pause_updates(&self) -> impl Sized {
+        self.recent.lock()
+    }
+
     /// Indexes all stored records.
     pub fn update(&self, store: &Store) -> Result<()> {
         self.query(store, &[], |_| Ok(()))
