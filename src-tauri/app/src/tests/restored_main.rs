@@ -289,4 +289,9 @@ fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
         let is_former = found.iter().any(|former| former["path"] == listed["path"]);
         assert_eq!(listed["superseded"] == true, is_former, "{listed}");
     }
+    assert_eq!(ask(&main, "daily-backup")["replaced"], Value::Null);
+    drop((main, colleague));
+    dead.start();
+    let status = dead.call(json!({ "call": "set-daily-backup", "folder": drive.0 }));
+    assert_eq!(status["replaced"], true);
 }

@@ -1,6 +1,6 @@
 //! Writes a backup each day, on closing and after a new key, into a folder that the user has chosen.
 
-use super::origin::Origin;
+use super::origin::{Origin, shows_successor};
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
 use super::{drive, losses, passphrase_file};
@@ -49,10 +49,14 @@ pub fn load(store: &LocalStore) -> DailyBackup {
 
 /// The chosen folder and the outcome of the last attempt.
 pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
+    let stored = load(&workspace.local_store);
+    // A damaged ledger must not hide why the backup has failed.
+    let has_successor = |folder: &str| matches!(shows_successor(workspace, Path::new(folder)), Ok(true));
     Ok(DailyBackup {
+        replaced: stored.folder.as_deref().is_some_and(has_successor).then_some(true),
         losses: losses::load(&workspace.local_store)?,
         passphrase_file: passphrase_file(workspace),
-        ..load(&workspace.local_store)
+        ..stored
     })
 }
 
@@ -162,7 +166,10 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     warn_on_error("note the backup's origin", Origin::write(workspace, &to));
     losses::announce(workspace, &lacking);
     store.put(NAMESPACE, REVISION_KEY, &saved)?;
-    rotation.prune(&to, &lacking)?;
+    // A successor whose data folder has the same path uses the same names.
+    if !shows_successor(workspace, folder)? {
+        rotation.prune(&to, &lacking)?;
+    }
     Ok(true)
 }
 

@@ -1,5 +1,6 @@
 //! Notes in a daily backup which computer wrote it, so that the right one is proposed from a shared folder.
 
+use super::search::subfolders;
 use crate::keys;
 use crate::open_ledger::Workspace;
 use base::error::{Result, UserError};
@@ -21,17 +22,24 @@ pub(super) struct Origin {
 }
 
 impl Origin {
-    pub(super) fn write(workspace: &Workspace, backup: &Path) -> Result<()> {
+    /// None until the firm is registered.
+    fn of(workspace: &Workspace) -> Result<Option<Self>> {
         let party = workspace.party();
         let Some(state) = keys::party_state(workspace, &party)? else {
-            return Ok(());
+            return Ok(None);
         };
         let set = workspace.node.validators_of(u64::MAX)?;
         let is_own_ledger = matches!(set.validators(), [only] if only.party == party);
-        let origin = Self {
+        Ok(Some(Self {
             firm: Hash::of(format!("{} {party}", workspace.node.network()).as_bytes()),
             root_keys: state.keys.iter().filter(|mandate| mandate.holder.is_none()).count(),
             is_colleague: is_own_ledger && workspace.node.is_light()?,
+        }))
+    }
+
+    pub(super) fn write(workspace: &Workspace, backup: &Path) -> Result<()> {
+        let Some(origin) = Self::of(workspace)? else {
+            return Ok(());
         };
         std::fs::write(backup.join(FILE), json!(origin).to_string()).map_err(|error| UserError::file(backup, &error))
     }
@@ -44,4 +52,17 @@ impl Origin {
     pub(super) fn is_superseded_by(&self, other: &Self) -> bool {
         self.firm == other.firm && self.root_keys < other.root_keys
     }
+}
+
+/// Whether a backup in the folder shows that another computer has taken over from this only validator. Any other node
+/// learns of a new root key from the ledger.
+pub(super) fn shows_successor(workspace: &Workspace, folder: &Path) -> Result<bool> {
+    if workspace.node.is_light()? || workspace.node.validators_of(u64::MAX)?.validators().len() > 1 {
+        return Ok(false);
+    }
+    let Some(own) = Origin::of(workspace)? else {
+        return Ok(false);
+    };
+    let mut others = subfolders(folder).into_iter().filter_map(|path| Origin::read(&path));
+    Ok(others.any(|other| own.is_superseded_by(&other)))
 }

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const MARKS: [&str; 2] = ["contents.json", "encrypted.json"];
 
 /// A drive has folders that only the system may read.
-fn subfolders(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn subfolders(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
     entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect()
 }

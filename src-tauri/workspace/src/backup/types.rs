@@ -27,6 +27,10 @@ pub struct DailyBackup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub synchronised: Option<bool>,
+    /// Present if a backup in the folder shows that another computer has replaced this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub replaced: Option<bool>,
 }
 
 /// Local data that is damaged or missing.

@@ -183,6 +183,13 @@ export function BackupNotice() {
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
   const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
+  if (data.replaced) {
+    return (
+      <Banner tone="refused" title={t("restored.replaced")} id="home-replaced">
+        {t("restored.replaced-why")}
+      </Banner>
+    );
+  }
   if (data.failed) {
     return (
       <Banner tone="refused" title={t("backups.failed")} id="home-backup">
