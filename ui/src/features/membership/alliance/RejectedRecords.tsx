@@ -118,6 +118,8 @@ function RejectedRecordCard({ line, outcome }: { line: RejectedRecordLine; outco
   const hasForm = useContext(FormsContext).some((form) => form.kind === kind) && suitsForm(line, outcome);
   const names = { [line.subject.subject]: line.subject };
   const title = `${titles.kind(line.payload)}, ${titles.subject(line.subject)}`;
+  // The signer may be a replaced computer. Only the outcome speaks of our own key.
+  const lackedMandate = line.why.code === "shared.mandate";
   const resubmit = () => {
     const privateValues = line.private as Body | undefined;
     openPrefilled(kind, bodyOf(line.payload), {
@@ -144,8 +146,8 @@ function RejectedRecordCard({ line, outcome }: { line: RejectedRecordLine; outco
           {f.ago(line.at)}
         </time>
       </div>
-      <Warning>{errorMessage(t, line.why)}</Warning>
-      {outcome && outcome.problem?.code !== line.why.code && <Outcome outcome={outcome} />}
+      <Warning>{lackedMandate ? t("desks.no-mandate") : errorMessage(t, line.why)}</Warning>
+      {outcome && (lackedMandate || outcome.problem?.code !== line.why.code) && <Outcome outcome={outcome} />}
       <div className="sr-exchange-foot">
         {line.instead && (
           <Link href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
