@@ -224,6 +224,9 @@ fn print_entries(context: &CliContext, page: &Value, network: &Value) {
         if entry["voted"] == true {
             parts.push(context.translate("joining.voted", &[]));
         }
+        if entry["unrecorded"] == true {
+            parts.push(context.translate("tally.unrecorded", &[]));
+        }
         parts.retain(|part| !part.is_empty());
         outln!("{:>3}  {}", text_field(entry, "number"), parts.join(" · "));
         tally::print_proposal_details(context, network, &entry["id"]);

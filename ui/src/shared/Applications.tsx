@@ -61,7 +61,7 @@ function EntryButtons({ entry, isProposed, busy, decide }: EntryProps) {
   // A mandate has a scope, which its form asks for.
   const approve = () =>
     isDevice ? openPrefilled("parties.mandate-granted", { key: entry.key, label: f.local(entry.name) }) : decide("yes");
-  if (entry.voted) return <Soft>{t("joining.voted")}</Soft>;
+  if (entry.voted) return <Soft>{t(entry.unrecorded ? "tally.unrecorded" : "joining.voted")}</Soft>;
   return (
     <ButtonRow>
       <Button size="compact-sm" disabled={busy} onClick={approve} data-testid={`decide-yes-${entry.number}`}>

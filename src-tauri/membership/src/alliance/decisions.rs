@@ -64,6 +64,7 @@ impl Decision {
             voted: false,
             offers: None,
             own_approval: None,
+            unrecorded: None,
         };
         Self {
             line,
@@ -118,14 +119,26 @@ impl Governance<'_> {
         Ok(state)
     }
 
-    fn count_member_votes(&self, decision: &mut Decision, party: Party, member: &MemberState, standing: MemberVote) {
+    fn count_member_votes(
+        &self,
+        decision: &mut Decision,
+        party: Party,
+        member: &MemberState,
+        standing: MemberVote,
+    ) -> Result<()> {
         let wants = |operator: &Party| member.vote_of(operator) == Some(standing);
         let line = &mut decision.line;
         line.votes = saturating_u32(weight_of(&self.set, wants));
         line.needed = saturating_u32(member_vote_weight(&self.set, standing));
         line.voted = wants(&self.workspace.party());
         line.member = member.standing.may_submit();
+        let confirmed_vote = match self.workspace.try_state(&Subject::member(&party))?.as_deref() {
+            Some(State::Member(confirmed)) => confirmed.vote_of(&self.workspace.party()),
+            _ => None,
+        };
+        line.unrecorded = (line.voted && confirmed_vote != Some(standing)).then_some(true);
         decision.member_vote = (!line.voted).then_some((party, standing));
+        Ok(())
     }
 
     /// `None` if nothing is left to decide but a proposal.
@@ -150,7 +163,7 @@ impl Governance<'_> {
         let needs_no_admission = validators.stamps.is_some() && member.standing != MemberStatus::Suspended;
         let is_member = needs_no_admission || member.standing.may_submit() || is_operator(&party, &self.set);
         if !is_member {
-            self.count_member_votes(&mut decision, party, &member, MemberVote::Admitted);
+            self.count_member_votes(&mut decision, party, &member, MemberVote::Admitted)?;
             decision.codes.push(vote_id(&party, MemberVote::Admitted));
         }
         let is_proposed = |key: &PublicKey| {
@@ -164,6 +177,7 @@ impl Governance<'_> {
             decision.add_candidate(offered.clone());
             let line = &mut decision.line;
             (line.kind, line.voted) = (DecisionKind::Validator, false);
+            line.unrecorded = None;
             (line.votes, line.needed) = (0, saturating_u32(quorum_weight(&self.set)));
         }
         let is_ours_to_decide = is_operator(&self.workspace.party(), &self.set);
@@ -178,7 +192,7 @@ impl Governance<'_> {
             if member.votes.iter().any(|vote| vote.standing == standing) {
                 let name = tally::display_name(self.workspace, &party, None)?;
                 let mut decision = Decision::new(vote_id(&party, standing), standing.into(), name, &party);
-                self.count_member_votes(&mut decision, party, &member, standing);
+                self.count_member_votes(&mut decision, party, &member, standing)?;
                 decisions.push(decision);
             }
         }
@@ -217,7 +231,9 @@ impl Governance<'_> {
         line.offers = is_as_offered.then_some(codes);
         let approval = history.find(&proposal.id).and_then(|tracked| tracked.own_approval);
         // A later vote against it may still be in the outbox.
-        let approval = approval.filter(|_| proposal.vote_of(&self.workspace.party()) == Some(true));
+        let approves = proposal.vote_of(&self.workspace.party()) == Some(true);
+        let approval = approval.filter(|_| approves);
+        line.unrecorded = (approves && approval.is_none()).then_some(true);
         line.own_approval = approval.map(|record| record.to_string());
         line.votes = saturating_u32(proposal.tally(&self.set).0);
         line.needed = saturating_u32(quorum_weight(&self.set));

@@ -222,6 +222,10 @@ fn vote_that_arrives_after_the_decision_is_reported_as_rejected() {
     others[0].wait_until_sent();
     others.iter_mut().for_each(Machine::stop);
     let late_vote = vote(late, true);
+    assert_eq!(
+        late.call(json!({ "call": "applications" }))["pending"][0]["unrecorded"],
+        true
+    );
     late.stop();
     others.iter_mut().for_each(Machine::start);
     vote(&others[0], false);
