@@ -227,6 +227,9 @@ fn print_entries(context: &CliContext, page: &Value, network: &Value) {
         if entry["unrecorded"] == true {
             parts.push(context.translate("tally.unrecorded", &[]));
         }
+        if entry["namesake"] == true {
+            parts.push(context.translate("joining.namesake", &[]));
+        }
         parts.retain(|part| !part.is_empty());
         outln!("{:>3}  {}", text_field(entry, "number"), parts.join(" · "));
         tally::print_proposal_details(context, network, &entry["id"]);

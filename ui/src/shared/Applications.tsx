@@ -4,7 +4,7 @@ import { Button, Checkbox } from "@mantine/core";
 import { useState } from "react";
 import type { DecisionAnswer, OwnApplication, PendingDecision } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
-import { ButtonRow, Facts, Hint, Mono, SecondaryButton, Section, Soft } from "../components/Blocks";
+import { Banner, ButtonRow, Facts, Hint, Mono, SecondaryButton, Section, Soft } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { openPrefilled } from "./form/open";
 import { joinParts, useLocale } from "./format";
@@ -100,6 +100,7 @@ function EntryCard(props: EntryProps & { selected: boolean | null; select(select
           [t("network.votes"), entry.needed > 0 && t("network.of-weight", { needed: entry.votes, all: entry.needed })],
         ]}
       />
+      {entry.namesake && <Banner tone="late" title={t("joining.namesake")} id="namesake" />}
       <EntryButtons {...props} />
     </article>
   );

@@ -1,7 +1,7 @@
 //! Lists what awaits our firm's decision: applicants, votes on members, and proposed changes of validators.
 
 use super::joining_types::{ApplicationsPage, DecisionKind, PendingDecision};
-use super::page::member_subjects;
+use super::page::{member_subjects, party_name};
 use super::proposals::ProposalHistory;
 use super::validator_watch::descriptor_from_change;
 use super::validators::{current_validators, member_vote_weight, quorum_weight, weight_of};
@@ -64,6 +64,7 @@ impl Decision {
             voted: false,
             offers: None,
             own_approval: None,
+            namesake: None,
             unrecorded: None,
         };
         Self {
@@ -313,6 +314,39 @@ fn number(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
     Ok(())
 }
 
+/// Marks the applicants that could be taken for another firm.
+fn mark_namesakes(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
+    let is_applicant = |line: &PendingDecision| matches!(line.kind, DecisionKind::Member | DecisionKind::Validator);
+    if !lines.iter().any(is_applicant) {
+        return Ok(());
+    }
+    let set = current_validators(&workspace.node)?;
+    let mut parties: Vec<Party> = set.validators().iter().map(|validator| validator.party).collect();
+    for subject in member_subjects(workspace)? {
+        parties.extend(key_of(subject.as_str()).and_then(|key| key.parse::<Party>().ok()));
+    }
+    let mut parties_by_name: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for party in parties {
+        for name in comparable_names(&party_name(workspace, &party, None)?) {
+            parties_by_name.entry(name).or_default().push(party.to_string());
+        }
+    }
+    for line in lines.iter_mut().filter(|line| is_applicant(line)) {
+        let names = comparable_names(&line.name);
+        let mut named = names.iter().filter_map(|name| parties_by_name.get(name)).flatten();
+        line.namesake = named.any(|party| *party != line.party).then_some(true);
+    }
+    Ok(())
+}
+
+/// A name in each of its languages, without case, spaces and punctuation.
+fn comparable_names(name: &LocalText) -> Vec<String> {
+    let texts = [&name.en, &name.zh, &name.de].into_iter().flatten();
+    texts
+        .map(|text| text.to_lowercase().replace(|sign: char| !sign.is_alphanumeric(), ""))
+        .collect()
+}
+
 /// Our application and the pending decisions. `fresh` waits for the validators' lists.
 pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
     let own = application::status(workspace)?;
@@ -326,6 +360,7 @@ pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
     }
     let mut lines: Vec<PendingDecision> = pending(workspace)?.into_iter().map(|one| one.line).collect();
     number(workspace, &mut lines)?;
+    mark_namesakes(workspace, &mut lines)?;
     Ok(ApplicationsPage { own, pending: lines })
 }
 

@@ -120,6 +120,10 @@ pub struct PendingDecision {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub own_approval: Option<String>,
+    /// True if an applicant has the public name of another member or operator.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub namesake: Option<bool>,
     /// True if `votes` includes a vote of ours that is signed but not confirmed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

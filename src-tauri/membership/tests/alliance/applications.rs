@@ -192,6 +192,9 @@ fn member_offers_a_validator_and_operators_vote_by_name() {
     assert_eq!(call_error_code(member.app(), offer("nowhere")), "bad-address");
     let own = member.call(offer(&ports::reserve_address().to_string()))["own"].clone();
     let [first, second] = [&network.validators[0], &network.validators[1]];
+    let _namesake = network.invite("OPERATOR-2", "DE", "forwarder");
+    assert_eq!(wait_for_entry(first, "OPERATOR-2")["namesake"], true);
+    assert!(wait_for_entry(first, "Wien")["namesake"].is_null());
     first.call(decide(&[&wait_for_entry(first, "Wien")], "yes"));
     let proposal = wait_for_entry(second, "+ Wien");
     assert_eq!((&proposal["code"], &proposal["votes"]), (&own["code"], &json!(1)));
