@@ -449,7 +449,15 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
             print_terms(context, &invitation);
         }
         if let Some(code) = &code {
-            context.print("terminal.application-code", &[("code", code)]);
+            // The application is kept, since the invitation may be older than a removal.
+            let is_operator = invitation.seats.iter().any(|seat| seat.party.to_string() == party);
+            let is_rejoining = is_operator && offer.validator.is_none();
+            let message = if is_rejoining {
+                "joining.rejoined"
+            } else {
+                "terminal.application-code"
+            };
+            context.print(message, &[("code", code)]);
         }
     }
     drop((local_store, folder));
