@@ -144,6 +144,19 @@ fn print_peer(context: &CliContext, peer: &Value) {
         text_field(peer, "key"),
         refusals.concat()
     );
+    // Scripts may read the codes above; people need them in words.
+    for (side, message) in [
+        ("refused_by_us", "readiness.refused-by-us"),
+        ("refused_by_them", "readiness.request-failed"),
+    ] {
+        for (code, times) in peer[side].as_object().into_iter().flatten() {
+            let why = context.translate(&format!("refusals.{code}"), &[]);
+            outln!(
+                "    {}",
+                context.translate(message, &[("times", &times.to_string()), ("why", &why)])
+            );
+        }
+    }
 }
 
 fn format_counts(codes: &Map<String, Value>) -> String {
