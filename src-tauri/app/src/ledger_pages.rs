@@ -3,6 +3,7 @@
 use base::convert::{check_limit, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{CommitCertificate, Hash, Header, Record, Subject, Time, Trust, Verdict};
+use membership::direct_exchange::parse_violation;
 use node::StoredRecord;
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -120,12 +121,19 @@ pub(crate) fn record_detail(workspace: &Workspace, id: &str) -> Result<RecordDet
     for subject in record.subjects() {
         subjects.push(names::row(workspace, subject)?);
     }
+    let mut rejected = None;
+    if entry.status != "confirmed" {
+        let records = workspace.node.rejected_records()?;
+        let found = records.iter().find(|one| one.record.id() == hash);
+        rejected = found.map(|one| parse_violation(&one.violation));
+    }
     Ok(RecordDetail {
         entry,
         text: record.text().to_owned(),
         subjects,
         proof,
         documents: attachments::for_record(workspace, &hash)?,
+        rejected,
     })
 }
 

@@ -169,6 +169,7 @@ pub(super) fn vouch(context: &CliContext, args: &VouchArgs) -> Result<u8> {
     let party = applications::resolve_party(&client, &args.party)?;
     let body = json!({ "party": party, "trader": args.trader, "inspector": args.inspector });
     let receipt = submit(&client, json!({ "kind": "alliance.member-vouched.1", "body": body }))?;
+    require_accepted(&receipt)?;
     let code = if receipt["status"] != "confirmed" {
         "terminal.vouching-signed"
     } else if args.withdraw {
@@ -187,6 +188,7 @@ pub(super) fn submit_member_vote(client: &Client, party: &str, standing: &str, r
 }
 
 pub(super) fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8> {
+    require_accepted(receipt)?;
     let code = if text_field(receipt, "status") == "confirmed" {
         "terminal.vote-confirmed"
     } else {
@@ -319,6 +321,17 @@ pub(super) fn await_receipt(client: &Client, signed: &Value) -> Result<Value> {
         std::thread::sleep(POLL_INTERVAL);
         let detail = client.call(json!({ "call": "record", "id": record }))?;
         status = text_field(&detail["entry"], "status");
+        if let Some(reason) = detail.get("rejected") {
+            return Ok(json!({ "record": record, "status": status, "rejected": reason }));
+        }
     }
     Ok(json!({ "record": record, "status": status }))
+}
+
+/// Fails with the reason if the record was rejected while we waited, as if it had been refused at once.
+pub(super) fn require_accepted(receipt: &Value) -> Result<()> {
+    match receipt.get("rejected") {
+        Some(reason) => Err(base::json::from_value(reason.clone()).unwrap_or_else(UserError::bad_reply)),
+        None => Ok(()),
+    }
 }

@@ -1,7 +1,7 @@
 //! `sealroad grants`: lets another firm read a subject, ends that, and lists what is shared in both directions.
 
 use super::client::Client;
-use super::governance::{list_field, sign_review, text_field};
+use super::governance::{list_field, require_accepted, sign_review, text_field};
 use super::network::JsonFlag;
 use super::{CliContext, maintenance, print_output};
 use crate::output::outln;
@@ -78,6 +78,7 @@ fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, last_day: Option<&s
     body["reader"] = json!(find_firm(&client, &grant.to)?);
     let review = client.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }))?;
     let receipt = sign_review(&client, &review)?;
+    require_accepted(&receipt)?;
     print_output(&receipt, grant.json, |receipt| {
         for effect in list_field(&review["records"][0], "consequences") {
             let party: LocalText = base::json::from_value(effect["names"]["party"].clone()).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! `sealroad market`: shows and states buyers' opinions of a seller, and lists the answers to a tender.
 
 use super::client::Client;
-use super::governance::{sign_review, text_field};
+use super::governance::{require_accepted, sign_review, text_field};
 use super::{CliContext, print_output};
 use crate::output::outln;
 use app::Result;
@@ -83,6 +83,7 @@ pub(super) fn run(context: &CliContext, command: &MarketCommand) -> Result<u8> {
                 &client,
                 &client.call(json!({ "call": "review", "payloads": payloads }))?,
             )?;
+            require_accepted(&receipt)?;
             print_output(&receipt, about.json, |receipt| {
                 context.print_fields("terminal.opinion-signed", receipt, &["record"]);
             })

@@ -1,10 +1,10 @@
 //! Reports where a vote stands after it is cast. The report goes to standard error, since scripts read the record's id
 //! from standard output.
 
-use super::CliContext;
 use super::client::Client;
 use super::governance::{list_field, localized_name, print_receipt, text_field};
 use super::status::readiness_text;
+use super::{CliContext, print_json};
 use crate::output::errln;
 use app::{Result, UserError};
 use serde_json::{Map, Value, json};
@@ -124,7 +124,8 @@ pub(super) fn print_votes(
     let results = fetch_results(context, client, records);
     if as_json {
         receipt["results"] = results;
-        return print_receipt(context, &receipt, true);
+        print_json(&receipt)?;
+        return Ok(0);
     }
     let is_rejected = results["rejected"].get(text_field(&receipt, "record")).is_some();
     if is_rejected {

@@ -1,7 +1,7 @@
 //! `sealroad void`: takes back a record, with the records that rest on it.
 
 use super::client::Client;
-use super::governance::{await_receipt, list_field, text_field};
+use super::governance::{await_receipt, list_field, require_accepted, text_field};
 use super::{CliContext, print_output};
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
@@ -54,7 +54,9 @@ pub(super) fn run(context: &CliContext, args: &VoidArgs) -> Result<u8> {
         records.extend(list_field(&signed, "records").map(|record| record[0].clone()));
         // The last step counts only after all others.
         if let Some(last) = list_field(&signed, "records").last() {
-            status = text_field(&await_receipt(&client, last)?, "status");
+            let receipt = await_receipt(&client, last)?;
+            require_accepted(&receipt)?;
+            status = text_field(&receipt, "status");
         }
     }
     let effects = list_field(&review, "correction").map(|effect| sentence(context, effect));

@@ -490,7 +490,8 @@ fn violation_error(rule: String, field: String, values: BTreeMap<String, String>
 }
 
 /// Parses the violation that was stored with a rejected record.
-pub(crate) fn parse_violation(stored: &[u8]) -> UserError {
+#[must_use]
+pub fn parse_violation(stored: &[u8]) -> UserError {
     #[derive(Deserialize)]
     struct StoredViolation {
         field: String,

@@ -239,6 +239,8 @@ fn vote_that_arrives_after_the_decision_is_reported_as_rejected() {
         results["rejected"][&late_vote]["code"] == "alliance.proposal-unknown"
             && results["tallies"][0]["outcome"] == "withdrawn"
     });
+    let detail = late.call(json!({ "call": "record", "id": late_vote }));
+    assert_eq!(detail["rejected"]["code"], "alliance.proposal-unknown");
 }
 
 #[test]

@@ -187,6 +187,10 @@ pub struct RecordDetail {
     pub proof: Vec<ProofStep>,
     /// Its attached documents, as far as they are disclosed to us.
     pub documents: Vec<DocumentLine>,
+    /// Why it was rejected after signing, if it was.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<UserError>,
 }
 
 /// One step of a proof: a message code, its values and the raw data.
