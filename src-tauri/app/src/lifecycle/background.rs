@@ -77,7 +77,8 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             }
             // Without a quorum, or during a long search for a stamp, no new block triggers a UI update.
             let unstamped = workspace.network().map(node::Network::stamp_backlog);
-            let now = validators::reachable_validators(&workspace).ok().zip(unstamped);
+            let outbox = unstamped.zip(workspace.node.metrics().outbox_len);
+            let now = validators::reachable_validators(&workspace).ok().zip(outbox);
             if std::mem::replace(&mut reachable, now) != now {
                 workspace.listeners.emit_session_changed();
             }
