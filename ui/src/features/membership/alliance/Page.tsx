@@ -12,7 +12,7 @@ import { OpenFormButton } from "../../../shared/CreateButton";
 import { useDurationFormat } from "../../../shared/duration";
 import { FIRST_PAGES } from "../../../shared/exchangePages";
 import { openForm } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, shortId, useLocale } from "../../../shared/format";
 import { membershipStatus, quorumMargin } from "../../../shared/network";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
@@ -48,10 +48,11 @@ function FaultMargin({ page }: { page: NetworkReply }) {
   if (status === "halted") return null;
   if (status === "offline") return <Banner tone="signed" title={t("network.margin.locked")} id="margin" />;
   if (status === "not-voting") return <Banner tone="refused" title={t("readiness.not-voting")} id="margin" />;
+  const missing = page.validators.filter((one) => !one.reached).map((one) => f.local(one.name) || shortId(one.party));
   if (status === "no-quorum")
     return (
       <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
-        {t("network.margin.lost-why")}
+        {t("network.margin.missing", { names: f.list(missing) })} {t("network.margin.lost-why")}
       </Banner>
     );
   const isStale = status === "stale";

@@ -41,6 +41,7 @@ describe("network page", () => {
     renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
     expect(screen.queryAllByTestId("state-unreached")).toHaveLength(4 - reached);
+    expect(screen.getByTestId("margin").textContent?.includes("Rhein Customs Brokers")).toBe(reached === 2);
   });
 
   it("still shows the double votes of a removed validator", async () => {
