@@ -57,7 +57,10 @@ fn plain_scan(blocks: &[Vec<Record>], named: &Party, watched: &[&Subject]) -> BT
     let name = named.to_string();
     let relevant = blocks.iter().flatten().filter(|record| {
         record.text().contains(&name)
-            || record.text().contains("\"alliance:")
+            || record
+                .subjects()
+                .iter()
+                .any(|subject| subject.as_str().starts_with("alliance:"))
             || record.subjects().iter().any(|subject| watched.contains(&subject))
     });
     relevant.flat_map(Record::subjects).cloned().collect()

@@ -9,8 +9,6 @@ pub type Term = [u8; 4];
 
 /// The term of records that every light node looks at.
 const EVERYONE: Term = [0; 4];
-/// Occurs in records that govern the network.
-const GOVERNANCE_MARK: &str = "\"alliance:";
 const DID_PREFIX: &str = "did:key:";
 /// An Ed25519 key takes 48 characters.
 const DID_BYTES: usize = DID_PREFIX.len() + 48;
@@ -27,6 +25,14 @@ fn party_terms(text: &[u8]) -> impl Iterator<Item = Term> {
     starts.filter_map(move |start| text.get(start..start + DID_BYTES)?.last_chunk::<4>().copied())
 }
 
+/// Whether a record writes a subject of governance. Reading one, as every customs filing does, concerns nobody else.
+fn governs(record: &Record) -> bool {
+    record
+        .subjects()
+        .iter()
+        .any(|subject| subject.as_str().starts_with("alliance:"))
+}
+
 /// The distinct terms of a stored record.
 pub fn terms_of(line: &[u8]) -> Vec<Term> {
     let Ok(record) = Record::parse(line) else {
@@ -35,7 +41,7 @@ pub fn terms_of(line: &[u8]) -> Vec<Term> {
     };
     let mut terms: Vec<Term> = record.subjects().iter().map(subject_term).collect();
     terms.extend(party_terms(line));
-    terms.extend(record.text().contains(GOVERNANCE_MARK).then_some(EVERYONE));
+    terms.extend(governs(&record).then_some(EVERYONE));
     terms.sort_unstable();
     terms.dedup();
     terms
@@ -72,7 +78,7 @@ impl RecordFilter {
         let text = record.text();
         let is_watched = |subject: &Subject| self.watched.contains(&subject_term(subject));
         self.parties.iter().any(|party| text.contains(party.as_str()))
-            || text.contains(GOVERNANCE_MARK)
+            || governs(record)
             || record.subjects().iter().any(is_watched)
     }
 }
