@@ -28,7 +28,7 @@ pub const MAX_PAGE_BYTES: usize = 2 << 20;
 /// # Errors
 /// On storage errors.
 pub fn serve_headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse> {
-    node.read(|store| headers_response(store, request))
+    node.read(|store| store.pinned(|| headers_response(store, request)))
 }
 
 fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersResponse> {
@@ -43,11 +43,14 @@ fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersRe
     let changes = store.set_changes(request.from, top + 1, CHANGES)?;
     let reached = changes.last().map_or(request.from, |change| change.header.height);
     let more = u32::try_from(changes.len()).is_ok_and(|count| count == CHANGES);
-    let local = store.certified_header(request.from)?;
+    let rival = match store.read_block_row(request.from)?.zip(request.known) {
+        Some((local, known)) if local.id != known => store.certified_header(request.from)?,
+        _ => None,
+    };
     Ok(HeadersResponse {
         changes,
         head: Some(newest).filter(|_| top > reached && !more),
-        rival: local.filter(|local| request.known.is_some_and(|known| known != local.header.id())),
+        rival,
     })
 }
 
@@ -139,7 +142,7 @@ fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &
     let (height, party) = (proofs.head.header.height, reader.and_then(|(party, _)| party));
     let scan = request
         .from
-        .map(|from| Scan::run(store, index, request, (from, height), party));
+        .map(|from| store.pinned(|| Scan::run(store, index, request, (from, height), party)));
     let mut scan = scan.transpose()?;
     let extras = match reader {
         // The index is brought up to the stored ledger, which is not behind the head.
