@@ -147,8 +147,7 @@ impl Node {
         let mut threads = vec![
             spawn_named("verifier", {
                 let (work, backlog) = (work.clone(), Arc::clone(&backlog));
-                let shared = Arc::clone(&shared);
-                move || verify_loop(random, &submissions_in, &work, &backlog, &shared)
+                move || verify_loop(random, &submissions_in, &work, &backlog)
             })?,
             spawn_named("writer", {
                 let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));

@@ -222,72 +222,19 @@ pub fn publish_status(driver: &Driver, shared: &SharedState) {
 /// Signatures per verification batch. Each distinct key costs a batch about as much as a signature and a half.
 const VERIFY_BATCH: usize = MAX_BLOCK_RECORDS;
 
-/// The longest that records wait for others to be verified with.
-const MAX_BATCH_WAIT: Duration = Duration::from_millis(200);
-/// How often a waiting verifier looks for a new block.
-const BATCH_POLL_INTERVAL: Duration = Duration::from_millis(10);
-
-/// The time in which the verifier collects one batch. It waits for more records only while the mempool holds the
-/// current block and the next, so that they would wait there anyway.
-struct BatchWindow<'a> {
-    shared: &'a SharedState,
-    /// A new block ends the wait, since the next proposal may name records of this batch.
-    head: Option<Head>,
-    closes: Instant,
-}
-
-impl<'a> BatchWindow<'a> {
-    fn open(shared: &'a SharedState, first: &Submission) -> Self {
-        let mut window = Self {
-            shared,
-            head: *shared.head.read(),
-            closes: Instant::now() + MAX_BATCH_WAIT,
-        };
-        window.close_if_awaited(first);
-        window
-    }
-
-    fn close_if_awaited(&mut self, submission: &Submission) {
-        if matches!(submission.origin, Origin::Local(_) | Origin::Decided { .. }) {
-            self.closes = Instant::now();
-        }
-    }
-
-    fn is_open(&self) -> bool {
-        let is_backed_up = self.shared.gauges.read().mempool_len >= 2 * MAX_BLOCK_RECORDS;
-        is_backed_up && Instant::now() < self.closes && *self.shared.head.read() == self.head
-    }
-
-    /// The next submission of this batch, if any.
-    fn receive(&mut self, submissions: &Receiver<Submission>) -> Option<Submission> {
-        loop {
-            if let Ok(submission) = submissions.try_recv() {
-                self.close_if_awaited(&submission);
-                return Some(submission);
-            }
-            if !self.is_open() {
-                return None;
-            }
-            std::thread::sleep(BATCH_POLL_INTERVAL);
-        }
-    }
-}
-
 /// Verifies queued signatures in batches while the writer processes the previous ones.
 pub fn verify_loop(
     mut random: StdRng,
     submissions: &Receiver<Submission>,
     work: &SyncSender<WorkItem>,
     backlog: &AtomicUsize,
-    shared: &SharedState,
 ) {
     let mut next = None;
     while let Some(first) = next.take().or_else(|| submissions.recv().ok()) {
         let mut count = first.records.len();
-        let mut window = BatchWindow::open(shared, &first);
         let mut group = vec![first];
         // Fill up to one block, since a block costs the same disk writes however small it is; the rest waits.
-        while let Some(submission) = window.receive(submissions) {
+        while let Ok(submission) = submissions.try_recv() {
             count += submission.records.len();
             if count > MAX_BLOCK_RECORDS {
                 next = Some(submission);
