@@ -1,12 +1,19 @@
 //! Stores entries in the order of their creation. Open trades then share a few pages, whereas in the order of names
 //! a batch would write a page for each firm and type of subject.
 
-use super::entry::Entry;
+use super::entry::{Entry, Holder};
 use super::schema::damaged;
 use crate::error::Result;
 use crate::store::{HashIndex, Sql, to_sql_int};
 use ledger::{Hash, Subject};
+use lru::LruCache;
 use rusqlite::{Connection, params};
+use std::cell::RefCell;
+use systems::access::Stake;
+
+const MAX_CACHED_ENTRIES: usize = 1_024;
+/// Entries with more stakes are not cached, which keeps the cache to a few MiB.
+const MAX_CACHED_STAKES: usize = 32;
 
 /// Where an entry is saved.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,12 +31,15 @@ pub struct LoadedEntry {
 /// The table `entries` of one connection, which must be its only writer.
 pub struct EntryTable {
     keys: HashIndex,
+    /// The saved entries that readers asked about last, without their links.
+    cache: RefCell<LruCache<Subject, Entry>>,
 }
 
 impl Default for EntryTable {
     fn default() -> Self {
         Self {
             keys: HashIndex::for_sole_writer("keys", "recent_keys"),
+            cache: RefCell::new(LruCache::unbounded()),
         }
     }
 }
@@ -57,6 +67,24 @@ impl EntryTable {
         })
     }
 
+    /// The saved stakes in a subject of a holder and of anybody.
+    pub fn stakes_of(&self, connection: &Connection, subject: &Subject, holder: &Holder) -> Result<Vec<Stake>> {
+        let mut cache = self.cache.borrow_mut();
+        if let Some(entry) = cache.get(subject) {
+            return Ok(entry.stakes_of(holder).cloned().collect());
+        }
+        let mut entry = self.load(connection, subject)?.entry;
+        let stakes = entry.stakes_of(holder).cloned().collect();
+        if entry.stakes.len() <= MAX_CACHED_STAKES {
+            entry.links = Vec::new();
+            cache.put(subject.clone(), entry);
+            if cache.len() > MAX_CACHED_ENTRIES {
+                cache.pop_lru();
+            }
+        }
+        Ok(stakes)
+    }
+
     /// Writes the changed entries within the caller's transaction. That must end before the next [`Self::load`], which
     /// would otherwise cache keys that may be rolled back.
     pub fn save<'e>(
@@ -72,6 +100,7 @@ impl EntryTable {
         let mut created = Vec::new();
         let mut bytes = Vec::new();
         for (subject, loaded) in changed {
+            self.cache.borrow_mut().pop(subject);
             bytes.clear();
             bytes = postcard::to_extend(&loaded.entry, bytes).map_err(damaged)?;
             match loaded.location {

@@ -2,6 +2,7 @@
 
 use super::index::ReaderIndex;
 use super::notices::Standing;
+use super::offer_states::OfferStates;
 use super::stakes::Stakes;
 use crate::error::Result;
 use crate::store::Store;
@@ -17,6 +18,7 @@ use systems::{Entry, State};
 /// One reader's access to the ledger, for the length of one request.
 pub struct Gate<'a> {
     stakes: &'a Stakes<'a>,
+    offer_states: &'a OfferStates,
     store: &'a Store,
     /// States that replace the stored ones.
     pending: &'a BTreeMap<Subject, Entry>,
@@ -34,7 +36,14 @@ impl ReaderIndex {
         read: impl FnOnce(&Gate<'_>) -> Result<T>,
     ) -> Result<T> {
         self.query(store, &[], |stakes| {
-            read(&Gate::new(stakes, store, &BTreeMap::new(), party, now)?)
+            read(&Gate::new(
+                stakes,
+                &self.offer_states,
+                store,
+                &BTreeMap::new(),
+                party,
+                now,
+            )?)
         })
     }
 
@@ -47,7 +56,14 @@ impl ReaderIndex {
         read: impl FnOnce(&Gate<'_>) -> Result<T>,
     ) -> Result<T> {
         self.query(store, outbox, |stakes| {
-            read(&Gate::new(stakes, store, pending, Some(party), now)?)
+            read(&Gate::new(
+                stakes,
+                &self.offer_states,
+                store,
+                pending,
+                Some(party),
+                now,
+            )?)
         })
     }
 }
@@ -70,6 +86,7 @@ fn is_member(store: &Store, party: &Party) -> Result<bool> {
 impl<'a> Gate<'a> {
     fn new(
         stakes: &'a Stakes<'a>,
+        offer_states: &'a OfferStates,
         store: &'a Store,
         pending: &'a BTreeMap<Subject, Entry>,
         party: Option<Party>,
@@ -84,6 +101,7 @@ impl<'a> Gate<'a> {
         };
         Ok(Self {
             stakes,
+            offer_states,
             store,
             pending,
             reader,
@@ -129,6 +147,16 @@ impl<'a> Gate<'a> {
     /// Whether the reader may read a subject's state and records.
     pub fn is_whole(&self, subject: &Subject) -> Result<bool> {
         Ok(self.reading(subject)? == Reading::Whole)
+    }
+
+    /// Like [`Self::is_whole`], for an offer that the store has listed in this transaction.
+    pub fn is_offer_whole(&self, offer: &Offer) -> Result<bool> {
+        let stakes = || self.stakes.of(&offer.subject, self.party().as_ref());
+        let lookup = |subject: &Subject| match *subject == offer.subject && !self.pending.contains_key(subject) {
+            true => self.offer_states.get(self.store, offer),
+            false => self.state(subject),
+        };
+        Ok(access::reading(self.reader.as_ref(), &offer.subject, stakes, self.now, &lookup)? == Reading::Whole)
     }
 
     /// Those of the subjects that the reader may read whole.

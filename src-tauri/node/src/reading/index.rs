@@ -3,6 +3,7 @@
 
 use super::block_trees::BlockTrees;
 use super::entry_table::EntryTable;
+use super::offer_states::OfferStates;
 use super::recent::{FactBatch, RecentFacts};
 use super::schema::{FILE, MIGRATIONS, SCHEMA_VERSION};
 use super::segment::Segment;
@@ -37,6 +38,7 @@ pub struct ReaderIndex {
     /// The records that the running update has yet to index.
     backlog: AtomicU64,
     pub block_trees: BlockTrees,
+    pub(super) offer_states: OfferStates,
 }
 
 pub(super) struct OpenIndex {
@@ -57,6 +59,7 @@ impl ReaderIndex {
             indexed: AtomicU64::new(0),
             backlog: AtomicU64::new(0),
             block_trees: BlockTrees::default(),
+            offer_states: OfferStates::default(),
         }
     }
 

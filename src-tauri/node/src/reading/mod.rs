@@ -7,6 +7,7 @@ mod entry_table;
 mod gate;
 mod index;
 mod notices;
+mod offer_states;
 mod recent;
 mod schema;
 mod search;

@@ -44,10 +44,7 @@ impl<'a> Stakes<'a> {
         let holder = party.map_or(Holder::Anybody, Holder::of);
         Ok(match self.entries.get(subject) {
             Some(loaded) => loaded.entry.stakes_of(&holder).cloned().collect(),
-            None => {
-                let entry = self.table.load(self.connection, subject)?.entry;
-                entry.stakes_of(&holder).cloned().collect()
-            }
+            None => self.table.stakes_of(self.connection, subject, &holder)?,
         })
     }
 

@@ -109,3 +109,26 @@ fn buffered_facts_are_taken_once_and_gaps_are_reported() {
     push(&mut recent, 500_000, 500_010);
     assert_eq!(recent.take(20).err(), Some(500_000), "old batches are forgotten");
 }
+
+#[test]
+fn cached_stakes_follow_saved_facts_only() {
+    let connection = index(&[], 1);
+    let table = EntryTable::default();
+    let order = subject("order", "1");
+    let count = |reader| {
+        Stakes::new(&connection, &table)
+            .of(&order, Some(&party(reader)))
+            .unwrap()
+            .len()
+    };
+    for (reader, is_saved, expected) in [(2, false, [0, 0]), (2, true, [1, 0]), (3, true, [1, 1])] {
+        let mut stakes = Stakes::new(&connection, &table);
+        let fact = stake(&order, Stakeholder::Party(party(reader)), Role::Party);
+        stakes.add(&party(1), fact, 1).unwrap();
+        assert_eq!(stakes.of(&order, Some(&party(reader))).unwrap().len(), 1);
+        if is_saved {
+            stakes.save().unwrap();
+        }
+        assert_eq!([count(2), count(3)], expected);
+    }
+}

@@ -17,7 +17,7 @@ pub fn readable_offers(store: &Store, gate: &Gate<'_>, request: &OffersRequest) 
         let next = store.offers(&request)?;
         request.after = next.last().filter(|_| next.len() >= OFFERS).cloned();
         for offer in next {
-            if gate.is_whole(&offer.subject)? {
+            if gate.is_offer_whole(&offer)? {
                 readable.push(offer);
             }
         }
