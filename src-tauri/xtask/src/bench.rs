@@ -15,14 +15,12 @@ const TIMEOUT_MINUTES: u64 = 120;
 type Benchmark = (&'static str, BenchCommand, &'static [Threshold]);
 
 enum BenchCommand {
-    /// `sealroad bench` with these arguments, built with the profile `fast`.
-    Fast(&'static str),
-    /// The same with the profile `release`.
+    /// `sealroad bench` with these arguments, in a release build.
     Release(&'static str),
     Shell(&'static str),
 }
 
-use BenchCommand::{Fast, Release, Shell};
+use BenchCommand::{Release, Shell};
 
 const fn at_least(pointer: &'static str, limit: f64) -> Threshold {
     Threshold::Min(Json(pointer), limit)
@@ -52,7 +50,7 @@ const SPREAD_THRESHOLDS: &[Threshold] = &[
 
 #[rustfmt::skip]
 const BENCHMARKS: &[Benchmark] = &[
-    ("solo", Fast("solo --records 200000"), &[
+    ("solo", Release("solo --records 200000"), &[
         at_least("/committed_per_s", 10_000.0),
         at_least("/bound_ratio", 0.40),
         at_most("/disk_ratio", 1.6),
@@ -93,7 +91,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/checked/roots_equal", 1.0),
     ]),
     // Memory is judged on the validator and the desktop that are never killed.
-    ("soak", Fast("soak --seconds 1800"), &[
+    ("soak", Release("soak --seconds 1800"), &[
         at_least("/acknowledged/load", 300_000.0),
         at_least("/acknowledged/desktops", 2_000.0),
         at_least("/sealed/sent/private_fields", 1_000.0),
@@ -110,20 +108,20 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/memory/validator-1/growth", 1.10),
         at_most("/memory/desktop-1/growth", 1.10),
     ]),
-    ("light-1000", Fast("light --blocks 1000"), LIGHT_SYNC_THRESHOLDS),
-    ("light-10000", Fast("light --blocks 10000"), LIGHT_SYNC_THRESHOLDS),
-    ("light-100000", Fast("light --blocks 100000"), LIGHT_SYNC_THRESHOLDS),
-    ("light-1000000", Fast("light --blocks 1000000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-1000", Release("light --blocks 1000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-10000", Release("light --blocks 10000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-100000", Release("light --blocks 100000"), LIGHT_SYNC_THRESHOLDS),
+    ("light-1000000", Release("light --blocks 1000000"), LIGHT_SYNC_THRESHOLDS),
     // A light node's catch-up with the reading checks, against the same without them.
-    ("reading", Fast("reading --records 10000"), &[at_least("/records", 10_000.0), at_most("/ratio", 1.10), at_most("/buyer/ratio", 1.10)]),
+    ("reading", Release("reading --records 10000"), &[at_least("/records", 10_000.0), at_most("/ratio", 1.10), at_most("/buyer/ratio", 1.10)]),
     // From signing to confirmation, on the author's light node.
-    ("confirmation", Fast("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
+    ("confirmation", Release("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
     // The same in an open network, during a flood without stamps against without one.
-    ("flood", Fast("flood"), &[at_least("/flood/records_per_s", 10_000.0), at_most("/flood/accepted_requests", 0.0), at_most("/ratio", 1.25)]),
+    ("flood", Release("flood"), &[at_least("/flood/records_per_s", 10_000.0), at_most("/flood/accepted_requests", 0.0), at_most("/ratio", 1.25)]),
     // From the request to the file on a light desktop, with four validators; and checking it offline.
-    ("credit-proof", Fast("credit-proof"), &[at_least("/held", 20.0), at_most("/prove_most_ms", 3_000.0), at_most("/check_most_ms", 500.0)]),
-    ("startup", Fast("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
-    ("search", Fast("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
+    ("credit-proof", Release("credit-proof"), &[at_least("/held", 20.0), at_most("/prove_most_ms", 3_000.0), at_most("/check_most_ms", 500.0)]),
+    ("startup", Release("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
+    ("search", Release("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
     ("product-search", Release("market --records 200000"), &[
         at_least("/products", 100_000.0),
         at_most("/market/p99_ms", 50.0),
@@ -131,7 +129,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/search_box/p99_ms", 50.0),
     ]),
     // Confirming a record while large exports run, against the same without them.
-    ("exports", Fast("exports"), &[at_least("/exports", 5.0), at_most("/ratio", 2.0)]),
+    ("exports", Release("exports"), &[at_least("/exports", 5.0), at_most("/ratio", 2.0)]),
     ("import", Release("import --records 100000"), &[
         at_least("/columns_read", 19.0),
         at_least("/listed", 100_000.0),
@@ -150,10 +148,10 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/next_day/seconds", 30.0),
         at_most("/next_day/peak_mb", 400.0),
     ]),
-    ("order", Fast("order"), &[at_least("/lines", 500.0), at_most("/sign_s", 2.0), at_most("/open_s", 2.0), at_most("/print_s", 2.0)]),
-    ("oversized", Fast("oversized"), &[at_most("/slowest_s", 2.0)]),
-    ("travel", Fast("travel --orders 3000"), &[at_most("/abroad_to_rebuilt", 0.2), at_most("/logs_mb/idle", 20.0)]),
-    ("board", Fast("board --shipments 100000 --events 1000000"), &[
+    ("order", Release("order"), &[at_least("/lines", 500.0), at_most("/sign_s", 2.0), at_most("/open_s", 2.0), at_most("/print_s", 2.0)]),
+    ("oversized", Release("oversized"), &[at_most("/slowest_s", 2.0)]),
+    ("travel", Release("travel --orders 3000"), &[at_most("/abroad_to_rebuilt", 0.2), at_most("/logs_mb/idle", 20.0)]),
+    ("board", Release("board --shipments 100000 --events 1000000"), &[
         at_least("/shipments", 100_000.0),
         at_least("/records", 1_100_000.0),
         at_most("/open_ms", 100.0),
@@ -163,16 +161,16 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/milestone/sign_ms", 1_000.0),
         at_most("/home_ms", 100.0),
     ]),
-    ("firm", Fast("firm --orders 30000"), &[
+    ("firm", Release("firm --orders 30000"), &[
         at_least("/overdue_on_home", 1_500.0),
         at_most("/slowest_ms", 100.0),
         at_most("/highest_ratio", 2.0),
     ]),
-    ("suppliers", Fast("firm --orders 100 --purchases 10000"), &[
+    ("suppliers", Release("firm --orders 100 --purchases 10000"), &[
         at_least("/unpaid_purchases", 1_000.0),
         at_most("/slowest_supplier_ms", 100.0),
     ]),
-    ("parcels", Fast("parcels"), &[
+    ("parcels", Release("parcels"), &[
         at_least("/days/9/declared", 3000.0),
         at_most("/slowest_seconds", 60.0),
         at_most("/peak_mb", 500.0),
@@ -180,7 +178,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/delivered/parcels", 3000.0),
         at_most("/delivered/bytes_each", 30_000.0),
     ]),
-    ("website", Fast("website --pages 30000"), &[
+    ("website", Release("website --pages 30000"), &[
         at_least("/pages", 30_000.0),
         at_least("/sheet/current_pages", 300.0),
         at_most("/sheet/page_uploads", 300.0),
@@ -189,7 +187,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/recall/seconds", 10.0),
         at_most("/idle/uploads", 0.0),
     ]),
-    ("recall", Fast("recall --tiers 7 --units 100000"), &[
+    ("recall", Release("recall --tiers 7 --units 100000"), &[
         at_least("/items/units", 100_000.0),
         at_least("/items/exact", 1.0),
         at_most("/items/seconds", 2.0),
@@ -204,7 +202,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/score_first_look_ms", 50.0),
         at_most("/check_ms", 200.0),
     ]),
-    ("verify", Fast("verify --records 100"), &[at_most("/p50_ms", 30.0)]),
+    ("verify", Release("verify --records 100"), &[at_most("/p50_ms", 30.0)]),
     ("verify-browser", Shell("cargo test --workspace --test evidence -- --nocapture hundred_records"), &[
         at_least("/p50_ms", 1.0),
         at_most("/p50_ms", 300.0),
@@ -215,7 +213,7 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/answered_ms", 1_000.0),
     ]),
     ("idle-window", Shell(
-        "set -- --package sealroad --package sealroad-desktop --profile fast
+        "set -- --package sealroad --package sealroad-desktop --release
          cargo build \"$@\" --bins --example empty-window &&
          cargo test \"$@\" --test e2e_desktop -- --include-ignored --nocapture idle::"
     ), &[
@@ -238,13 +236,12 @@ pub fn select_benchmarks(name: Option<&str>) -> Result<Vec<Step>> {
 }
 
 fn to_step((name, run, thresholds): &Benchmark) -> Step {
-    let sealroad = |profile, args| {
-        let line = format!("cargo run --quiet --profile {profile} -p sealroad --bin sealroad -- bench {args} --json");
+    let sealroad = |args| {
+        let line = format!("cargo run --quiet --release -p sealroad --bin sealroad -- bench {args} --json");
         Cmd::new(&line, TIMEOUT_MINUTES).env("PATH", setup::path_with_test_tools())
     };
     let cmd = match run {
-        Fast(args) => sealroad("fast", args),
-        Release(args) => sealroad("release", args),
+        Release(args) => sealroad(args),
         Shell(script) => Cmd::new("sh -c", TIMEOUT_MINUTES).arg(script),
     };
     Step::new(&format!("bench {name}"), StepKind::Benchmark, cmd).require(thresholds.iter().cloned())
