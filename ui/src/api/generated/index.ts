@@ -3043,6 +3043,11 @@ vouch_inspector?: boolean, }
  * RecordIds of votes or proposals.
  */
 records: Array<string>, }
+| { "call": "proposal-dismiss", 
+/**
+ * From `ProposalResult`.
+ */
+id: string, }
 | { "call": "colleague-save", 
 /**
  * did:key.
@@ -8586,7 +8591,11 @@ on_same_drive?: boolean,
 /**
  * Whether the user has said that another program copies the folder off this computer.
  */
-synchronised?: boolean, };
+synchronised?: boolean, 
+/**
+ * Present if a backup in the folder shows that another computer has replaced this one.
+ */
+replaced?: boolean, };
 
 export type DataElement = { 
 /**
@@ -11289,6 +11298,10 @@ encrypted: boolean,
  * Present on a daily backup of a colleague's computer, which cannot replace the main computer.
  */
 of_colleague?: boolean, 
+/**
+ * Present if another backup in the folder knows a later root key of the firm.
+ */
+superseded?: boolean, 
 /**
  * When it was written.
  */
@@ -19587,7 +19600,15 @@ offers?: Array<string>,
 /**
  * For a proposal that we support: the RecordId of our confirmed vote.
  */
-own_approval?: string, };
+own_approval?: string, 
+/**
+ * True if an applicant has the public name of another member or operator.
+ */
+namesake?: boolean, 
+/**
+ * True if `votes` includes a vote of ours that is signed but not confirmed.
+ */
+unrecorded?: boolean, };
 
 export type PendingKey = { 
 /**
@@ -20313,7 +20334,7 @@ tally: VoteTally,
  */
 until: string, 
 /**
- * If it lapsed: its changes that have been neither made nor proposed again.
+ * If it lapsed and was not dismissed: its changes that have been neither made nor proposed again.
  */
 outstanding: Array<ValidatorChange>, };
 
@@ -20589,7 +20610,7 @@ quorum_weight: number,
  */
 total_weight: number, };
 
-export type ReadinessStatus = "ready" | "offline" | "halted" | "no-quorum" | "stale";
+export type ReadinessStatus = "ready" | "offline" | "halted" | "no-quorum" | "not-voting" | "stale";
 
 export type Reading = { 
 /**
@@ -21293,7 +21314,11 @@ proof: Array<ProofStep>,
 /**
  * Its attached documents, as far as they are disclosed to us.
  */
-documents: Array<DocumentLine>, };
+documents: Array<DocumentLine>, 
+/**
+ * Why it was rejected after signing, if it was.
+ */
+rejected?: UserError, };
 
 export type RecordEffects = { 
 /**
@@ -21701,6 +21726,7 @@ export type Replies = {
 "applications": ApplicationsPage,
 "decide": SignResult,
 "vote-results": VoteResults,
+"proposal-dismiss": null,
 "colleague-save": KeysPage,
 "number-letter-use": null,
 "colleague-withdraw": KeysPage,
@@ -26947,6 +26973,10 @@ export type VoteResults = {
  */
 tallies: Array<VoteTally>, 
 /**
+ * The votes asked about that were rejected after signing, by RecordId, with the reason.
+ */
+rejected: { [key in string]: UserError }, 
+/**
  * The proposals that lapsed in the last 30 days and have outstanding changes, oldest first.
  */
 lapsed: Array<ProposalResult>, 
@@ -26979,7 +27009,11 @@ needed: number,
 /**
  * Whether it is an open proposal after which the validators that are reachable from here would be no quorum.
  */
-endangers_quorum: boolean, };
+endangers_quorum: boolean, 
+/**
+ * Whether it is an open proposal that raises the largest share of one operator, to a third or more.
+ */
+concentrates_weight: boolean, };
 
 export type VouchingOperator = { 
 /**
