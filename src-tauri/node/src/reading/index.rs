@@ -30,7 +30,7 @@ const LONG_UPDATE_RECORDS: u64 = 65_536;
 pub struct ReaderIndex {
     folder: PathBuf,
     open: Mutex<Option<OpenIndex>>,
-    recent: Mutex<RecentFacts>,
+    pub(super) recent: Mutex<RecentFacts>,
     /// The terms of the newest records, which are saved only when they fill a segment.
     pub(super) newest_segment: Mutex<Segment>,
     /// A copy of [`OpenIndex::next`] that can be read during an update.
@@ -76,12 +76,6 @@ impl ReaderIndex {
     /// Whether a query would wait for seconds or more.
     pub fn is_rebuilding(&self) -> bool {
         self.backlog.load(Ordering::Relaxed) > LONG_UPDATE_RECORDS
-    }
-
-    /// Stops an update before its next batch, until the guard is dropped.
-    #[cfg(test)]
-    pub fn pause_updates(&self) -> impl Sized {
-        self.recent.lock()
     }
 
     /// Indexes all stored records.

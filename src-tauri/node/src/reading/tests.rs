@@ -1,6 +1,7 @@
 //! Tests the tables and the buffer of the index of readers.
 
 use super::entry_table::EntryTable;
+use super::index::ReaderIndex;
 use super::recent::{FactBatch, RecentFacts};
 use super::schema::SCHEMA;
 use super::stakes::Stakes;
@@ -130,5 +131,12 @@ fn cached_stakes_follow_saved_facts_only() {
             stakes.save().unwrap();
         }
         assert_eq!([count(2), count(3)], expected);
+    }
+}
+
+impl ReaderIndex {
+    /// Stops an update before its next batch, until the guard is dropped.
+    pub fn pause_updates(&self) -> impl Sized {
+        self.recent.lock()
     }
 }
