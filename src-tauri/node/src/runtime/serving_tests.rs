@@ -38,7 +38,8 @@ impl Drop for Firm {
 impl Firm {
     fn new(name: &str) -> Self {
         let now: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
-        let (key, vote) = (SecretKey::from_seed(&[1; 32]), SecretKey::from_seed(&[2; 32]));
+        let key = SecretKey::from_seed(&[1; 32]);
+        let vote = SecretKey::from_seed(&[2; 32]);
         let party = Party::of(key.public());
         let validators = ValidatorSet::new(vec![Validator {
             key: vote.public(),
