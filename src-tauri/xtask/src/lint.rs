@@ -1,11 +1,13 @@
 //! `cargo xtask lint`: static checks of the sources and of the dependencies' licences.
 
-use std::{env::consts::EXE_SUFFIX, time::Instant};
+use std::{collections::BTreeSet, env::consts::EXE_SUFFIX, time::Instant};
 
 use serde_json::Value;
 
 use crate::{
-    Result, paths,
+    Result,
+    counts::Counts,
+    paths,
     process::Cmd,
     setup::{self, Level},
     step::{self, Step, StepKind},
@@ -14,13 +16,16 @@ use crate::{
 /// Allowed for npm packages in addition to the licences in `deny.toml`; the fonts are under the OFL.
 const NPM_LICENCES: [&str; 2] = ["0BSD", "OFL-1.1"];
 
-/// The checks of the sources.
-fn source_steps() -> Vec<Step> {
+fn clippy() -> Step {
     // Some test suites compile on Linux only.
     let targets = if cfg!(target_os = "linux") { "--all-targets" } else { "" };
-    let clippy = format!("cargo clippy --workspace {targets} -- --deny warnings");
+    let line = format!("cargo clippy --workspace {targets} -- --deny warnings");
+    Step::new("clippy", StepKind::Check, Cmd::new(&line, 60))
+}
+
+/// The checks of the sources other than Clippy.
+pub fn source_steps() -> Vec<Step> {
     let checks = [
-        ("clippy", clippy.as_str()),
         ("TypeScript types", "npm --prefix ui run typecheck"),
         ("biome", "npm --prefix ui run lint"),
         ("rustfmt", "cargo fmt --all -- --check"),
@@ -31,24 +36,41 @@ fn source_steps() -> Vec<Step> {
     checks.map(step).into_iter().chain(python).collect()
 }
 
-/// `lint --quick` with the processor time that other steps leave.
-pub fn in_background() -> Step {
-    let nice = if cfg!(unix) { "nice -n 19" } else { "" };
-    Step::new(
-        "lint",
-        StepKind::Check,
-        Cmd::new(&format!("{nice} cargo xtask lint --quick"), 60),
-    )
+/// Fails if a finished build had warnings, which cargo repeats without compiling.
+pub fn check_warnings(build: Cmd) -> Counts {
+    check("clippy", || {
+        Ok(diagnostics(&build.arg("--message-format=json").read()?))
+    })
+}
+
+/// The distinct messages of the compiler in cargo's JSON output.
+fn diagnostics(output: &str) -> Vec<String> {
+    let messages = output
+        .lines()
+        .filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let texts = messages.filter_map(|message| Some(format!("\n{}", message["message"]["rendered"].as_str()?)));
+    Vec::from_iter(BTreeSet::from_iter(texts))
+}
+
+pub fn check_npm_licences() -> Counts {
+    check("npm licences", || {
+        rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)
+    })
+}
+
+/// Runs a check that passes if it finds nothing, and prints its result.
+fn check(name: &str, find: impl FnOnce() -> Result<Vec<String>>) -> Counts {
+    let start = Instant::now();
+    let findings = find().unwrap_or_else(|error| vec![format!("\n{error}")]);
+    step::print_result(name, findings.is_empty(), start.elapsed(), &findings.concat());
+    Counts::single(findings.is_empty())
 }
 
 /// Returns whether all checks passed.
 pub fn run(with_crates: bool) -> Result<bool> {
     setup::prepare(Level::Tests)?;
-    let sources = step::run_parallel(source_steps());
-    let start = Instant::now();
-    let rejected = rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)?;
-    step::print_result("npm licences", rejected.is_empty(), start.elapsed(), &rejected.concat());
-    let passed = sources.failed == 0 && rejected.is_empty();
+    let sources = step::run_parallel([clippy()].into_iter().chain(source_steps()).collect());
+    let passed = check_npm_licences().failed == 0 && sources.failed == 0;
     if !with_crates {
         return Ok(passed);
     }
@@ -57,7 +79,7 @@ pub fn run(with_crates: bool) -> Result<bool> {
     Ok(passed && crates.failed == 0)
 }
 
-/// Installs cargo-deny on first use. That takes minutes, which is why CI runs `lint --quick`.
+/// Installs cargo-deny on first use. That takes minutes, which is why CI leaves it out.
 fn cargo_deny() -> Result<Cmd> {
     if paths::is_installed("cargo-deny") {
         return Ok(Cmd::new("cargo deny", 10));
@@ -91,6 +113,15 @@ fn rejected_npm_packages(lock: &Value, deny_toml: &str) -> Result<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_warning_of_a_library_and_its_tests_is_reported_once() {
+        let warning = r#"{"reason":"compiler-message","message":{"rendered":"warning: unused"}}"#;
+        let finished = r#"{"reason":"build-finished","success":true}"#;
+        assert!(diagnostics(finished).is_empty());
+        let output = [warning, "Compiling", warning, finished].join("\n");
+        assert_eq!(diagnostics(&output), ["\nwarning: unused"]);
+    }
 
     #[test]
     fn shipped_npm_packages_need_an_allowed_licence() {

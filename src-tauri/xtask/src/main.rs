@@ -10,6 +10,7 @@ mod bench;
 mod build_script_tests;
 mod builds;
 mod bundle;
+mod compiler;
 mod counts;
 mod fuzz;
 mod ignored;
@@ -37,8 +38,8 @@ const USAGE: &str = "usage: cargo xtask COMMAND
   start [ARGS]             build and open the window, passing ARGS such as --data DIR;
                            without a display, play the demo in the terminal
   test                     run the unit, call, UI and compatibility tests
-  test --e2e [--lint]      run the others: windows, the terminal, networks and faults;
-                           --lint runs `lint --quick` while they wait
+  test --e2e [--lint]      run the others: windows, the terminal, networks and faults
+  test --all [--lint]      run both levels; --lint adds the checks of `lint --quick`
   test FILTER              run the tests of both levels whose names contain FILTER
   test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
   test --long --part NAME...
@@ -58,6 +59,9 @@ const USAGE: &str = "usage: cargo xtask COMMAND
                            one; both are built unless their paths are given";
 
 fn main() -> ExitCode {
+    if let Some(code) = compiler::run_if_wrapper() {
+        return code;
+    }
     let args: Vec<String> = env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let passed = match args.as_slice() {

@@ -3,7 +3,7 @@
 use std::{env, fs, thread, time::Instant};
 
 use crate::{
-    Result,
+    Result, compiler,
     counts::Counts,
     ignored::{self, SkippedTest},
     lint, long, mutation,
@@ -32,8 +32,7 @@ const SYSTEMS: [(&str, &[&str]); 9] = [
 
 /// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
 const LANES: usize = 2;
-const USAGE: &str =
-    "usage: cargo xtask test [--long] [--e2e [--lint] | FILTER | --system NAME], or --long --part NAME...";
+const USAGE: &str = "usage: cargo xtask test [--long] [--e2e [--lint] | --all [--lint] | FILTER | --system NAME], or --long --part NAME...";
 const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
@@ -42,7 +41,7 @@ pub struct Selection {
     long: bool,
     /// The parts of `--long` to run; empty where only tests are chosen.
     parts: Vec<&'static str>,
-    /// Whether `lint --quick` runs beside the tests.
+    /// Whether the checks of `lint --quick` run too.
     lint: bool,
     /// Part of the test names.
     filter: Option<String>,
@@ -50,10 +49,17 @@ pub struct Selection {
     system: Option<&'static [&'static str]>,
 }
 
+/// The suites that are built and run together.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    /// Those beside which no test may run.
+    Alone,
+    Shared,
+}
+
 #[derive(Default)]
 struct Plan {
-    alone: Vec<Step>,
-    shared: Vec<Step>,
+    steps: Vec<Step>,
     skipped: Vec<SkippedTest>,
 }
 
@@ -62,7 +68,7 @@ impl Selection {
         let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
         let long = rest.len() < args.len();
         let (filter, system) = match rest[..] {
-            [] | ["--e2e"] | ["--e2e", "--lint"] => (None, None),
+            [] | ["--e2e" | "--all"] | ["--e2e" | "--all", "--lint"] => (None, None),
             ["--part", ref names @ ..] if long && !names.is_empty() => {
                 mutation::check_names(names, long::PARTS.into_iter())?;
                 (None, None)
@@ -95,8 +101,11 @@ impl Selection {
         })
     }
 
-    fn suites(&self) -> impl Iterator<Item = &'static Suite> {
-        let of_level = SUITES.iter().filter(|suite| suite.filter(self.level).is_some());
+    fn suites(&self, stage: Stage) -> impl Iterator<Item = &'static Suite> {
+        let of_stage = SUITES
+            .iter()
+            .filter(move |suite| suite.runs_alone == (stage == Stage::Alone));
+        let of_level = of_stage.filter(|suite| suite.filter(self.level).is_some());
         of_level.filter(|suite| self.system.is_none() || suite.targets == "--lib")
     }
 
@@ -120,20 +129,44 @@ impl Selection {
         cmd.env("PATH", setup::path_with_test_tools()).env("PYTHONUTF8", "1")
     }
 
+    /// Cargo's flags for what must be built before a stage.
+    fn targets(&self, stage: Stage) -> Vec<&'static str> {
+        let flags = |suite: &Suite| suite.runs_here().then_some(suite.targets);
+        let mut targets: Vec<&str> = self.suites(stage).filter_map(flags).collect();
+        match stage {
+            // Without target flags cargo also builds the example that a long window test starts.
+            _ if self.long => targets.clear(),
+            Stage::Alone if targets.is_empty() => return self.targets(Stage::Shared),
+            // Window tests start the terminal program. Unit tests compile while one crate waits for another.
+            Stage::Alone => targets.push("--test terminal --lib"),
+            Stage::Shared if self.lint => return SUITES.iter().filter_map(flags).chain(["--examples"]).collect(),
+            Stage::Shared => {}
+        }
+        targets
+    }
+
     /// With fewer packages than `--workspace`, cargo would choose other features and build everything again.
-    fn build_cmd(&self) -> Cmd {
-        // Without target flags cargo also builds the example that a long window test starts.
-        let suites = self.suites().filter(|suite| suite.runs_here() && !self.long);
-        Cmd::new("cargo test --workspace --no-run", 90).args(suites.flat_map(|suite| suite.targets.split(' ')))
+    fn build_cmd(&self, stage: Stage) -> Cmd {
+        // The second build takes the processor time that the windows leave.
+        let nice = if cfg!(unix) && stage == Stage::Shared {
+            "nice -n 19"
+        } else {
+            ""
+        };
+        let line = format!(
+            "{nice} cargo test --workspace --no-run {}",
+            self.targets(stage).join(" ")
+        );
+        compiler::wrap(Cmd::new(&line, 90), self.lint)
     }
 
     /// What to run of the programs that are built.
-    fn plan(&self) -> Result<Plan> {
-        let mut programs = TestProgram::built_by(self.build_cmd())?;
+    fn plan(&self, stage: Stage) -> Result<Plan> {
+        let mut programs = TestProgram::built_by(self.build_cmd(stage))?;
         // This puts `app`, the longest, first among the libraries.
         programs.sort_by(|a, b| a.name.cmp(&b.name));
         let mut plan = Plan::default();
-        for suite in self.suites() {
+        for suite in self.suites(stage) {
             if !suite.runs_here() {
                 let reason = format!("needs Linux: {}", suite.needs_linux.unwrap_or_default());
                 plan.skipped.push(SkippedTest {
@@ -150,9 +183,12 @@ impl Selection {
                 }
             }
         }
-        // The UI's tests are the second longest.
-        let second = plan.shared.len().min(1);
-        plan.shared.splice(second..second, self.other_steps());
+        if stage == Stage::Shared {
+            plan.steps.extend(self.python_step());
+            if self.lint {
+                plan.steps.extend(lint::source_steps());
+            }
+        }
         Ok(plan)
     }
 
@@ -174,39 +210,47 @@ impl Selection {
             .args(skipped.iter().flat_map(|test| ["--skip", &test.name]));
         let kind = if program.target == "lib" { "Crate" } else { "Suite" };
         let step = Step::new(&format!("{kind} {}", program.name), StepKind::Tests, cmd);
-        if suite.runs_alone {
-            &mut plan.alone
-        } else {
-            &mut plan.shared
-        }
-        .push(step);
+        plan.steps.push(step);
         plan.skipped.extend(skipped);
         Ok(())
     }
 
-    fn other_steps(&self) -> Vec<Step> {
+    fn ui_step(&self) -> Option<Step> {
         if self.level == Level::E2e {
-            return Vec::new();
+            return None;
         }
-        // Each worker loads and compiles the whole app, so one for each core of the lane costs least.
-        let vitest = self.cmd(&format!(
-            "npm --prefix ui test -- --maxWorkers {}",
-            cores().div_ceil(LANES)
-        ));
+        // Each worker loads and compiles the whole app, so few cost least. The build takes the other cores.
+        let vitest = self.cmd(&format!("npm --prefix ui test -- --maxWorkers {}", cores().div_ceil(2)));
         if let Some(folders) = self.system {
             let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
             let vitest = vitest.arg("--passWithNoTests").args(folders);
-            return vec![Step::new("UI tests", StepKind::Tests, vitest)];
+            return Some(Step::new("UI tests", StepKind::Tests, vitest));
         }
         if let Some(filter) = &self.filter {
             let vitest = vitest.args(["--testNamePattern", filter]);
-            return vec![Step::new("UI tests", StepKind::FilteredTests, vitest)];
+            return Some(Step::new("UI tests", StepKind::FilteredTests, vitest));
+        }
+        Some(Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)))
+    }
+
+    fn python_step(&self) -> Option<Step> {
+        if self.level == Level::E2e || self.filter.is_some() {
+            return None;
         }
         let python = setup::python("-m unittest discover --verbose --start-directory tests/python");
-        vec![
-            Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
-            Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
-        ]
+        Some(Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)))
+    }
+}
+
+impl Plan {
+    fn run(self, lanes: usize) -> Counts {
+        let mut results = Vec::new();
+        for test in self.skipped {
+            println!("  skipped {}: {}", test.name, test.reason);
+            results.push(Counts::new(0, 0, 1));
+        }
+        results.push(step::run_in_lanes(self.steps, lanes));
+        results.into_iter().sum()
     }
 }
 
@@ -244,24 +288,44 @@ pub fn run(selection: &Selection) -> bool {
 }
 
 fn build_and_run(selection: &Selection) -> Counts {
-    let built = set_up_and_build(selection);
-    let tested = (built.failed == 0).then(|| run_tests(selection));
-    [built].into_iter().chain(tested).sum()
+    let mut results = Vec::new();
+    if run_stages(selection, &mut results).is_none() {
+        results.push(Counts::single(false));
+    }
+    let total: Counts = results.into_iter().sum();
+    if total == Counts::default() {
+        println!("no test matches");
+        return Counts::single(false);
+    }
+    total
 }
 
-/// What only running the tests needs is installed during the build.
-fn set_up_and_build(selection: &Selection) -> Counts {
-    let (_, prepared) = run_preparation("set-up", || match selection.level {
+/// Our crates compile one after the other, and window tests often wait, so each has other work beside it. Returns
+/// `None` if a preparation or a build fails.
+fn run_stages(selection: &Selection, results: &mut Vec<Counts>) -> Option<()> {
+    run_preparation("set-up", || match selection.level {
         Level::Quick => setup::prepare(setup::Level::Cli).and_then(|()| setup::prepare_ui()),
         Level::E2e | Level::Both => setup::prepare(setup::Level::Window),
-    });
-    if prepared.failed > 0 {
-        return prepared;
+    })?;
+    beside_build("build", selection.build_cmd(Stage::Alone), || {
+        run_preparation("test tools", || install_test_tools(selection))?;
+        results.extend(selection.ui_step().map(Step::run));
+        Some(())
+    })?;
+    if selection.suites(Stage::Alone).next().is_some() {
+        let plan = run_preparation("list window tests", || selection.plan(Stage::Alone))?;
+        beside_build("build other tests", selection.build_cmd(Stage::Shared), || {
+            results.push(plan.run(1));
+            Some(())
+        })?;
     }
-    let build = Step::new("build", StepKind::Build, selection.build_cmd());
-    beside(build, || {
-        run_preparation("test tools", || install_test_tools(selection)).1
-    })
+    if selection.lint {
+        results.push(lint::check_warnings(selection.build_cmd(Stage::Shared)));
+        results.push(lint::check_npm_licences());
+    }
+    let plan = run_preparation("list tests", || selection.plan(Stage::Shared))?;
+    results.push(plan.run(LANES));
+    Some(())
 }
 
 fn install_test_tools(selection: &Selection) -> Result {
@@ -272,48 +336,23 @@ fn install_test_tools(selection: &Selection) -> Result {
     Ok(())
 }
 
-/// Runs a step and a task at the same time.
-fn beside(step: Step, task: impl FnOnce() -> Counts) -> Counts {
+/// Runs a build and a task at the same time. Returns `None` if either fails.
+fn beside_build(name: &str, build: Cmd, task: impl FnOnce() -> Option<()>) -> Option<()> {
     thread::scope(|scope| {
-        let step = scope.spawn(|| step.run());
-        [task(), step.join().unwrap_or(Counts::single(false))].into_iter().sum()
+        let build = scope.spawn(|| Step::new(name, StepKind::Build, build).run());
+        let outcome = task();
+        let is_built = build.join().is_ok_and(|counts| counts.failed == 0);
+        outcome.filter(|()| is_built)
     })
 }
 
-fn run_tests(selection: &Selection) -> Counts {
-    let (plan, listed) = run_preparation("list tests", || selection.plan());
-    let Some(plan) = plan else { return listed };
-    let mut results = Vec::new();
-    for test in plan.skipped {
-        println!("  skipped {}: {}", test.name, test.reason);
-        results.push(Counts::new(0, 0, 1));
-    }
-    let run = || {
-        [step::run_serial(plan.alone), step::run_in_lanes(plan.shared, LANES)]
-            .into_iter()
-            .sum()
-    };
-    results.push(if selection.lint {
-        beside(lint::in_background(), run)
-    } else {
-        run()
-    });
-    let total: Counts = results.into_iter().sum();
-    if total == Counts::default() {
-        println!("no test matches");
-        return Counts::single(false);
-    }
-    total
-}
-
-/// Runs a preparatory task and prints its result. It counts only if it fails.
-fn run_preparation<T>(name: &str, task: impl FnOnce() -> Result<T>) -> (Option<T>, Counts) {
+/// Runs a preparatory task and prints its result.
+fn run_preparation<T>(name: &str, task: impl FnOnce() -> Result<T>) -> Option<T> {
     let start = Instant::now();
     let result = task();
     let error = result.as_ref().err().map(|error| format!("\n{error}"));
     step::print_result(name, result.is_ok(), start.elapsed(), &error.unwrap_or_default());
-    let counts = Counts::new(0, result.is_err().into(), 0);
-    (result.ok(), counts)
+    result.ok()
 }
 
 #[cfg(test)]
@@ -335,6 +374,14 @@ mod tests {
         assert_eq!(parts("--long --part wine fuzz").unwrap(), ["fuzz", "wine"]);
         assert!(parts("--long fuzz").unwrap().is_empty() && parts("--long --part none").is_err());
         assert!(long::PARTS.iter().all(|part| !long::steps(part).is_empty()));
+    }
+
+    #[test]
+    fn linting_builds_the_suites_of_both_levels_and_the_examples() {
+        let targets = Selection::parse(&["--e2e", "--lint"]).unwrap().targets(Stage::Shared);
+        for flags in ["--lib", "--test corpus", "--test model", "--examples"] {
+            assert!(targets.contains(&flags), "{flags}");
+        }
     }
 
     #[test]
