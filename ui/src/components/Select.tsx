@@ -8,6 +8,7 @@ import {
   type MultiSelectProps,
   type SelectProps,
 } from "@mantine/core";
+import { type FocusEvent, useState } from "react";
 
 type Option = string | { value: string } | { items: readonly Option[] };
 
@@ -23,14 +24,45 @@ export function distinctOptions<O extends Option>(options: readonly O[] = [], se
   }) as O[];
 }
 
+/**
+ * Renders all options only while the field is in use. Otherwise each keystroke in a form would render those of all its
+ * pickers. The list itself stays, since the field's ARIA attributes need it from the start.
+ */
+function useOptionsOnDemand(props: Pick<SelectProps, "onFocus" | "onBlur" | "onDropdownOpen" | "onDropdownClose">) {
+  const [hasFocus, setHasFocus] = useState(false);
+  const [isOpen, setIsOpen] = useState(false);
+  return {
+    ...(hasFocus || isOpen ? {} : { limit: 1, withScrollArea: false }),
+    onFocus(event: FocusEvent<HTMLInputElement>) {
+      setHasFocus(true);
+      props.onFocus?.(event);
+    },
+    onBlur(event: FocusEvent<HTMLInputElement>) {
+      setHasFocus(false);
+      props.onBlur?.(event);
+    },
+    onDropdownOpen() {
+      setIsOpen(true);
+      props.onDropdownOpen?.();
+    },
+    onDropdownClose() {
+      setIsOpen(false);
+      props.onDropdownClose?.();
+    },
+  };
+}
+
 export function Select(props: SelectProps) {
-  return <MantineSelect {...props} data={distinctOptions(props.data)} />;
+  const onDemand = useOptionsOnDemand(props);
+  return <MantineSelect {...props} {...onDemand} data={distinctOptions(props.data)} />;
 }
 
 export function MultiSelect(props: MultiSelectProps) {
-  return <MantineMultiSelect {...props} data={distinctOptions(props.data)} />;
+  const onDemand = useOptionsOnDemand(props);
+  return <MantineMultiSelect {...props} {...onDemand} data={distinctOptions(props.data)} />;
 }
 
 export function Autocomplete(props: AutocompleteProps) {
-  return <MantineAutocomplete {...props} data={distinctOptions(props.data)} />;
+  const onDemand = useOptionsOnDemand(props);
+  return <MantineAutocomplete {...props} {...onDemand} data={distinctOptions(props.data)} />;
 }

@@ -1,0 +1,23 @@
+// Tests when a picker renders its options.
+
+import { MantineProvider } from "@mantine/core";
+import { render, screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it, vi } from "vitest";
+import { Select } from "./Select";
+
+it("has all options only with the focus, and the arrow keys start at the chosen one", async () => {
+  const user = userEvent.setup();
+  const onChange = vi.fn();
+  render(
+    <MantineProvider env="test">
+      <Select data={["CNY", "EUR", "USD"]} value="EUR" onChange={(value) => onChange(value)} />
+    </MantineProvider>,
+  );
+  expect(screen.queryByText("USD")).toBeNull();
+  await user.tab();
+  await user.keyboard("{ArrowDown}{ArrowDown}{Enter}");
+  expect(onChange).toHaveBeenCalledWith("USD");
+  await user.tab();
+  expect(screen.queryByText("USD")).toBeNull();
+});
