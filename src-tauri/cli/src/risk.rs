@@ -5,6 +5,7 @@ use crate::output::outln;
 use app::Result;
 use clap::{Args, Subcommand};
 use customs::risk::{self, Declarations, Model, TrainOptions};
+use formats::csv;
 use std::path::{Path, PathBuf};
 
 /// Risk subcommands.
@@ -107,13 +108,6 @@ fn train(context: &CliContext, args: TrainArgs) -> Result<u8> {
     Ok(0)
 }
 
-fn csv_field(text: &str) -> String {
-    match text.contains([',', '"', '\n', '\r']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text.to_owned(),
-    }
-}
-
 fn score(context: &CliContext, args: &ScoreArgs) -> Result<u8> {
     let model = Model::parse(&read_file(&args.model)?)?;
     let table = read_table(context, &args.file)?;
@@ -124,11 +118,11 @@ fn score(context: &CliContext, args: &ScoreArgs) -> Result<u8> {
     let mut header = vec!["Declaration ID".to_owned(), "score".to_owned()];
     if args.explain {
         header.push("baseline".to_owned());
-        header.extend(model.term_names().iter().map(|name| csv_field(name)));
+        header.extend(model.term_names().iter().map(|name| csv::field(name, ',')));
     }
     let mut lines = vec![header.join(",")];
     for (id, score) in table.ids(args.id.as_deref())?.iter().zip(model.score(&table)) {
-        let mut cells = vec![csv_field(id), score.total.to_string()];
+        let mut cells = vec![csv::field(id, ','), score.total.to_string()];
         if args.explain {
             cells.extend(
                 [&model.baseline]

@@ -14,6 +14,7 @@ pub mod carton_marks;
 pub mod cell_value;
 pub mod columns;
 pub mod countries;
+pub mod csv;
 pub mod currencies;
 pub mod dates;
 pub mod day;

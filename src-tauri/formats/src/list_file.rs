@@ -1,5 +1,6 @@
 //! Writes a list as a workbook or as CSV. Users' text never becomes a formula.
 
+use crate::csv::{looks_like_formula, push_row, quoted};
 use crate::spelling::is_han;
 use base::i18n::Language;
 use chrono::{Datelike as _, NaiveDate};
@@ -96,25 +97,20 @@ fn write_cell(worksheet: &mut Worksheet, row: u32, column: u16, cell: &Cell) -> 
 /// Text that would start a formula gets an apostrophe, which the import removes.
 pub fn csv(sheet: &Sheet, language: Language) -> Vec<u8> {
     let (separator, mark) = if language == Language::De {
-        (";", ",")
+        (';', ",")
     } else {
-        (",", ".")
+        (',', ".")
     };
     let field = |cell: &Cell| match cell {
-        Cell::Text(text) => {
-            let is_formula = text
-                .trim_start()
-                .starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-            format!("\"{}{}\"", if is_formula { "'" } else { "" }, text.replace('"', "\"\""))
-        }
+        Cell::Text(text) if looks_like_formula(text) => quoted(&format!("'{text}")),
+        Cell::Text(text) => quoted(text),
         Cell::Number(digits) => digits.replace('.', mark),
         other => other.text(),
     };
     let headers: Vec<Cell> = sheet.headers.iter().cloned().map(Cell::Text).collect();
     let mut text = "\u{feff}".to_owned();
     for cells in std::iter::once(&headers).chain(&sheet.rows) {
-        text.push_str(&cells.iter().map(field).collect::<Vec<_>>().join(separator));
-        text.push_str("\r\n");
+        push_row(&mut text, cells.iter().map(field), separator);
     }
     text.into_bytes()
 }

@@ -68,7 +68,7 @@ fn strip_text_marker(text: &str) -> &str {
         .or_else(|| text.strip_prefix('\'').filter(is_code))
         .or_else(|| {
             text.strip_prefix('\'')
-                .filter(|rest| rest.starts_with(['=', '+', '-', '@']))
+                .filter(|rest| crate::csv::looks_like_formula(rest))
         })
         .unwrap_or(text)
 }

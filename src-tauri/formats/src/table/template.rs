@@ -3,6 +3,7 @@
 use super::lines::RawSheet;
 use super::workbook::{self, Workbook};
 use super::{delimited, encoding};
+use crate::csv;
 use crate::list_file::Cell;
 use crate::spelling::plain_letters;
 use base::error::{ErrorCode, Result, UserError};
@@ -101,10 +102,11 @@ fn csv_field(text: &str, separator: char) -> String {
     if !is_phone && text.trim_start().starts_with(['=', '+', '-', '@']) {
         text.insert(0, '\'');
     }
-    if text.contains([separator, '"', ';']) {
-        return format!("\"{}\"", text.replace('"', "\"\""));
+    // A program that guesses the separator would split the field there.
+    if text.contains(';') {
+        return csv::quoted(&text);
     }
-    text
+    csv::field(&text, separator)
 }
 
 fn write_workbook(name: &str, rows: &[Vec<Cell>]) -> std::result::Result<Vec<u8>, XlsxError> {
@@ -183,8 +185,7 @@ impl TemplateFormat {
                 };
                 let mut text = String::new();
                 for row in rows {
-                    text.push_str(&Vec::from_iter(row.iter().map(field)).join(&separator.to_string()));
-                    text.push_str("\r\n");
+                    csv::push_row(&mut text, row.iter().map(field), *separator);
                 }
                 encode(&text, encoding, *has_bom)
             }

@@ -22,6 +22,7 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
+use formats::csv;
 use ledger::{Hash, Subject, ids};
 use render::layout::ProductLabel;
 use render::stock::Stock;
@@ -234,17 +235,11 @@ impl Template {
             );
             let (article, gtin) = (self.article.as_deref(), self.address.gtin.as_deref());
             let cells = [article, gtin, self.lot(), serial, Some(url.as_str()), code.as_deref()];
-            for (at, cell) in cells.map(Option::unwrap_or_default).into_iter().enumerate() {
-                text.extend((at > 0).then_some(','));
-                if cell.starts_with(['=', '+', '-', '@']) {
-                    return Err(ErrorCode::LabelsFormula.at("format").with("value", cell));
-                } else if cell.contains([',', '"']) {
-                    text += &format!("\"{}\"", cell.replace('"', "\"\""));
-                } else {
-                    text += cell;
-                }
+            let cells = cells.map(Option::unwrap_or_default);
+            if let Some(formula) = cells.into_iter().find(|cell| cell.starts_with(['=', '+', '-', '@'])) {
+                return Err(ErrorCode::LabelsFormula.at("format").with("value", formula));
             }
-            text += "\r\n";
+            csv::push_row(&mut text, cells.map(|cell| csv::field(cell, ',')), ',');
         }
         Ok(text)
     }
