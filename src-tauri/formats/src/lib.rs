@@ -45,4 +45,5 @@ pub mod unread_columns;
 pub mod values;
 pub mod vat;
 pub mod vocabulary;
+pub mod xml_tree;
 pub mod zones;

@@ -5,10 +5,10 @@ use super::query::ListEntry;
 use super::types::SanctionsFormat;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
-use formats::epcis::xml_tree::{self, Node};
 use formats::spelling::spelling_key;
 use formats::table::raw::read_sheets;
 use formats::table::{Cell, MAX_FILE_BYTES};
+use formats::xml_tree::{self, Node, Profile};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -60,7 +60,8 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
             if is_damaged {
                 return Err(ErrorCode::ImportEncoding.with("value", xml_tree::encoding_of(bytes).name()));
             }
-            let tree = xml_tree::parse(&text).map_err(|found| ErrorCode::SanctionsXml.with("value", found.path))?;
+            let tree = xml_tree::parse(&text, Profile::Data)
+                .map_err(|error| ErrorCode::SanctionsXml.with("value", error.position))?;
             match root {
                 "export" => read_eu(&tree.root),
                 "sdnList" => read_ofac(&tree.root),

@@ -6,13 +6,13 @@ mod lenient;
 pub mod members;
 pub mod whole;
 mod xml_read;
-pub mod xml_tree;
 pub mod xml_write;
 
 pub use members::to_text;
 pub use whole::WholeEvent;
 pub use xml_write::{Schema, write as write_xml};
 
+use crate::xml_tree;
 use std::collections::BTreeSet;
 use systems::supply_chain::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
 use unicode_normalization::UnicodeNormalization as _;
@@ -102,7 +102,7 @@ fn parse(bytes: &[u8], deviations: &mut Vec<Finding>) -> Result<LenientParse, Ve
     let mut json = match (is_xml, is_damaged) {
         (true, true) => {
             let at = decoded.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
-            let place = xml_tree::position(&decoded, at);
+            let place = xml_tree::Position::of(&decoded, at).to_string();
             return Err(vec![Finding::new(0, &place, encoding.name(), "import.epcis.encoding")]);
         }
         (true, false) => xml_read::to_json(&decoded, deviations).map_err(|error| vec![error])?,

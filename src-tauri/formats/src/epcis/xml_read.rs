@@ -1,8 +1,8 @@
 //! Converts an EPCIS XML document of version 1.0 to 2.0 into the JSON of version 2.0, with the same event hashes.
 
 use super::members::{element_of, is_typed, object, text, vocabulary_of};
-use super::xml_tree::{self, Node};
 use super::{Finding, STANDARD_CONTEXT, event_number};
+use crate::xml_tree::{self, Node, Profile, XmlError, XmlErrorKind};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::supply_chain::epcis::{Context, Json};
 
@@ -13,7 +13,7 @@ pub(super) const TEXT_MEMBER: &str = "@value";
 
 /// Converts a document. The result has the envelope of a query result, which needs no date.
 pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<Json, Finding> {
-    let tree = xml_tree::parse(xml)?;
+    let tree = xml_tree::parse(xml, Profile::Data).map_err(|error| refusal(&error))?;
     let root = &tree.root;
     if !ROOTS.contains(&root.name.as_str()) {
         return Err(Finding::new(0, "/", &root.name, "import.epcis.document-type"));
@@ -53,6 +53,15 @@ pub(super) fn to_json(xml: &str, deviations: &mut Vec<Finding>) -> Result<Json, 
         members.push(("epcisHeader", object([("epcisMasterData", data)])));
     }
     Ok(object(members))
+}
+
+fn refusal(error: &XmlError<'_>) -> Finding {
+    let code = match error.kind {
+        XmlErrorKind::Malformed | XmlErrorKind::UnknownEntity => "import.epcis.xml",
+        XmlErrorKind::TooLarge => "import.epcis.xml-size",
+        XmlErrorKind::Dtd => "import.epcis.dtd",
+    };
+    Finding::new(0, &error.position.to_string(), error.excerpt, code)
 }
 
 /// The elements of this name outside the events.

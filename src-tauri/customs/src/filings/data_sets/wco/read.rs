@@ -3,9 +3,10 @@
 use super::{CONSIGNMENT, DUTY, IDENTIFIERS, IMPORTER, INDICATORS, METHOD, OFFICES, PARTIES, Paths, TERMS, danish};
 use crate::filings::data_sets::elements::{QUALITY_CERTIFICATE, element};
 use crate::messages::eu::{DataSet, Declaration, Element};
-use crate::messages::xml::{self, Element as Node};
+use crate::messages::xml;
 use base::error::{Result, UserError};
 use formats::decimal::Decimal;
+use formats::xml_tree::Node;
 use serde_json::{Value, json};
 
 const ITEM: &str = "GovernmentAgencyGoodsItem";
