@@ -32,6 +32,7 @@ pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
 pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
 pub use proxy::Proxy;
+pub use rate::{Overflow, Quota, RateLimiter, subnet};
 pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody, Screening};
 pub use slots::SlotStats;
 pub use web::{WebClient, WebResponse, WebUrl};

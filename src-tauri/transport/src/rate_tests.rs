@@ -1,7 +1,7 @@
 //! Tests of the request rate limiter.
 
 use super::*;
-use crate::wire::Limits;
+use crate::wire::{Limits, Path};
 use ledger::SecretKey;
 use std::net::Ipv4Addr;
 
@@ -13,22 +13,26 @@ fn address(number: u32) -> RateKey {
 fn allows_burst_then_steady_rate() {
     let limits = Limits::default();
     let row = limits.route(Path::Head);
-    let (mut rates, start) = (RateLimiter::default(), Instant::now());
+    let quota = Quota::of(row);
+    let (mut rates, start) = (RateLimiter::new(MAX_CLIENTS, Overflow::Evict), Instant::now());
     for _ in 0..row.burst {
-        assert_eq!(rates.try_acquire(address(1), row, start), Ok(()));
+        assert_eq!(rates.try_acquire(address(1), row.path, quota, start), Ok(()));
     }
     let each = Duration::from_secs(60) / row.per_minute;
-    assert_eq!(rates.try_acquire(address(1), row, start), Err(each));
-    assert_eq!(rates.try_acquire(address(1), row, start + each / 2), Err(each / 2));
-    assert_eq!(rates.try_acquire(address(1), row, start + each), Ok(()));
-    assert!(rates.try_acquire(address(1), row, start + each).is_err());
+    assert_eq!(rates.try_acquire(address(1), row.path, quota, start), Err(each));
     assert_eq!(
-        rates.try_acquire(address(2), row, start),
+        rates.try_acquire(address(1), row.path, quota, start + each / 2),
+        Err(each / 2)
+    );
+    assert_eq!(rates.try_acquire(address(1), row.path, quota, start + each), Ok(()));
+    assert!(rates.try_acquire(address(1), row.path, quota, start + each).is_err());
+    assert_eq!(
+        rates.try_acquire(address(2), row.path, quota, start),
         Ok(()),
         "another client has its own bucket"
     );
     assert_eq!(
-        rates.try_acquire(address(1), limits.route(Path::Light), start),
+        rates.try_acquire(address(1), Path::Light, quota, start),
         Ok(()),
         "and so has another path"
     );
@@ -38,18 +42,32 @@ fn allows_burst_then_steady_rate() {
 fn client_flood_is_bounded_and_busiest_stay_limited() {
     let limits = Limits::default();
     let row = limits.route(Path::Peers);
-    let (mut rates, now) = (RateLimiter::default(), Instant::now());
+    let quota = Quota::of(row);
+    let (mut rates, now) = (RateLimiter::new(MAX_CLIENTS, Overflow::Evict), Instant::now());
     for _ in 0..row.burst {
-        assert!(rates.try_acquire(address(u32::MAX), row, now).is_ok());
+        assert!(rates.try_acquire(address(u32::MAX), row.path, quota, now).is_ok());
     }
     for number in 0..20_000 {
-        assert!(rates.try_acquire(address(number), row, now).is_ok());
-        assert!(rates.0.len() <= MAX_CLIENTS);
+        assert!(rates.try_acquire(address(number), row.path, quota, now).is_ok());
+        assert!(rates.clients.len() <= MAX_CLIENTS);
     }
     assert!(
-        rates.try_acquire(address(u32::MAX), row, now).is_err(),
+        rates.try_acquire(address(u32::MAX), row.path, quota, now).is_err(),
         "the busiest client is still limited"
     );
+}
+
+#[test]
+fn further_clients_share_a_bucket_until_idle_ones_are_forgotten() {
+    let second = Duration::from_secs(1);
+    let quota = Quota::new(1, second);
+    let mut rates = RateLimiter::new(1, Overflow::CountAs(0_u8));
+    let now = Instant::now();
+    assert_eq!(rates.try_acquire(1, (), quota, now), Ok(()));
+    assert_eq!(rates.try_acquire(2, (), quota, now), Ok(()));
+    assert_eq!(rates.try_acquire(3, (), quota, now), Err(second));
+    assert_eq!(rates.try_acquire(3, (), quota, now + SWEEP_INTERVAL), Ok(()));
+    assert_eq!(Vec::from_iter(rates.clients.into_keys()), [3]);
 }
 
 #[test]

@@ -15,7 +15,7 @@ use tokio::time::timeout_at;
 
 use super::outgoing::{BodySource, ResponseBody};
 use super::peers::BanStatus;
-use super::rate::RateKey;
+use super::rate::{Quota, RateKey};
 use super::reply::{PeerRequest, Reply, ReplyBody, Screening};
 use super::server::Connection;
 use super::wire::{
@@ -215,7 +215,7 @@ fn admit<'a>(
     let rate_key = RateKey::for_peer(connection.peer, role, connection.address);
     let mut rates = shared.rates.lock();
     rates
-        .try_acquire(rate_key, route, now)
+        .try_acquire(rate_key, route.path, Quota::of(route), now)
         .map_err(|wait| RefusedRequest::with_retry_after(Refusal::Rate, wait))?;
     Ok((route, role, screening))
 }

@@ -19,12 +19,12 @@ use tracing::debug;
 
 use super::min_throughput::{MinThroughput, Progress, ThroughputGuard};
 use super::peers::PeerBook;
-use super::rate::RateLimiter;
+use super::rate::{MAX_CLIENTS, Overflow, RateKey, RateLimiter};
 use super::reply::{PeerService, Screening};
 use super::request::respond;
 use super::slots::{ConnectionSlot, ConnectionSlots};
 use super::tls::{HandshakeFault, authenticated_key};
-use super::wire::{Limits, Role};
+use super::wire::{Limits, Path, Role};
 
 /// The pause after a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -45,7 +45,7 @@ pub struct ServerState {
     pub service: Arc<dyn PeerService>,
     pub book: Arc<PeerBook>,
     pub slots: Arc<ConnectionSlots>,
-    pub rates: Mutex<RateLimiter>,
+    pub rates: Mutex<RateLimiter<RateKey, Path>>,
     pub handler_permits: HandlerPermits,
     /// The remaining memory budget for request bodies, in KiB.
     pub request_budget: Arc<Semaphore>,
@@ -100,7 +100,7 @@ impl ServerState {
             service: handlers,
             book,
             slots: Arc::default(),
-            rates: Mutex::default(),
+            rates: Mutex::new(RateLimiter::new(MAX_CLIENTS, Overflow::Evict)),
             faults: Mutex::default(),
         }
     }

@@ -15,7 +15,7 @@ use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use ledger_link::LedgerLink;
-use limits::RateLimit;
+use limits::Limits;
 use serde_json::json;
 use std::convert::Infallible;
 use std::net::{IpAddr, Ipv4Addr};
@@ -53,12 +53,6 @@ pub(crate) struct ServeArgs {
     proxy: Vec<IpAddr>,
 }
 
-struct Limits {
-    pages: RateLimit,
-    codes: RateLimit,
-    total: RateLimit,
-}
-
 struct Server {
     ledger: Arc<LedgerLink>,
     proxies: Vec<IpAddr>,
@@ -82,11 +76,7 @@ pub(crate) fn run(context: &CliContext, args: &ServeArgs) -> Result<u8> {
     let server = Server {
         ledger: Arc::clone(&ledger),
         proxies: args.proxy.clone(),
-        limits: Mutex::new(Limits {
-            pages: RateLimit::new(60, Duration::from_millis(500)),
-            codes: RateLimit::new(10, Duration::from_secs(60)),
-            total: RateLimit::new(400, Duration::from_millis(5)),
-        }),
+        limits: Mutex::new(Limits::new()),
         waiting: Arc::new(Semaphore::new(MAX_WAITING)),
     };
     let ended = runtime.block_on(listen(Arc::new(server), args));
@@ -192,12 +182,7 @@ impl Server {
     }
 
     async fn admit(&self, client: IpAddr, is_code: bool) -> Result<(), Duration> {
-        let (mut limits, now) = (self.limits.lock().await, Instant::now());
-        limits.pages.admit(Some(client), now)?;
-        if is_code {
-            limits.codes.admit(Some(client), now)?;
-        }
-        limits.total.admit(None, now)
+        self.limits.lock().await.admit(client, is_code, Instant::now())
     }
 
     async fn respond(&self, peer: IpAddr, request: Request) -> Response {
