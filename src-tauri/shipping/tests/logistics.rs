@@ -101,7 +101,7 @@ fn warns_of_a_container_on_another_journey_but_not_of_a_shared_or_forwarded_one(
 }
 
 #[test]
-fn void_of_an_arrival_warns_that_another_firms_report_does_not_replace_it() {
+fn void_of_an_arrival_cites_the_reports_of_another_firm() {
     let trade = TradeFixture::new();
     let (seller, carrier) = (&trade.seller, &trade.buyer);
     let order = entered_order_body(&trade, &create_goods(&trade).0);
@@ -120,7 +120,7 @@ fn void_of_an_arrival_warns_that_another_firms_report_does_not_replace_it() {
         body["at"] = trade.now();
         trade.submit(who, &format!("logistics.{kind}"), body, json!({}))
     };
-    let [movements, _] =
+    let [[_, arrival], later] =
         [(seller, &start, &port, carrier), (carrier, &port, &end, seller)].map(|(who, from, to, next)| {
             let departed = report(who, "departed", json!({ "place": from, "mode": "rail" }));
             let arrived = report(who, "arrived", json!({ "place": to, "mode": "rail" }));
@@ -132,9 +132,8 @@ fn void_of_an_arrival_warns_that_another_firms_report_does_not_replace_it() {
             report(next, "handover-accepted", json!({ "offer": offer, "packages": 1 }));
             [departed, arrived]
         });
-    let warns = |record: Value| {
-        let review = call_ok(&trade.app, json!({ "call": "review-void", "record": record }));
-        review["correction"].to_string().contains("shipment-arrival-lost")
-    };
-    assert_eq!(movements.map(warns), [false, true]);
+    let review = call_ok(&trade.app, json!({ "call": "review-void", "record": arrival }));
+    let cites = &review["records"][0]["payload"]["body"]["cites"];
+    assert_eq!([0, 1].map(|index| cites[index]["record"].clone()), later);
+    assert!(!review["correction"].to_string().contains("shipment-arrival-lost"));
 }

@@ -137,6 +137,8 @@ impl RuleSet {
         require(!has_other_orders || self >= Self::Three, "shared.rule-set", "order")?;
         let answers_as_partner = matches!(payload, Payload::InvoiceAnswered(answer) if answer.partner.is_some());
         require(!answers_as_partner || self >= Self::Three, "shared.rule-set", "partner")?;
+        let cites_movements = crate::logistics::records::cited_by(payload).is_some();
+        require(!cites_movements || self >= Self::Four, "shared.rule-set", "cites")?;
         match self {
             Self::One => {
                 if let Payload::PartnerNamed(partner) = payload {

@@ -401,6 +401,8 @@ export function RecordBody(props: {
     // A void links to its original; the rest is for the rules.
     ...(kind.endsWith(".voided") ? Object.keys(props.payload.body).filter((name) => name !== "record") : []),
     ...(kind === "parties.consent-asked" ? ["id", "record"] : []),
+    // Only orders and contracts read the movements that a correction cites.
+    "cites",
     // Packed bytes; the review says what follows from them.
     ...(kind === "contracts.facts-stated" ? ["earlier"] : []),
     ...(props.payload.kind.startsWith("parties.partner") ? ["id"] : []),

@@ -219,6 +219,7 @@ pub(super) fn undo(shipment: &Shipment, note: &str) -> Step {
         place: None,
         at: None,
         note: note.to_owned(),
+        cites: None,
     }));
     step.show(&last.event, one_place(&last.place), None);
     step.show("at", Some(time_at(last.at.time, &last.place)), None);

@@ -1,6 +1,6 @@
 //! Says what a correction does to shipments and to the stock of their goods.
 
-use super::history::{History, corrected_shipments, journey_time, shipment_in, state_of, stop_of};
+use super::history::{History, corrected_shipments, journey_time, shipment_in, state_of};
 use super::reenter::successor;
 use super::take_back::goods_receipts;
 use base::error::Result;
@@ -11,7 +11,8 @@ use goods::serials::shipped::are_packed;
 use goods::serials::shipped_query::ShippedSerials;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::shared::goods::{LocalText, Place, Unit};
+use systems::logistics::records::{cited_by, place_of_movement};
+use systems::shared::goods::{LocalText, Unit};
 use systems::view::Stage;
 use systems::{KindId, Payload};
 use trade::packing::is_made_for;
@@ -112,15 +113,8 @@ fn shipment_effects(workspace: &Workspace, correction: &Correction, shipment: &S
     Ok(effects)
 }
 
-const fn place_of(payload: &Payload) -> Option<&Place> {
-    match payload {
-        Payload::Delivered(delivered) => Some(&delivered.place),
-        _ => stop_of(payload),
-    }
-}
-
 /// Orders and contracts keep only the first report of the goods at their place. Our later ones are entered again, but
-/// another firm's cannot be. A carrier reads no order, so any place may be that of delivery.
+/// another firm's counts only if the void cites it. A carrier reads no order, so any place may be that of delivery.
 fn lost_arrival(workspace: &Workspace, correction: &Correction, shipment: &Subject) -> Result<Option<SigningEffect>> {
     let history = History::load(workspace, shipment)?;
     let mut voided = correction
@@ -128,13 +122,19 @@ fn lost_arrival(workspace: &Workspace, correction: &Correction, shipment: &Subje
         .iter()
         .filter(|step| shipment_in(step).as_ref() == Some(shipment));
     Ok(voided.find_map(|step| {
-        let place = place_of(&step.payload)?;
-        let is_there = |payload: &Payload| place_of(payload).is_some_and(|other| is_same_place(other, place));
+        let place = place_of_movement(&step.payload)?;
+        let is_there = |payload: &Payload| place_of_movement(payload).is_some_and(|other| is_same_place(other, place));
         let reports = Vec::from_iter(history.records.iter().filter(|(_, payload)| is_there(payload)));
         let are_displaced = reports.iter().all(|(record, payload)| {
             *record.party() != workspace.party() && journey_time(payload) >= journey_time(&step.payload)
         });
-        (are_displaced && !reports.is_empty())
+        let (next, _) = reports.first()?;
+        let mut cites = correction
+            .added
+            .iter()
+            .filter_map(|added| cited_by(&added.payload))
+            .flatten();
+        (are_displaced && cites.all(|cited| cited.record != next.id()))
             .then(|| effect_message("consequence.shipment-arrival-lost", []).with_value("place", &place.name))
     }))
 }

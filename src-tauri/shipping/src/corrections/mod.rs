@@ -1,5 +1,6 @@
 //! Corrects the records of a shipment. What only stands in the way is voided and entered again, so the journey stays.
 
+pub(crate) mod cited;
 mod explain;
 mod history;
 mod reenter;
@@ -8,6 +9,7 @@ mod take_back;
 
 use base::error::Result;
 use node::PlannedRecords;
+use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::void::is_void;
 use workspace::hooks::system::BusinessSystem;
@@ -22,6 +24,9 @@ impl BusinessSystem for ShipmentCorrections {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         if PlannedRecords::any(is_void) {
             reenter::fit_into_journey(workspace, payload)?;
+        }
+        if let Payload::ShipmentCorrected(corrected) = payload {
+            cited::complete_correction(workspace, corrected, &BTreeSet::new())?;
         }
         Ok(None)
     }

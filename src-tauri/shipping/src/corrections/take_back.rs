@@ -1,5 +1,6 @@
 //! Takes back a record about a shipment, after those that rest on it.
 
+use super::cited;
 use super::history::{History, journey_time, shipment_in, stop_of};
 use crate::receiving::recount::receipt_in;
 use base::error::{ErrorCode, Result, UserError};
@@ -194,6 +195,7 @@ pub(super) fn original(workspace: &Workspace, correction: &mut Correction, origi
     }
     let mut void = Void::of(&original.record)?;
     void.restores = history.restored(original).map(Box::new);
+    cited::complete_void(workspace, &history, &mut void)?;
     correction.add_void(workspace, void.clone())?;
     if void.overflow().is_some() {
         void.rest = Some(true);
@@ -242,6 +244,7 @@ fn without_void(
             place: None,
             at: None,
             note: reason,
+            cites: None,
         })),
         Payload::HandoverOffered(_) => Some(Payload::HandoverEnded(HandoverEnded {
             shipment,

@@ -139,8 +139,13 @@ fn key_of(payload: &Payload) -> String {
 }
 
 impl Drafts<'_, '_> {
-    fn push(&mut self, (payload, private): Change, lines: Vec<usize>) -> Result<Hash> {
+    fn push(&mut self, (mut payload, private): Change, lines: Vec<usize>) -> Result<Hash> {
         let round = &mut *self.round;
+        if let Payload::ShipmentCorrected(corrected) = &mut payload {
+            let earlier = self.drafted.iter().flat_map(|one| one.record.refers());
+            let changed = BTreeSet::from_iter(earlier.copied());
+            crate::corrections::cited::complete_correction(round.workspace, corrected, &changed)?;
+        }
         let (draft, salted) =
             round
                 .composer

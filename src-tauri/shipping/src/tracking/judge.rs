@@ -107,6 +107,7 @@ impl Case<'_> {
             place,
             at,
             note: self.setting.note.clone(),
+            cites: None,
         })
     }
 

@@ -39,6 +39,14 @@ pub fn replay(
         match one.payload {
             Payload::Ordered(record) => contract.place = StoredPlace::from_place(&record.delivery.place),
             Payload::OrderEntered(record) => contract.place = StoredPlace::from_place(&record.delivery.place),
+            Payload::ShipmentCorrected(corrected) => {
+                let mut corrected = corrected.clone();
+                if let Some(cites) = &mut corrected.cites {
+                    cites.retain(|cited| !void.contains(&cited.record));
+                }
+                let payload = Payload::ShipmentCorrected(corrected);
+                contract.observe(&RecordMeta::from_record(one.record), &payload, one.time, RuleSet::Two);
+            }
             payload => contract.observe(&RecordMeta::from_record(one.record), payload, one.time, RuleSet::Two),
         }
     }

@@ -51,6 +51,7 @@
 //! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; requirements R36 and R44.
 
 mod amendments;
+mod cited;
 pub mod claims;
 pub mod earlier;
 pub mod evaluate;

@@ -140,7 +140,7 @@ impl TrackedShipment {
             .min_by_key(|(at, record)| (*at, record.is_none()))
     }
 
-    fn apply_location(&mut self, report: EventReport, own: bool, here: bool) {
+    pub(super) fn apply_location(&mut self, report: EventReport, own: bool, here: bool) {
         match self.moved {
             Some(_) if self.here => {
                 let confirms = here && self.own && !own;
@@ -370,10 +370,17 @@ impl ContractState {
                 }
             }
             Payload::ShipmentCorrected(record) => {
+                self.correct_confirmation(record);
                 let place = self.place.clone();
                 if let Some(tracked) = self.shipment_mut(&record.shipment) {
                     tracked.apply_correction(record, &place);
                 }
+                let others = record
+                    .cites
+                    .iter()
+                    .flatten()
+                    .filter(|cited| cited.record != record.record);
+                self.restore_arrival(&record.shipment, others);
             }
             Payload::GoodsReceived(record) => self.apply_receipt(meta, record),
             Payload::Invoiced(record) => self.track_invoice(meta, record, now, rules),

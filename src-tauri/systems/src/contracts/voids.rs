@@ -1,7 +1,7 @@
 //! Takes a void record out of a contract's state.
 //!
-//! The state keeps one report of each sort. The void of a payment states the one that it had displaced. A displaced
-//! arrival does not return: the goods count as awaited until they are reported again or counted.
+//! The state keeps one report of each sort. The void of a payment states the one that it had displaced, and from rule
+//! set 4 on so does that of an arrival.
 
 use super::invoices::Payment;
 use super::observations::{TrackedShipment, fingerprint, is_same_record};
@@ -57,6 +57,7 @@ impl ContractState {
                     tracked.here &= tracked.moved.is_some();
                     tracked.own &= tracked.moved.is_some();
                 }
+                self.restore_arrival(shipment, void.cites.iter().flatten());
             }
             Payload::GoodsReceived(receipt) => self.forget_receipt(receipt),
             Payload::Inspected(_) => self.failed.retain(|failed| failed.record != void.record),

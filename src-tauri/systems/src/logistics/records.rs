@@ -1,5 +1,6 @@
 //! Record bodies of the logistics system.
 
+mod cited;
 mod custody;
 mod exception;
 mod movement;
@@ -8,6 +9,8 @@ mod receipt;
 mod shipment;
 mod voided;
 
+pub use cited::{CitedMovement, cited_by, place_of_movement};
+pub(crate) use cited::{MAX_MOVEMENTS, validate_cited};
 pub use custody::*;
 pub use exception::*;
 pub use movement::*;

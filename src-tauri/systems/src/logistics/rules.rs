@@ -7,8 +7,8 @@ pub(super) use voided::require_unreceived;
 use super::packing;
 pub(crate) use super::packing::leaves_room;
 use super::records::{
-    Arrived, Confirmed, Corrected, CorrectionReason, CustodyStated, Delivered, Departed, ExceptionRaised,
-    ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered, ShipmentReceived,
+    Arrived, CitedMovement, Confirmed, Corrected, CorrectionReason, CustodyStated, Delivered, Departed,
+    ExceptionRaised, ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered, ShipmentReceived,
 };
 use super::state::{MAX_AWAITING, MAX_OPEN_EXCEPTIONS, Movement, Offer, ShipmentState, Stage};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
@@ -298,6 +298,27 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         let not_after = next.or(shipment.last.filter(|_| !newest));
         let fits = not_before.is_none_or(|before| before <= at.time) && not_after.is_none_or(|after| at.time <= after);
         require(fits, "logistics.time-order", "at")?;
+    }
+    check_cited(record.record, record.cites.as_deref(), shipment, ctx)
+}
+
+/// Requires that the shipment lists these movements in this order, none before `wrong`, and as they were signed.
+fn check_cited(
+    wrong: Hash,
+    cites: Option<&[CitedMovement]>,
+    shipment: &ShipmentState,
+    ctx: &Context<'_>,
+) -> Result<()> {
+    let start = shipment.events.iter().position(|event| event.record == wrong);
+    let mut events = shipment.events.iter().skip(start.unwrap_or(0));
+    for cited in cites.unwrap_or_default() {
+        let is_listed =
+            events.any(|event| event.record == cited.record && event.party == cited.party && event.time == cited.time);
+        require(is_listed, "shared.void-differs", "cites")?;
+        if let Some(record) = ctx.require_record(&cited.record, "cites")? {
+            let signed = CitedMovement::of(record, cited.time)?;
+            require(signed.as_ref() == Some(cited), "shared.void-differs", "cites")?;
+        }
     }
     Ok(())
 }

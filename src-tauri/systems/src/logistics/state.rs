@@ -2,7 +2,7 @@
 
 mod voided;
 
-use super::records::{CorrectionReason, ShipmentPlanned, count_packages};
+use super::records::{CorrectionReason, MAX_MOVEMENTS, ShipmentPlanned, count_packages};
 use crate::shared::amendment::{Lifecycle, Version};
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::ShipmentFacts;
@@ -25,8 +25,6 @@ pub(crate) const MAX_OPEN_EXCEPTIONS: usize = 10;
 pub(crate) const MAX_CONTENTS: usize = 100;
 /// Byte budget for contents and orders. With every other member at its maximum the state stays below 16 KiB.
 pub(crate) const MAX_CONTENT_BYTES: usize = 5_600;
-/// Movements retained in the state; only these can be corrected.
-const MAX_MOVEMENTS: usize = 8;
 
 /// The stage of a shipment's journey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

@@ -176,10 +176,11 @@ fn overwrites_report(before: &ContractState, after: &ContractState) -> bool {
     let is_overwritten = |(old, new): (&TrackedShipment, &TrackedShipment)| {
         let changes_arrival = old.here && (!new.here || old.moved != new.moved);
         let changes_delivery = old.had.is_some() && old.had != new.had;
+        let changes_confirmation = old.confirmed.is_some() && old.confirmed != new.confirmed;
         if old.found > 0 && new.found == 0 {
             return before.goods.parts.is_none();
         }
-        changes_arrival || changes_delivery
+        changes_arrival || changes_delivery || changes_confirmation
     };
     before.shipments.iter().zip(&after.shipments).any(is_overwritten)
         || before.failed.iter().any(|failed| !after.failed.contains(failed))

@@ -1,5 +1,7 @@
 //! Tests every way to correct against one table.
 
+mod cited;
+
 use crate::RuleSet;
 use crate::testing::trade::{self, DEADLINE, ORDER, SHIPMENT};
 use crate::testing::voids::void;

@@ -14,7 +14,8 @@ use super::overwritten::{self, Overwritten};
 use super::record_body::{RecordBody, own_subject};
 use super::rules::rule;
 use super::subject_state::SubjectState;
-use crate::logistics::records::Restored;
+use crate::logistics::records::{CitedMovement, Restored, validate_cited};
+use crate::rule_set::deserialize_later_member;
 use crate::{KindId, Payload, State};
 use ledger::{Hash, Party, Record, Subject};
 use serde::{Deserialize, Serialize};
@@ -64,6 +65,14 @@ pub struct Void {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub restores: Option<Box<Restored>>,
+    /// From rule set 4 on, for a departure or arrival: the movements that may count in its place.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(skip)]
+    pub cites: Option<Vec<CitedMovement>>,
     /// `true` in the second void of a packing that wrote 64 subjects, which writes the one that the first has left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -96,6 +105,7 @@ impl Void {
             reopens: None,
             record: record.id(),
             restores: None,
+            cites: None,
             rest: None,
             original: Box::new(Payload::parse(record.kind(), record.body_json())?),
             overwritten: Overwritten::new(),
@@ -174,6 +184,14 @@ impl RecordBody for Void {
             "rest",
         )?;
         self.restores.iter().try_for_each(|restored| restored.validate())?;
+        let may_cite = matches!(*self.original, Payload::Departed(_) | Payload::Arrived(_));
+        let mut cites = self.cites.iter().flatten();
+        require(
+            cites.all(|cited| may_cite && cited.record != self.record),
+            "shared.void-differs",
+            "cites",
+        )?;
+        validate_cited(self.cites.as_deref())?;
         self.original.record_body().validate()?;
         overwritten::validate(&self.overwritten)?;
         let may_pledge = matches!(*self.original, Payload::FinanceRepaid(_));
@@ -192,6 +210,9 @@ impl RecordBody for Void {
             write.access = write.access.min(Access::Exclusive);
         }
         access.refers = vec![self.record];
+        access
+            .refers
+            .extend(self.cites.iter().flatten().map(|cited| cited.record));
         self.pledge.iter().for_each(|invoice| access.writes_exclusive(invoice));
         access.creates(void_subject(author, &self.record)?);
         self.original.record_body().adjust_void_access(self, author, access)?;

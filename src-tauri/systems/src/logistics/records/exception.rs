@@ -1,6 +1,7 @@
 //! Record bodies for exceptions, corrections and confirmations.
 
-use super::{CorrectionReason, Restored, check_event, check_shipment};
+use super::{CitedMovement, CorrectionReason, Restored, check_event, check_shipment, validate_cited};
+use crate::rule_set::deserialize_later_member;
 use crate::shared::check;
 use crate::shared::context::{AccessSet, Result};
 use crate::shared::goods::{EventTime, Place};
@@ -136,10 +137,19 @@ pub struct Corrected {
     pub at: Option<EventTime>,
     /// Explanation, 1–1,000 code points.
     pub note: String,
+    /// From rule set 4 on: the corrected movement, and those that may count in its place.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(skip)]
+    pub cites: Option<Vec<CitedMovement>>,
 }
 
 impl RecordBody for Corrected {
     fn validate(&self) -> Result<()> {
+        validate_cited(self.cites.as_deref())?;
         check_shipment(&self.shipment)?;
         if let Some(place) = &self.place {
             check::place(place, "place")?;
@@ -159,7 +169,14 @@ impl RecordBody for Corrected {
             access.writes_commuting(&self.shipment);
         }
         access.refers.push(self.record);
+        access
+            .refers
+            .extend(self.cites.iter().flatten().map(|cited| cited.record));
         Ok(())
+    }
+
+    fn reads_records(&self) -> bool {
+        self.cites.is_some()
     }
 
     fn event_time(&self) -> Option<&EventTime> {

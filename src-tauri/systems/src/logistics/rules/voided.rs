@@ -1,6 +1,6 @@
 //! Decides whether a record about a shipment can still be voided, and who must agree.
 
-use super::{has_custody, open_offer, require_custody, require_stage, reserved_slots, shipment_state};
+use super::{check_cited, has_custody, open_offer, require_custody, require_stage, reserved_slots, shipment_state};
 use crate::logistics::records::{CustodyStated, Delivered, ExceptionResolved, HandoverAccepted, Packed, Restored};
 use crate::logistics::state::{MAX_OPEN_EXCEPTIONS, Repacking, ShipmentState, Stage};
 use crate::logistics::summary::shipment_of;
@@ -39,6 +39,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
         Payload::Packed(packed) => case.check_packing(packed),
         Payload::Departed(_) | Payload::Arrived(_) => {
             case.require_no_offer()?;
+            check_cited(void.cites.as_deref(), shipment, ctx)?;
             case.require_consents([&shipment.holder])
         }
         Payload::Delivered(delivered) => case.check_delivery(delivered),

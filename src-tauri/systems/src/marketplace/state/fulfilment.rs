@@ -3,7 +3,9 @@
 use super::order::{OrderState, add_clamped};
 use super::packed::RECORD_BYTES;
 use crate::Payload;
-use crate::logistics::records::{Arrived, Corrected, CorrectionReason, Departed, Restored, ShipmentPlanned};
+use crate::logistics::records::{
+    Arrived, CitedMovement, Corrected, CorrectionReason, Departed, Restored, ShipmentPlanned,
+};
 use crate::marketplace::records::Received;
 use crate::shared::binary::shorten;
 use crate::shared::check::MAX_MILLIONTHS;
@@ -237,6 +239,20 @@ impl OrderState {
         }
     }
 
+    /// A delivery signed by the buyer, or to a buyer without a key, counts wherever it took place.
+    fn delivers_anywhere(&self, author: &Party) -> bool {
+        !matches!(&self.buyer, PartyRef::Party(buyer) if buyer != author)
+    }
+
+    /// Takes the first of these movements that is an arrival, unless the shipment still has one.
+    fn restore_arrival<'a>(&mut self, shipment: &Subject, cites: impl Iterator<Item = &'a CitedMovement>) {
+        for cited in cites {
+            if self.is_delivery_place(&cited.place) || (cited.delivery && self.delivers_anywhere(&cited.party)) {
+                self.mark_arrived(cited.record, shipment, cited.time);
+            }
+        }
+    }
+
     /// Applies a movement correction. A movement corrected to the delivery place counts from the given time, or else
     /// from the block time.
     fn apply_correction(&mut self, record: &Corrected, at: &BlockContext<'_>) {
@@ -249,6 +265,12 @@ impl OrderState {
             let undone = record.reason == CorrectionReason::DidNotOccur || to == Some(false);
             tracked.arrived = time.or(tracked.arrived).filter(|_| !undone);
             tracked.record = tracked.record.filter(|_| !undone);
+            let others = record
+                .cites
+                .iter()
+                .flatten()
+                .filter(|cited| cited.record != record.record);
+            self.restore_arrival(&record.shipment, others);
         } else if to == Some(true) {
             self.mark_arrived(record.record, &record.shipment, time.unwrap_or(at.time));
         }
@@ -280,9 +302,7 @@ impl OrderState {
                 self.mark_arrived(meta.id, shipment, at.time);
             }
             Payload::Delivered(record) => {
-                // A delivery signed by the buyer, or to a buyer without a key, counts wherever it took place.
-                let signed_by_other = matches!(&self.buyer, PartyRef::Party(buyer) if buyer != meta.party);
-                if !signed_by_other || self.is_delivery_place(&record.place) {
+                if self.delivers_anywhere(meta.party) || self.is_delivery_place(&record.place) {
                     self.mark_arrived(meta.id, &record.shipment, record.at.time);
                 }
                 if !is_party(&self.seller, meta.party) {
@@ -303,6 +323,7 @@ impl OrderState {
             Payload::ShipmentPlanned(plan) => self.drop_shipment(meta, plan),
             Payload::Departed(Departed { shipment, .. }) | Payload::Arrived(Arrived { shipment, .. }) => {
                 self.undo_arrival(shipment, void.record);
+                self.restore_arrival(shipment, void.cites.iter().flatten());
             }
             Payload::Delivered(delivered) => {
                 self.undo_arrival(&delivered.shipment, void.record);

@@ -1,0 +1,62 @@
+//! Cites the movements that orders and contracts need when a report of ours is taken back or corrected.
+
+use super::history::{History, stop_of};
+use base::error::Result;
+use ledger::Hash;
+use std::collections::BTreeSet;
+use systems::logistics::records::{CitedMovement, Corrected, place_of_movement};
+use systems::logistics::state::ShipmentState;
+use systems::shared::void::Void;
+use systems::{RuleSet, State};
+use workspace::open_ledger::Workspace;
+
+/// A firm that reports alone cites nothing, so that its records also fit an alliance on rule set 3.
+fn is_needed(workspace: &Workspace, shipment: &ShipmentState) -> bool {
+    workspace.node.rule_status().current >= RuleSet::Four
+        && shipment.tells.iter().any(|told| told.type_name() == "order")
+        && shipment.events.iter().any(|event| event.party != workspace.party())
+}
+
+/// The movements from `first` on. Validators cannot check a corrected place, so such a one is left out.
+fn movements_from(history: &History, first: Hash) -> Result<Vec<CitedMovement>> {
+    let events = &history.state.events;
+    let start = events.iter().position(|event| event.record == first).unwrap_or(0);
+    let mut movements = Vec::new();
+    for event in &events[start..] {
+        if let Some((record, corrected)) = history.find(&event.record) {
+            let cited = CitedMovement::of(record, event.time)?;
+            movements.extend(cited.filter(|cited| place_of_movement(corrected) == Some(&cited.place)));
+        }
+    }
+    Ok(movements)
+}
+
+/// Our own later reports are entered again instead.
+pub(super) fn complete_void(workspace: &Workspace, history: &History, void: &mut Void) -> Result<()> {
+    if stop_of(&void.original).is_some() && is_needed(workspace, &history.state) {
+        let mut cites = movements_from(history, void.record)?;
+        cites.retain(|cited| cited.party != workspace.party());
+        void.cites = (!cites.is_empty()).then_some(cites);
+    }
+    Ok(())
+}
+
+/// Only a change of place lets a later report count instead. `changed` are the movements that earlier records of the
+/// same batch may have corrected.
+pub(crate) fn complete_correction(
+    workspace: &Workspace,
+    corrected: &mut Corrected,
+    changed: &BTreeSet<Hash>,
+) -> Result<()> {
+    corrected.cites = None;
+    if let Some(State::Shipment(shipment)) = workspace.pending_state(&corrected.shipment)?.as_deref()
+        && is_needed(workspace, shipment)
+    {
+        let history = History::load(workspace, &corrected.shipment)?;
+        let mut cites = movements_from(&history, corrected.record)?;
+        cites.retain(|cited| corrected.place.is_some() || cited.record == corrected.record);
+        cites.retain(|cited| !changed.contains(&cited.record));
+        corrected.cites = (!cites.is_empty()).then_some(cites);
+    }
+    Ok(())
+}
