@@ -6,7 +6,7 @@ use app::App;
 use serde_json::{Value, json};
 use test_support::{TempFolder, poll};
 
-/// Opens a folder, and waits until it shows the stock that the release showed.
+/// Opens a folder, whose first answer must be the stock that the release showed.
 fn open_with_same_stock(scratch: &TempFolder, folder: &str) -> App {
     let app = open_workspace(scratch, folder);
     assert_same(scratch, &app, folder, "stock-on-hand", "/totals");
@@ -66,6 +66,14 @@ fn recall_of_either_delivery_finds_the_customers_of_both() {
             assert_eq!(found, json!({ "Albers": 20, "Clausen": 30 }), "{folder}: {number}");
         }
     }
+}
+
+#[test]
+fn members_goods_are_in_a_recall_before_the_keys_are_unlocked() {
+    let scratch = extract(ARCHIVE, "locked-buyer");
+    let data = Some(scratch.join("buyer"));
+    let app = App::open(app::Options { data }).unwrap();
+    assert_same(&scratch, &app, "buyer", "recall-impact", "/holders/2/totals/0/quantity");
 }
 
 /// Nothing says whether the release added the suffix or a person typed it.

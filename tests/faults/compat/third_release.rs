@@ -8,7 +8,7 @@ use app::App;
 use base::convert::decode_base64;
 use serde_json::{Value, json};
 use systems::RuleSet;
-use test_support::{TempFolder, poll};
+use test_support::TempFolder;
 
 pub const ARCHIVE: &str = "c9197422.zip";
 
@@ -18,7 +18,7 @@ pub fn own(app: &App, subject_type: &str, number: &str) -> String {
     format!("{subject_type}:{}:{number}", session["party"].as_str().unwrap())
 }
 
-/// Repeats the stored calls of one name on a folder or its copy, until a member of each reply is as it was.
+/// Repeats the stored calls of one name on a folder or its copy. A member of each reply must be as it was.
 #[track_caller]
 pub fn assert_same(scratch: &TempFolder, app: &App, folder: &str, name: &str, pointer: &str) {
     let mut calls: Vec<Value> = serde_json::from_value(read_json(scratch, "calls.json")).unwrap();
@@ -26,13 +26,8 @@ pub fn assert_same(scratch: &TempFolder, app: &App, folder: &str, name: &str, po
     assert!(!calls.is_empty(), "{folder} has no call {name}");
     for call in calls {
         let stored = call["reply"].pointer(pointer).unwrap();
-        poll(|| {
-            let reply = app.call(call["request"].clone()).map_err(|error| error.to_string())?;
-            let is_same = reply.pointer(pointer) == Some(stored);
-            is_same
-                .then_some(())
-                .ok_or_else(|| format!("{folder}: {name}{pointer} was {stored}: {reply}"))
-        });
+        let reply = app.call(call["request"].clone()).unwrap();
+        assert_eq!(reply.pointer(pointer), Some(stored), "{folder}: {name}{pointer}");
     }
 }
 

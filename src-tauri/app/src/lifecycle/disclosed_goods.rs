@@ -52,6 +52,30 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     })
 }
 
+/// Puts the stored disclosures back into rebuilt views before the first call, which would find no such goods in stock
+/// or in a recall. The thread comes too late for that, and does not run while the keys are locked.
+pub(super) fn restore_on_open(workspace: &Workspace) -> Result<()> {
+    if !needs_disclosures(workspace)? {
+        return Ok(());
+    }
+    let withheld = withheld_goods(workspace)?;
+    if withheld.is_empty() {
+        return Ok(());
+    }
+    Refresher::default().update_rows(workspace, &withheld, &Audience::Party(workspace.party()))
+}
+
+fn needs_disclosures(workspace: &Workspace) -> Result<bool> {
+    Ok(workspace.node.rule_status().current >= RuleSet::Two && workspace.node.is_light()?)
+}
+
+fn withheld_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+    let mut withheld = BTreeSet::from_iter(workspace.node.withheld_subjects()?);
+    // Our own goods are withheld only while they do not exist.
+    withheld.retain(|subject| is_lot_or_item(subject) && subject.owner() != Some(workspace.party()));
+    Ok(withheld)
+}
+
 /// A disclosure that is held and not known to be out of date.
 struct Held {
     statement: Hash,
@@ -108,7 +132,7 @@ fn publish(workspace: &Workspace, goods: &[DisclosedGoods], readable: &[Subject]
 
 impl Refresher {
     fn step(&mut self, workspace: &Workspace) -> Result<()> {
-        if workspace.node.rule_status().current < RuleSet::Two || !workspace.node.is_light()? {
+        if !needs_disclosures(workspace)? {
             return Ok(());
         }
         let audience = Audience::Party(workspace.party());
@@ -132,23 +156,8 @@ impl Refresher {
 
     /// Finds the withheld goods that no held disclosure covers, shows them as unknown, and decides what to ask for.
     fn scan(&mut self, workspace: &Workspace, audience: &Audience) -> Result<()> {
-        let mut withheld = BTreeSet::from_iter(workspace.node.withheld_subjects()?);
-        // Our own goods are withheld only while they do not exist.
-        withheld.retain(|subject| is_lot_or_item(subject) && subject.owner() != Some(workspace.party()));
-        // The views know which shipments hold the goods.
-        workspace.node.wait_for_views();
-        let shown = workspace.node.disclosed_subjects()?;
-        let (mut unknown, mut readable) = (Vec::new(), Vec::new());
-        for subject in withheld.difference(&shown) {
-            // An id that was only searched for may not exist.
-            let exists = !workspace.node.derived_from(subject)?.is_empty() || workspace.node.entry(subject)?.is_some();
-            unknown.extend(exists.then(|| DisclosedGoods::unknown(subject)));
-        }
-        for subject in shown.difference(&withheld) {
-            readable.extend(is_readable(workspace, subject)?.then(|| subject.clone()));
-        }
-        publish(workspace, &unknown, &readable)?;
-        self.restore(workspace, &unknown, audience)?;
+        let mut withheld = withheld_goods(workspace)?;
+        self.update_rows(workspace, &withheld, audience)?;
         for covered in self.held.values().flat_map(|held| &held.goods) {
             withheld.remove(covered);
         }
@@ -162,6 +171,25 @@ impl Refresher {
             }
         }
         Ok(())
+    }
+
+    /// Gives each of the `withheld` goods a row, and drops those of goods that have become readable.
+    fn update_rows(&mut self, workspace: &Workspace, withheld: &BTreeSet<Subject>, audience: &Audience) -> Result<()> {
+        // The views know which shipments hold the goods.
+        workspace.node.wait_for_views();
+        let shown = workspace.node.disclosed_subjects()?;
+        let mut unknown = Vec::new();
+        let mut readable = Vec::new();
+        for subject in withheld.difference(&shown) {
+            // An id that was only searched for may not exist.
+            let exists = !workspace.node.derived_from(subject)?.is_empty() || workspace.node.entry(subject)?.is_some();
+            unknown.extend(exists.then(|| DisclosedGoods::unknown(subject)));
+        }
+        for subject in shown.difference(withheld) {
+            readable.extend(is_readable(workspace, subject)?.then(|| subject.clone()));
+        }
+        publish(workspace, &unknown, &readable)?;
+        self.restore(workspace, &unknown, audience)
     }
 
     /// Shows goods again that rebuilt views lack, without a validator. Any of their shipments may have disclosed them.

@@ -1,7 +1,7 @@
 //! Creates and opens ledgers, and starts their background tasks.
 
 use super::app::Stage;
-use super::{background, health, reservations, wal};
+use super::{background, disclosed_goods, health, reservations, wal};
 use crate::business_systems::SYSTEMS;
 use crate::sample;
 use base::error::{ErrorCode, Result, UserError};
@@ -280,6 +280,7 @@ fn assemble_workspace(
         SYSTEMS,
     ));
     warn_on_error("apply the time zone", time_zone::apply(&workspace));
+    warn_on_error("restore members' goods", disclosed_goods::restore_on_open(&workspace));
     if !workspace.is_sample() {
         let started = backup::daily::start(Arc::downgrade(&workspace));
         warn_on_error(
