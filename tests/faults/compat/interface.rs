@@ -5,6 +5,25 @@ use serde_json::{Value, json};
 use std::mem::discriminant;
 use test_support::TempFolder;
 
+/// The replies of these calls depend on neither the day nor the computer, so their values are compared too.
+const STORED_DATA_CALLS: &[&str] = &[
+    "bank-accounts",
+    "blocks",
+    "documents",
+    "drafts",
+    "letterhead",
+    "notes",
+    "parcel-events",
+    "parcel-goods",
+    "parties",
+    "pinned",
+    "price-lists",
+    "records",
+    "serials",
+    "shipped",
+    "status-log",
+];
+
 /// The paths at which `new` lacks a member of `old` or has another type; with `exact`, also another value.
 fn breaking_changes(old: &Value, new: Option<&Value>, exact: bool, path: &str) -> Vec<String> {
     let same = match (old, new) {
@@ -95,7 +114,7 @@ pub fn assert_calls_repeat(scratch: &TempFolder, count: usize) {
         for call in calls {
             let request = &call["request"];
             let new = app.call(request.clone()).unwrap();
-            let stored = ["drafts", "blocks"].iter().any(|name| request["call"] == *name);
+            let stored = STORED_DATA_CALLS.iter().any(|name| request["call"] == *name);
             assert_eq!(
                 breaking_changes(&call["reply"], Some(&new), stored, &request.to_string()),
                 [""; 0]
