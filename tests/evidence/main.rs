@@ -9,6 +9,7 @@ mod bit_flips;
 mod browser;
 mod demo;
 mod forgeries;
+mod frozen_sets;
 mod migrated;
 mod passport_page;
 mod trade;

@@ -23,7 +23,7 @@ pub enum RuleSet {
     Two,
     /// Set 2 with the additions that `rule_set_3.json` lists. Frozen too.
     Three,
-    /// Set 3 with the additions that `rule_set_4.json` lists. It only grows: what it has accepted keeps its result.
+    /// Set 3 with the additions that `rule_set_4.json` lists. Frozen too.
     Four,
 }
 
@@ -231,12 +231,17 @@ mod tests {
 
     #[test]
     fn additions_are_pinned() {
-        let lists = [include_str!("rule_set_2.json"), include_str!("rule_set_3.json")];
+        let lists = [
+            include_str!("rule_set_2.json"),
+            include_str!("rule_set_3.json"),
+            include_str!("rule_set_4.json"),
+        ];
         assert_eq!(
             lists.map(|list| hash_of(&serde_json::from_str(list).unwrap()).to_string()),
             [
                 "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf",
-                "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1"
+                "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1",
+                "9ae4b810e07c663eaf0e0c699c2b368dbe7bb07338a291411094bb2716f503ec"
             ]
         );
         assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140]);

@@ -6,7 +6,11 @@ use super::upgrade::{force_rebuild, replay_story, rule_set_history};
 use super::{extract, read_json, run, run_json};
 use systems::RuleSet;
 
-const ARCHIVES: [(&str, RuleSet); 2] = [("set-2.zip", RuleSet::Two), ("set-3.zip", RuleSet::Three)];
+const ARCHIVES: [(&str, RuleSet); 3] = [
+    ("set-2.zip", RuleSet::Two),
+    ("set-3.zip", RuleSet::Three),
+    ("set-4.zip", RuleSet::Four),
+];
 
 #[test]
 fn replaying_the_story_yields_identical_headers() {

@@ -90,7 +90,18 @@ fn shape_of(record: &Record, ctx: &Context<'_>, states: &[State]) -> BTreeSet<St
     shape
 }
 
+fn outcome_under_previous_set(record: &Record, ctx: &Context<'_>) -> Outcome {
+    let [.., rules, _] = RuleSet::ALL;
+    let alliance = &Alliance {
+        rules,
+        ..ctx.alliance.clone()
+    };
+    execute(record, &Context { alliance, ..*ctx }).0
+}
+
 /// Writes the vector of a record under the newest rule set, unless a shorter one of the same case is there.
+///
+/// Each record that the previous set judges otherwise is a case of its own: a new rule may share an old one's code.
 #[expect(clippy::disallowed_methods, reason = "only tests write vectors")]
 pub(super) fn write(record: &Record, ctx: &Context<'_>) {
     let Some(folder) = folder() else { return };
@@ -101,6 +112,7 @@ pub(super) fn write(record: &Record, ctx: &Context<'_>) {
     };
     let ctx = &Context { alliance, ..*ctx };
     let (outcome, states) = execute(record, ctx);
+    let is_new = outcome != outcome_under_previous_set(record, ctx);
     let case = match &outcome {
         Outcome::Refused(rule) => rule.clone(),
         Outcome::Accepted(_) => Hash::of(format!("{:?}", shape_of(record, ctx, &states)).as_bytes()).to_string(),
@@ -120,6 +132,11 @@ pub(super) fn write(record: &Record, ctx: &Context<'_>) {
         outcome,
     };
     let text = serde_json::to_string(&vector).unwrap();
+    let case = if is_new {
+        Hash::of(text.as_bytes()).to_string()
+    } else {
+        case
+    };
     let file = folder.join(format!("{}_{case}.json", record.kind().as_str()));
     if !file
         .metadata()
@@ -176,7 +193,7 @@ fn vectors_of(set: RuleSet) -> Vec<Vector> {
 
 #[test]
 fn frozen_sets_give_the_frozen_outcomes() {
-    for set in [RuleSet::Two, RuleSet::Three] {
+    for set in [RuleSet::Two, RuleSet::Three, RuleSet::Four] {
         for (line, vector) in (1..).zip(vectors_of(set)) {
             assert_eq!(
                 vector.replay(set),
@@ -211,6 +228,7 @@ fn every_kind_and_rule_has_a_vector() {
     ];
     assert_eq!(without_vector(RuleSet::Two), left_out);
     assert_eq!(without_vector(RuleSet::Three), left_out);
+    assert_eq!(without_vector(RuleSet::Four), left_out);
 }
 
 /// Set 1 stands in for a version with other rules: it judges some records differently, and gives some other states.

@@ -1,4 +1,6 @@
 //! The reasons of a credit score in three languages. Each is a heading plus a count, which avoids plural forms.
+//!
+//! Validators sign the second model's reasons, so rewording one needs a new model.
 
 use super::deal::Mark;
 use super::{Model, Reason, frozen_wording};
@@ -186,5 +188,37 @@ const fn mark_heading(mark: Mark) -> Heading {
             "存在争议的订单；仅与一家伙伴有争议时不扣分",
             "Strittige Aufträge (ohne Einfluss, wenn alle denselben Partner betreffen)",
         ],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn signed_reasons_are_pinned() {
+        let marks = [
+            Mark::Delivered,
+            Mark::InTime,
+            Mark::Paid,
+            Mark::PaidInTime,
+            Mark::Repaid,
+            Mark::Remedied,
+            Mark::AwardOpen,
+            Mark::AwardOverdue,
+            Mark::Late,
+            Mark::Held,
+            Mark::PaidLate,
+            Mark::Overdue,
+            Mark::Defaulted,
+            Mark::Disputed,
+        ];
+        let mut headings = vec![BASE, CONTESTED, NOT_VOUCHED_FOR];
+        headings.extend(marks.map(mark_heading));
+        let text = headings.as_flattened().join("\n");
+        assert_eq!(
+            ledger::Hash::of(text.as_bytes()).to_string(),
+            "f4cf3de033b698ef1f9c10f1658858545026226bf3ea60e707d7925d8ac0d478"
+        );
     }
 }
