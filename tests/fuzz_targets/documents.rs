@@ -4,10 +4,11 @@ use super::fixture::FuzzFixture;
 use super::{assert_exact_round_trip, assert_stable_round_trip, with_raw_and_canonical};
 use ledger::canonical::{self, Reason};
 use ledger::light::Checkpoint;
+use ledger::mandate::{self, KEY_PREFIX};
 use ledger::sealing::{RecipientSecret, open};
 use ledger::{
-    Anchor, CommitCertificate, DoubleVote, Evidence, Fork, Genesis, Header, Record, SetChange, SignedProposal,
-    SignedVote, Trust, Trusted, Verdict,
+    Anchor, CommitCertificate, DoubleVote, Evidence, Fork, Genesis, Header, Party, PublicKey, Record, SetChange,
+    SignedProposal, SignedVote, Time, Trust, Trusted, Verdict,
 };
 use node::sans_io::Candidate;
 use serde_json::Value;
@@ -22,6 +23,7 @@ pub fn fuzz_canonical(bytes: &[u8]) {
         assert!(checked.is_err(), "canonical, and not JSON");
         return;
     };
+    check_mandate_table(&value);
     // An independent implementation of RFC 8785.
     let written = serde_json_canonicalizer::to_vec(&value).ok();
     match checked {
@@ -45,6 +47,19 @@ pub fn fuzz_canonical(bytes: &[u8]) {
     if let Ok(own_bytes) = canonical::to_bytes(&value) {
         assert!(written == Some(own_bytes), "two writers disagree");
     }
+}
+
+/// Reads a state as a verifier does. The first row's key holds no mandate of another party in block 0.
+fn check_mandate_table(state: &Value) {
+    let key_of = |row: usize| {
+        let text = format!("{KEY_PREFIX}{}", state["keys"]["rows"][row][0].as_str()?);
+        text.parse::<PublicKey>().ok()
+    };
+    let Some((key, root)) = key_of(0).zip(key_of(1)).filter(|(key, root)| key != root) else {
+        return;
+    };
+    let kind = "logistics.departed.1".parse().unwrap();
+    assert!(!mandate::holds(state, &key, &Party::of(root), &kind, 0, Time::MIN));
 }
 
 /// Asserts that the general checker and serde read what the parser of records has read in its single pass.

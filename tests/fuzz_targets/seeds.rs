@@ -141,6 +141,7 @@ fn canonical_seeds() -> Vec<Vec<u8>> {
     }
     seeds.push([vec![b'['; 17], vec![b']'; 17]].concat());
     seeds.push(include_bytes!("packed-contract.json").trim_ascii_end().to_vec());
+    seeds.push(include_bytes!("mandate-table.json").trim_ascii_end().to_vec());
     seeds
 }
 
