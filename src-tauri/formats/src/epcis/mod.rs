@@ -188,7 +188,5 @@ fn message_code(expected: Expected) -> &'static str {
         Expected::Version => "import.epcis.version",
         Expected::Goods => "import.epcis.goods",
         Expected::NoIlmd => "import.epcis.no-ilmd",
-        // These apply to queries, which are not imported.
-        Expected::QueryParameter | Expected::Direction | Expected::Count => "import.epcis",
     }
 }

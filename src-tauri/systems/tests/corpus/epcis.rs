@@ -5,9 +5,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use systems::supply_chain::epcis::{
-    EpcisDocument, EpcisError, check_query, event_hash, parse, prehash, summarise, write,
-};
+use systems::supply_chain::epcis::{EpcisDocument, EpcisError, event_hash, parse, prehash, summarise, write};
 
 const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 
@@ -74,10 +72,8 @@ fn valid_documents_are_imported_and_survive_export() {
         imported += 1;
         events += document.events().len();
     }
-    let query = std::fs::read(open.join("Query/Queries/SimpleEventQuery.json")).unwrap();
-    check_query(&query, MAX_DOCUMENT_BYTES).unwrap();
     println!(
-        "valid documents imported {imported} of {}, {events} events; valid queries 1 of 1",
+        "valid documents imported {imported} of {}, {events} events",
         valid.len()
     );
     assert!(DEVIATIONS.len() <= 3);
@@ -185,25 +181,9 @@ fn rejects_invalid_documents_with_location() {
             "{file}: {errors:#?}"
         );
     }
-    let queries = [
-        (
-            "Query_with_invalid_values.json",
-            vec!["/GE_eventTime", "/EQ_action/0", "/orderDirection"],
-        ),
-        ("Query_with_unknown_parameter.json", vec!["/GE_eventDate"]),
-    ];
-    for (file, places) in &queries {
-        let errors = check_query(
-            &std::fs::read(open.join("Query/Queries/Invalid").join(file)).unwrap(),
-            MAX_DOCUMENT_BYTES,
-        );
-        let errors = errors.expect_err(file);
-        assert_eq!(errors.iter().map(|e| e.path.as_str()).collect::<Vec<_>>(), *places);
-    }
     println!(
-        "invalid documents refused with place {} of {on_disk}; invalid queries {} of 2",
-        INVALID_FILES.len(),
-        queries.len()
+        "invalid documents refused with place {} of {on_disk}",
+        INVALID_FILES.len()
     );
     assert_eq!(INVALID_FILES.len(), on_disk);
 }

@@ -55,39 +55,6 @@ impl EpcisDocument {
     pub fn member(&self, name: &str) -> Option<&Json> {
         self.envelope.get(name)
     }
-
-    /// A new capture document. `creation` is a date-time; `namespaces` are prefixes and addresses of the extensions.
-    ///
-    /// # Errors
-    /// When `creation` is not a date-time with offset.
-    pub fn new_capture(creation: &str, namespaces: &[(&str, &str)], events: Vec<Event>) -> Result<Self, EpcisError> {
-        if Instant::parse(creation).is_none() {
-            return Err(envelope_error("/creationDate", creation, Expected::DateTime));
-        }
-        let text = |value: &str| Json::String(value.to_owned());
-        let member = |name: &str, value: Json| (name.to_owned(), value);
-        let mut contexts = vec![text("https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld")];
-        contexts.extend(
-            namespaces
-                .iter()
-                .map(|(prefix, space)| Json::Object(vec![member(prefix, text(space))])),
-        );
-        let envelope = Json::Object(vec![
-            member("@context", Json::Array(contexts)),
-            member("type", text("EPCISDocument")),
-            member("schemaVersion", text("2.0")),
-            member("creationDate", text(creation)),
-            member("epcisBody", Json::Object(vec![member("eventList", Json::Null)])),
-        ]);
-        let path = vec!["epcisBody".to_owned(), "eventList".to_owned()];
-        Ok(Self {
-            kind: DocumentKind::Capture,
-            context: Context::from_object(&envelope),
-            events,
-            envelope,
-            events_path: path,
-        })
-    }
 }
 
 /// The result of lenient parsing: the valid events, and the errors of the invalid ones.
@@ -194,7 +161,7 @@ pub fn write(document: &EpcisDocument) -> String {
 }
 
 /// Reads the JSON object of a document or query.
-pub(super) fn read_object(bytes: &[u8], max_bytes: usize) -> Result<Json, Vec<EpcisError>> {
+fn read_object(bytes: &[u8], max_bytes: usize) -> Result<Json, Vec<EpcisError>> {
     if bytes.len() > max_bytes {
         return Err(vec![envelope_error("", &bytes.len().to_string(), Expected::Size)]);
     }
@@ -353,7 +320,7 @@ fn member_error(envelope: &Json, name: &str, expected: Expected) -> EpcisError {
 mod tests {
     use proptest::prelude::*;
 
-    use super::super::{check_query, event_hash, summarise};
+    use super::super::{event_hash, summarise};
     use super::*;
 
     const SAMPLE_DOCUMENT: &str = r#"{"@context":["https://x.example",{"e":"https://e.example/"}],"type":"EPCISDocument",
@@ -469,7 +436,6 @@ mod tests {
 
     /// Any document that parses can be written, parsed again, summarised and hashed.
     fn assert_round_trip(bytes: &[u8]) {
-        let _ = check_query(bytes, 10_000);
         let Ok(document) = parse(bytes, 10_000) else { return };
         let again = parse(write(&document).as_bytes(), 20_000).unwrap();
         assert_eq!(again, document);

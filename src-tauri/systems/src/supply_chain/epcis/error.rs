@@ -82,12 +82,6 @@ pub enum Expected {
     Goods,
     /// `ilmd` only where goods are made: in an `ADD` or a transformation.
     NoIlmd,
-    /// A query parameter of EPCIS 2.0.
-    QueryParameter,
-    /// `ASC` or `DESC`.
-    Direction,
-    /// A whole number, at least 1.
-    Count,
 }
 
 /// Cuts a value for an error message.

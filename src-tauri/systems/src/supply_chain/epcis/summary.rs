@@ -363,15 +363,11 @@ mod tests {
     #[test]
     fn written_document_round_trips() {
         let (single, _) = parse_fixture();
-        let namespaces = [("own", "https://own.example/")];
-        let exported =
-            EpcisDocument::new_capture("2026-03-05T00:00:00Z", &namespaces, single.events().to_vec()).unwrap();
-        let text = write(&exported);
+        let text = write(&single);
         let again = parse(text.as_bytes(), 10_000).unwrap();
-        assert_eq!(again, exported);
+        assert_eq!(again, single);
         let hash = |document: &EpcisDocument| event_hash(&document.events()[0], document.context());
         assert_eq!(hash(&again), hash(&single));
         assert!(text.contains("\"quantity\":1.50"), "numbers keep their digits: {text}");
-        assert!(EpcisDocument::new_capture("yesterday", &[], Vec::new()).is_err());
     }
 }
