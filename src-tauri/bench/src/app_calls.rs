@@ -4,7 +4,7 @@ use super::large_ledger::elapsed_ms;
 use super::measure::round_to_thousandths;
 use super::network::bench_error;
 use app::{App, Options, UserError};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::path::Path;
 use std::time::Instant;
 
@@ -18,6 +18,16 @@ pub fn open(path: &Path) -> Result<App, UserError> {
 
 pub fn call(app: &App, request: Value) -> Result<Value, UserError> {
     app.call(request).map_err(bench_error)
+}
+
+/// Reviews and signs payloads.
+pub fn sign(app: &App, payloads: &[Value]) -> Result<(), UserError> {
+    let review = call(app, json!({ "call": "review", "payloads": payloads }))?;
+    call(
+        app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    )?;
+    Ok(())
 }
 
 /// The reply to a call and the milliseconds it took.

@@ -1,6 +1,6 @@
 //! Benchmarks how soon imports that exceed a limit are refused.
 
-use super::app_calls::{PASSPHRASE, call, open};
+use super::app_calls::{PASSPHRASE, call, open, sign};
 use super::measure::round_to_thousandths;
 use super::network::bench_error;
 use super::solo::scratch_path;
@@ -164,14 +164,7 @@ fn plan_shipment(app: &App, profile: &Value) -> Result<(), UserError> {
         ("parties.partner-named.1", partner),
         ("logistics.shipment-planned.1", shipment),
     ] {
-        let review = call(
-            app,
-            json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }),
-        )?;
-        call(
-            app,
-            json!({ "call": "sign", "review": review["review"], "draft": null }),
-        )?;
+        sign(app, &[json!({ "kind": kind, "body": body })])?;
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Fills a forwarder's solo ledger with trains: the oldest delivered, the newest not departed, the rest on their way.
 
 use super::{PASSPHRASE, call};
+use crate::app_calls::sign;
 use crate::network::bench_error;
 use app::{App, UserError};
 use ledger::{Party, Subject, Time};
@@ -44,14 +45,6 @@ fn partner_of(us: &Party, index: usize) -> Result<Subject, UserError> {
 /// The subject of one of the customers.
 pub fn partner(app: &App, index: usize) -> Result<Subject, UserError> {
     partner_of(&own_party(app)?, index)
-}
-
-fn sign(app: &App, payloads: &[Value]) -> Result<Value, UserError> {
-    let review = call(app, json!({ "call": "review", "payloads": payloads }))?;
-    call(
-        app,
-        json!({ "call": "sign", "review": review["review"], "draft": null }),
-    )
 }
 
 /// Signs a bulk action that must pass over no shipment.

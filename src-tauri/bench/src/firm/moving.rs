@@ -4,7 +4,7 @@
 use super::move_phases::{self, Phase};
 use super::{LISTS, fill, in_folder, list};
 use crate::BenchArgs;
-use crate::app_calls::{PASSPHRASE, call, open, timed};
+use crate::app_calls::{PASSPHRASE, call, open, sign, timed};
 use crate::measure::{in_own_process, round_to_thousandths};
 use crate::network::bench_error;
 use app::{App, UserError};
@@ -23,18 +23,6 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         Some(folder) => measure_desktop(folder),
         None => in_folder(bench, "move", measure),
     }
-}
-
-fn sign(app: &App, kind: &str, body: &Value) -> Result<(), UserError> {
-    let review = call(
-        app,
-        json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }),
-    )?;
-    call(
-        app,
-        json!({ "call": "sign", "review": review["review"], "draft": null }),
-    )
-    .map(drop)
 }
 
 fn wait_until(is_done: impl Fn() -> Result<bool, UserError>) -> Result<(), UserError> {
@@ -82,7 +70,7 @@ fn alliance(folder: &Path, firm: &App) -> Result<(App, Value), UserError> {
         json!({ "call": "open-to-others", "address": address.map_err(bench_error)? }),
     )?;
     let vote = json!({ "party": firm.workspace()?.party(), "standing": "admitted", "reason": "known to us" });
-    sign(&operator, "alliance.member-voted.1", &vote)?;
+    sign(&operator, &[json!({ "kind": "alliance.member-voted.1", "body": vote })])?;
     wait_until_sent(&operator)?;
     let invitation = call(&operator, json!({ "call": "invite" }))?["file"]["content"].take();
     Ok((operator, invitation))
@@ -165,7 +153,7 @@ fn move_firm(folder: &Path, announcer: &Sender<Phase>) -> Result<Value, UserErro
     let lot = fill::subject(&firm.workspace()?.party(), "lot", 0)?;
     let text = json!({ "en": "Overheats" });
     let recall = json!({ "about": [lot], "hazard": "serious", "reason": text, "instruction": text });
-    sign(&firm, "supply-chain.recalled.1", &recall)?;
+    sign(&firm, &[json!({ "kind": "supply-chain.recalled.1", "body": recall })])?;
     wait_until_sent(&firm)?;
     let recall_s = seconds_since(start);
     let archived = firm.workspace()?.node.archived_deals()?;

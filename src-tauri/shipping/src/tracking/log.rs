@@ -257,6 +257,18 @@ impl Report {
 }
 
 impl StatusEvent {
+    /// The numbers by which a source can name a shipment, the container's first.
+    pub fn identifiers(&self) -> [&Option<String>; 6] {
+        [
+            &self.container,
+            &self.bill_of_lading,
+            &self.house_bill,
+            &self.booking,
+            &self.number,
+            &self.reference,
+        ]
+    }
+
     /// As a plan lists it. A column of containers may hold other numbers too.
     pub(super) fn container_number(&self) -> Option<String> {
         let number: String = self

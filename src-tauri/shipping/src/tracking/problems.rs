@@ -74,14 +74,7 @@ pub fn forget_reread(workspace: &Workspace, source: &str, lines: &[StatusLine]) 
         return Ok(());
     }
     let keys = |source: &str, event: &StatusEvent| {
-        let numbers = [
-            &event.container,
-            &event.bill_of_lading,
-            &event.house_bill,
-            &event.booking,
-            &event.number,
-            &event.reference,
-        ];
+        let numbers = event.identifiers();
         let time = event.time.get(.."2027-03-15T08:30:00".len()).unwrap_or(&event.time);
         [json!(event.place), json!([source, event.row])]
             .map(|at| json!([numbers, event.text, time, event.withdrawn, at]).to_string())

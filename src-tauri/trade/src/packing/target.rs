@@ -6,8 +6,8 @@ use super::query::shipped::shipped_of;
 use super::types::{GoodsToShip, PackingList, ShippedLine};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
+use goods::conformity::query::own_products;
 use ledger::{Hash, Subject};
-use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::logistics::view::{MovementView, Stage};
@@ -233,17 +233,4 @@ impl Target {
         }
         Ok(goods)
     }
-}
-
-fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
-    let query = RowQuery {
-        type_filter: vec!["product".to_owned()],
-        by: workspace.party().to_string(),
-        chip: "active".to_owned(),
-        sort: "number".to_owned(),
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    let rows = workspace.node.rows(&query)?.rows;
-    rows.iter().map(|row| parse_subject(&row.subject)).collect()
 }

@@ -39,7 +39,7 @@ fn is_near(later: Day, day: Day) -> bool {
 }
 
 /// Our active products, by number.
-pub(crate) fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
+pub fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
     let query = RowQuery {
         type_filter: vec!["product".to_owned()],
         by: workspace.party().to_string(),

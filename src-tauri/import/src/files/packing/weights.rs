@@ -6,7 +6,6 @@ use crate::files::questions::WEIGHTS;
 use crate::files::rows::RowParser;
 use crate::files::values::merged::Merge;
 use base::error::Result;
-use formats::answers::Question;
 use formats::vocabulary::GRAM;
 use trade::packing::query::catalogue::Catalogue;
 use workspace::query::pending::PendingView;
@@ -45,20 +44,6 @@ impl RowParser<'_> {
         let last_digit = grams.checked_div(self.parse_amount(field, |_| Some(1))?.0.digits)?;
         (grams > 0).then_some((grams, last_digit / 2 + 1))
     }
-
-    /// Asks about a column of this file only.
-    fn ask_about(&mut self, field: &str, topic: &'static str, choices: &[&str]) -> Option<String> {
-        let value = self.column(field);
-        self.ask_with(
-            field,
-            Question {
-                topic,
-                value,
-                choices,
-                ..Question::default()
-            },
-        )
-    }
 }
 
 /// The weight that a row states. If it has both, the total counts, since that of a carton is often rounded.
@@ -91,7 +76,10 @@ pub(in crate::files) fn read(
         if row.merges.contains_key(total_field) {
             total = None;
         } else if all.saturating_add(error) < least || all - error > most {
-            match row.ask_about(total_field, "row-weight", &["total", "each"]).as_deref() {
+            match row
+                .ask_of_column(total_field, "row-weight", &["total", "each"])
+                .as_deref()
+            {
                 Some("each") => total = None,
                 _ => each = None,
             }
@@ -202,7 +190,7 @@ pub(in crate::files) fn join_mixed(
             context.note("import.weight-repeated", row.line.to_string());
             false
         } else {
-            row.ask_about(weight.field, "mixed-weight", &["sum", "first"])
+            row.ask_of_column(weight.field, "mixed-weight", &["sum", "first"])
                 .as_deref()
                 == Some("sum")
         };

@@ -267,14 +267,7 @@ fn keep_main_movements(events: &mut [StatusEvent], ranks: &[u8]) {
             .place
             .as_ref()
             .filter(|_| matches!(event.kind, StatusKind::Departed | StatusKind::Arrived | StatusKind::Eta))?;
-        let numbers = [
-            &event.container,
-            &event.bill_of_lading,
-            &event.house_bill,
-            &event.booking,
-            &event.number,
-            &event.reference,
-        ];
+        let numbers = event.identifiers();
         Some((
             numbers.map(Clone::clone),
             event.kind,

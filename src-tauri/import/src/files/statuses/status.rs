@@ -268,14 +268,7 @@ fn reading_notes(file: &ImportFile, read: &SheetEvents, language: Language) -> V
 }
 
 fn number_of(event: &StatusEvent) -> &str {
-    let numbers = [
-        &event.container,
-        &event.bill_of_lading,
-        &event.house_bill,
-        &event.booking,
-        &event.number,
-        &event.reference,
-    ];
+    let numbers = event.identifiers();
     numbers.into_iter().flatten().next().map_or("", String::as_str)
 }
 
