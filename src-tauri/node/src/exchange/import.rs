@@ -47,24 +47,83 @@ fn peer_refusal(record: &Record, against: Vec<Hash>, why: Violation) -> PeerRefu
     }
 }
 
-/// The verdict for a record that can be decided without the rules; `None` if they must run.
+/// Answers for the records that are known or refused without the rules, and returns the others, each once.
 fn precheck(
     store: &Store,
     from: &RecordSender,
-    record: &Record,
-    peer_count: usize,
-) -> Result<Option<Result<(), Violation>>> {
-    if store.has_record(&record.id())? {
-        return Ok(Some(Ok(())));
+    records: Vec<Candidate>,
+    result: &mut ImportResult,
+) -> Result<Vec<Candidate>> {
+    let is_theirs = |record: &Record| *record.party() == from.party;
+    let already_pending = store
+        .pending_records()?
+        .iter()
+        .filter(|record| is_theirs(record))
+        .count();
+    let mut seen = BTreeSet::new();
+    let mut unknown: Vec<Candidate> = Vec::new();
+    for candidate in records.into_iter().filter(|one| seen.insert(one.record.id())) {
+        let record = &candidate.record;
+        if store.has_record(&record.id())? {
+            result.have.push(record.id());
+        } else if !is_theirs(record) {
+            let why = node_violation("exchange.not-theirs", "party", &record.party().to_string());
+            result.refusal.push(peer_refusal(record, Vec::new(), why));
+        } else if already_pending + unknown.len() >= MAX_PEER_RECORDS {
+            let why = node_violation("exchange.full", "", &MAX_PEER_RECORDS.to_string());
+            result.refusal.push(peer_refusal(record, Vec::new(), why));
+        } else {
+            unknown.push(candidate);
+        }
     }
-    let refused = |rule, field, value: String| Ok(Some(Err(node_violation(rule, field, &value))));
-    if *record.party() != from.party {
-        return refused("exchange.not-theirs", "party", record.party().to_string());
+    Ok(unknown)
+}
+
+/// Runs the rules on each record and acts on the verdict, within the caller's transaction.
+fn validate_and_store(
+    driver: &mut Driver,
+    from: &RecordSender,
+    records: &[Candidate],
+    result: &mut ImportResult,
+) -> Result<()> {
+    let now = driver.wall_time();
+    let chain = &mut driver.chain;
+    let stored = chain.store.conflicting_records()?;
+    let from_node = stored.iter().filter(|conflict| conflict.node == from.node);
+    let mut their_conflicts: BTreeSet<Hash> = from_node.map(|conflict| conflict.record.id()).collect();
+    chain.validate_peer_records(now, records, |store, candidate, verdict| {
+        let record = &candidate.record;
+        match verdict {
+            PeerRecordVerdict::Valid => {
+                store.save_pending(record)?;
+                store.delete_conflict(&record.id())?;
+                result.have.push(record.id());
+                result.changed = true;
+            }
+            PeerRecordVerdict::Premature(missing) => result.wanted.extend(missing),
+            PeerRecordVerdict::Invalid { conflicts, violation } => {
+                // A record that conflicts with another pending one is kept for the user to decide.
+                if let Some(first) = conflicts.first()
+                    && their_conflicts.len() < MAX_CONFLICTS
+                    && their_conflicts.insert(record.id())
+                {
+                    store.save_conflict(record, &from.node, first, now)?;
+                    result.changed = true;
+                }
+                result.refusal.push(peer_refusal(record, conflicts, violation));
+            }
+        }
+        Ok(())
+    })
+}
+
+/// Commits the open transaction if its work has succeeded, and rolls it back otherwise.
+fn end_transaction(store: &Store, outcome: Result<()>) -> Result<()> {
+    if outcome.is_ok() {
+        return store.commit();
     }
-    if peer_count >= MAX_PEER_RECORDS {
-        return refused("exchange.full", "", MAX_PEER_RECORDS.to_string());
-    }
-    Ok(None)
+    store.roll_back()?;
+    outcome
 }
 
 /// Validates records with verified signatures on top of the outbox and stores the valid ones.
@@ -72,67 +131,14 @@ fn precheck(
 /// # Errors
 /// On storage errors; none of the records is then stored.
 pub fn import_records(driver: &mut Driver, from: &RecordSender, records: Vec<Candidate>) -> Result<ImportResult> {
-    let now = driver.wall_time();
     let mut result = ImportResult::default();
-    let mut unknown = Vec::new();
-    let from_peer = |record: &&Record| *record.party() == from.party;
-    let mut count = driver.chain.store.pending_records()?.iter().filter(from_peer).count();
-    let mut seen = BTreeSet::new();
-    // Deduplicate within the message.
-    for candidate in records.into_iter().filter(|one| seen.insert(one.record.id())) {
-        match precheck(&driver.chain.store, from, &candidate.record, count)? {
-            Some(Ok(())) => result.have.push(candidate.record.id()),
-            Some(Err(why)) => result.refusal.push(peer_refusal(&candidate.record, Vec::new(), why)),
-            None => {
-                count += 1;
-                unknown.push(candidate);
-            }
-        }
-    }
+    let unknown = precheck(&driver.chain.store, from, records, &mut result)?;
     if unknown.is_empty() {
         return Ok(result);
     }
     driver.chain.store.begin()?;
-    let conflicts = driver.chain.store.conflicting_records();
-    let validated = conflicts.and_then(|conflicts| {
-        let from_peer = conflicts.iter().filter(|conflict| conflict.node == from.node);
-        let mut known: BTreeSet<Hash> = from_peer.map(|conflict| conflict.record.id()).collect();
-        driver
-            .chain
-            .validate_peer_records(now, &unknown, |store, candidate, validated| {
-                let record = &candidate.record;
-                match validated {
-                    PeerRecordVerdict::Valid => {
-                        store.save_pending(record)?;
-                        store.delete_conflict(&record.id())?;
-                        result.have.push(record.id());
-                        result.changed = true;
-                    }
-                    PeerRecordVerdict::Premature(missing) => result.wanted.extend(missing),
-                    PeerRecordVerdict::Invalid {
-                        conflicts: against,
-                        violation,
-                    } => {
-                        if let Some(first) = against.first()
-                            && known.len() < MAX_CONFLICTS
-                            && known.insert(record.id())
-                        {
-                            store.save_conflict(record, &from.node, first, now)?;
-                            result.changed = true;
-                        }
-                        result.refusal.push(peer_refusal(record, against, violation));
-                    }
-                }
-                Ok(())
-            })
-    });
-    match validated {
-        Ok(()) => driver.chain.store.commit()?,
-        Err(error) => {
-            driver.chain.store.roll_back()?;
-            return Err(error);
-        }
-    }
+    let outcome = validate_and_store(driver, from, &unknown, &mut result);
+    end_transaction(&driver.chain.store, outcome)?;
     Ok(result)
 }
 
@@ -145,13 +151,14 @@ pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: T
     let held = store.peer_copies()?;
     let mut changed = false;
     store.begin()?;
-    for id in have {
-        let new = store.is_pending(id)? && !held.iter().any(|(known, by, _)| known == id && by == node);
-        if new {
+    let outcome = have.iter().try_for_each(|id| -> Result<()> {
+        let is_new = store.is_pending(id)? && !held.iter().any(|(known, by, _)| known == id && by == node);
+        if is_new {
             store.save_peer_copy(id, node, now)?;
             changed = true;
         }
-    }
-    store.commit()?;
+        Ok(())
+    });
+    end_transaction(store, outcome)?;
     Ok(changed)
 }
