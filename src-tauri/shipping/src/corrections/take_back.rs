@@ -28,11 +28,12 @@ use workspace::signing::correction::{Correction, Step};
 /// Code points of the reason in an amendment or at the end of an offer.
 const MAX_REASON: usize = 500;
 
+/// Takes back the records that cannot stand without the original.
 pub(super) fn dependents(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
     let found = match (&original.payload, shipment_in(original)) {
         (Payload::GoodsReceived(receipt), _) => {
-            let all = goods_receipts(workspace, [&receipt.order], &receipt.shipment)?.into_iter();
-            all.take_while(|id| *id != original.record.id()).collect()
+            let newest_first = goods_receipts(workspace, [&receipt.order], &receipt.shipment)?.into_iter();
+            newest_first.take_while(|id| *id != original.record.id()).collect()
         }
         (_, Some(shipment)) => resting_on(workspace, correction, original, &History::load(workspace, &shipment)?)?,
         _ => signed_with_count(workspace, correction, original)?,
@@ -43,46 +44,37 @@ pub(super) fn dependents(workspace: &Workspace, correction: &mut Correction, ori
 /// The records to take back first, in that order.
 fn resting_on(workspace: &Workspace, correction: &Correction, original: &Step, history: &History) -> Result<Vec<Hash>> {
     let (id, us, state) = (original.record.id(), workspace.party(), &history.state);
-    let orders = || state.tells.iter().filter(|told| told.type_name() == "order");
-    let ids = |events: Vec<(Hash, &Payload)>| Vec::from_iter(events.into_iter().map(|(id, _)| id));
     Ok(match &original.payload {
         Payload::ShipmentPlanned(_) => {
+            // Everything that happened to the shipment, from its end back to its packing.
             let is_open = |id: Hash| state.exceptions.iter().any(|open| open.record == id);
-            let mut all = goods_receipts(workspace, orders(), &history.subject)?;
+            let mut all = goods_receipts(workspace, linked_orders(history), &history.subject)?;
             all.extend(history.newest(|record, _| *record.party() == us && is_open(record.id())));
-            all.extend(ids(without_ended_offers(history, history.journey())).into_iter().rev());
+            all.extend(without_ended_offers(history, history.journey()).into_iter().rev());
             all.extend(history.newest(|_, payload| matches!(payload, Payload::Packed(_))));
             all
         }
         Payload::Packed(_) => {
             history.newest(|record, payload| *record.party() == us && matches!(payload, Payload::Delivered(_)))
         }
-        Payload::Departed(_) | Payload::Arrived(_) => {
-            let place = history.find(&id).and_then(|(_, payload)| stop_of(payload));
-            let (place, mut later) = (place.ok_or(ErrorCode::SharedVoidAgain)?, history.after(&id));
-            let is_last = later.iter().all(|(_, payload)| stop_of(payload).is_none());
-            // An order keeps only the first report of the goods at its place, so it must hear the next one again.
-            later.retain(|(other, payload)| match stop_of(payload) {
-                _ if history.find(other).is_none_or(|(record, _)| *record.party() != us) => false,
-                Some(stop) => orders().next().is_some() && is_same_place(stop, place),
-                None => is_last && matches!(payload, Payload::Delivered(_) | Payload::CustodyStated(_)),
-            });
-            ids(later)
-        }
+        Payload::Departed(_) | Payload::Arrived(_) => resting_on_movement(workspace, history, &id)?,
         Payload::Delivered(_) => {
             if !correction.is_replaced && !state.received {
                 require_unused(workspace, history)?;
             }
+            // The receipts stay if the delivery is entered again.
             let is_dropped = correction.target == Some(id) && !correction.is_replaced;
-            goods_receipts(workspace, orders().filter(|_| is_dropped), &history.subject)?
+            if is_dropped {
+                goods_receipts(workspace, linked_orders(history), &history.subject)?
+            } else {
+                Vec::new()
+            }
         }
         Payload::ShipmentReceived(_) if state.stage != Stage::Delivered => {
             require_unused(workspace, history)?;
             Vec::new()
         }
-        Payload::CustodyStated(_) | Payload::HandoverAccepted(_) => {
-            ids(without_ended_offers(history, history.after(&id)))
-        }
+        Payload::CustodyStated(_) | Payload::HandoverAccepted(_) => without_ended_offers(history, history.after(&id)),
         Payload::ExceptionRaised(_) => {
             history.newest(|_, payload| matches!(payload, Payload::ExceptionResolved(ended) if ended.exception == id))
         }
@@ -90,10 +82,39 @@ fn resting_on(workspace: &Workspace, correction: &Correction, original: &Step, h
     })
 }
 
-fn without_ended_offers<'a>(history: &History, mut events: Vec<(Hash, &'a Payload)>) -> Vec<(Hash, &'a Payload)> {
+fn linked_orders(history: &History) -> impl Iterator<Item = &Subject> {
+    history.state.tells.iter().filter(|told| told.type_name() == "order")
+}
+
+/// Our later reports that depend on a departure or arrival, newest first.
+fn resting_on_movement(workspace: &Workspace, history: &History, movement: &Hash) -> Result<Vec<Hash>> {
+    let place = history.find(movement).and_then(|(_, payload)| stop_of(payload));
+    let place = place.ok_or(ErrorCode::SharedVoidAgain)?;
+    let later = history.after(movement);
+    let is_last_movement = later.iter().all(|(_, payload)| stop_of(payload).is_none());
+    let has_order = linked_orders(history).next().is_some();
+    let mut found = Vec::new();
+    for (id, payload) in later {
+        let is_ours = history
+            .find(&id)
+            .is_some_and(|(record, _)| *record.party() == workspace.party());
+        let depends = match stop_of(payload) {
+            // An order keeps only the first report of the goods at its place, so the next one must be entered again.
+            Some(stop) => has_order && is_same_place(stop, place),
+            None => is_last_movement && matches!(payload, Payload::Delivered(_) | Payload::CustodyStated(_)),
+        };
+        if is_ours && depends {
+            found.push(id);
+        }
+    }
+    Ok(found)
+}
+
+/// The ids of these events, except offers of a handover that are no longer open.
+fn without_ended_offers(history: &History, mut events: Vec<(Hash, &Payload)>) -> Vec<Hash> {
     let open = history.state.offer.as_ref().map(|offer| offer.record);
     events.retain(|(id, payload)| !matches!(payload, Payload::HandoverOffered(_)) || open == Some(*id));
-    events
+    events.into_iter().map(|(id, _)| id).collect()
 }
 
 /// Our goods receipts for a shipment, newest first.
@@ -107,7 +128,9 @@ pub(super) fn goods_receipts<'a>(
         for decoded in pending.history(order)?.iter().rev() {
             let counts = matches!(&decoded.payload, Payload::GoodsReceived(receipt) if receipt.shipment == *shipment);
             let record = &decoded.stored.record;
-            found.extend((counts && *record.party() == workspace.party()).then(|| record.id()));
+            if counts && *record.party() == workspace.party() {
+                found.push(record.id());
+            }
         }
     }
     Ok(found)
@@ -118,19 +141,20 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
     let Some((shipment, receipt)) = receipt_in(original) else {
         return Ok(Vec::new());
     };
-    let first = match receipt.replaces.iter().flatten().next() {
+    let first_counted = match receipt.replaces.iter().flatten().next() {
         Some(first) => Step::read(workspace, first)?.record.claimed(),
         None => original.record.claimed(),
     };
     let (history, mut found) = (History::load(workspace, shipment)?, Vec::new());
-    let orders = history.state.tells.iter().filter(|told| told.type_name() == "order");
-    for id in goods_receipts(workspace, orders, shipment)? {
+    for id in goods_receipts(workspace, linked_orders(&history), shipment)? {
         let step = Step::read(workspace, &id)?;
         let has_its_time = matches!(&step.payload, Payload::GoodsReceived(received) if received.at == receipt.at);
-        found.extend((has_its_time && step.record.claimed() == first).then_some(id));
+        if has_its_time && step.record.claimed() == first_counted {
+            found.push(id);
+        }
     }
     found.extend(history.newest(|record, payload| {
-        let is_dropped = !correction.is_replaced && record.claimed() == first;
+        let is_dropped = !correction.is_replaced && record.claimed() == first_counted;
         let time = match payload {
             Payload::Packed(packed) if is_dropped => Some(packed.at.time),
             Payload::Arrived(arrived) if is_dropped => Some(arrived.at.time),
@@ -138,12 +162,12 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
             Payload::Delivered(_) | Payload::CustodyStated(_) | Payload::HandoverAccepted(_) => journey_time(payload),
             _ => None,
         };
-        record.party() == original.record.party() && record.claimed() >= first && time == Some(receipt.at.time)
+        record.party() == original.record.party() && record.claimed() >= first_counted && time == Some(receipt.at.time)
     }));
     Ok(found)
 }
 
-/// Names a record with which delivered goods were processed, packed again or written off.
+/// Fails, naming the record, if delivered goods were processed, packed again or written off.
 pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result<()> {
     let (shipment, is_large) = (&history.subject, history.state.newest_reservation().is_some());
     let mut stocks = BTreeSet::from([shipment.clone()]);
@@ -174,9 +198,11 @@ pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result
     Ok(())
 }
 
+/// Plans the records that take back the original itself. Returns `false` if it is not about a shipment.
 pub(super) fn original(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
     if let Payload::GoodsReceived(_) = original.payload {
-        return void_receipt(workspace, correction, Void::of(&original.record)?).map(|()| true);
+        void_receipt(workspace, correction, Void::of(&original.record)?)?;
+        return Ok(true);
     }
     let Some(shipment) = shipment_in(original) else {
         return Ok(false);
@@ -185,10 +211,9 @@ pub(super) fn original(workspace: &Workspace, correction: &mut Correction, origi
     if history.state.stage == Stage::Cancelled && matches!(original.payload, Payload::ShipmentPlanned(_)) {
         return Ok(true);
     }
-    if let Some(payload) = without_void(workspace, correction, original, &history)? {
-        return correction
-            .add(workspace, vec![(payload, PrivateValues::new())])
-            .map(|_| true);
+    if let Some(payload) = substitute_for_void(workspace, correction, original, &history)? {
+        correction.add(workspace, vec![(payload, PrivateValues::new())])?;
+        return Ok(true);
     }
     if let Payload::Packed(_) = original.payload {
         require_unused(workspace, &history)?;
@@ -201,6 +226,12 @@ pub(super) fn original(workspace: &Workspace, correction: &mut Correction, origi
         void.rest = Some(true);
         correction.add_void(workspace, void.clone())?;
     }
+    release_reservations(workspace, correction, &void)?;
+    Ok(true)
+}
+
+/// Frees the goods that a void packing had reserved.
+fn release_reservations(workspace: &Workspace, correction: &mut Correction, void: &Void) -> Result<()> {
     let mut releases = Vec::new();
     for reservation in bound_by(&void.original) {
         let payload = creating_record(workspace, reservation)?
@@ -210,11 +241,13 @@ pub(super) fn original(workspace: &Workspace, correction: &mut Correction, origi
         let body = body.ok_or_else(|| ErrorCode::UnknownSubject.with("value", reservation))?;
         releases.push((Payload::PackingReleased(Release(body.clone())), PrivateValues::new()));
     }
-    correction.add(workspace, releases).map(|_| true)
+    correction.add(workspace, releases)?;
+    Ok(())
 }
 
-/// The record of an earlier rule set that does it: where there are no voids, and for a shipment that can be restored.
-fn without_void(
+/// The record to sign in place of a void: a cancellation, so that the shipment can be restored, or what rule sets 1
+/// and 2 have instead of voids.
+fn substitute_for_void(
     workspace: &Workspace,
     correction: &Correction,
     original: &Step,

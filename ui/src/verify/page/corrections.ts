@@ -15,17 +15,25 @@ export type ShownCorrection = {
   readonly origin: string | null;
 };
 
-const whatOf = (isVoid: boolean, isOrigin: boolean) => (isVoid ? "void" : isOrigin ? "origin" : "details");
+const DAY_LENGTH = "2027-03-15".length;
 
+function classify(isVoid: boolean, changesOrigin: boolean): ShownCorrection["what"] {
+  if (isVoid) return "void";
+  return changesOrigin ? "origin" : "details";
+}
+
+/** Evidence for an audience withholds the records; its attested facts have a notice for each correction. */
 function attestedCorrections(facts: Json): readonly ShownCorrection[] {
+  const goods = asList(valueAt(facts, "goods"));
   return asList(valueAt(facts, "notices")).flatMap((notice) => {
-    const [kind, isOrigin] = [valueAt(notice, "kind"), valueAt(notice, "corrects") === "origin"];
+    const kind = valueAt(notice, "kind");
     if (kind !== "voiding" && kind !== "correction") return [];
-    const names = isOrigin ? asList(valueAt(notice, "names")) : [];
-    const lot = asList(valueAt(facts, "goods")).find((goods) => names.includes(valueAt(goods, "subject")));
+    const changesOrigin = valueAt(notice, "corrects") === "origin";
+    const correctedLots = changesOrigin ? asList(valueAt(notice, "names")) : [];
+    const lot = goods.find((entry) => correctedLots.includes(valueAt(entry, "subject")));
     return {
-      what: whatOf(kind === "voiding", isOrigin),
-      day: asText(valueAt(notice, "since"))?.slice(0, 10) ?? "",
+      what: classify(kind === "voiding", changesOrigin),
+      day: asText(valueAt(notice, "since"))?.slice(0, DAY_LENGTH) ?? "",
       record: null,
       lot: asText(valueAt(lot, "subject")),
       origin: asCountry(valueAt(lot, "origin")),
@@ -33,18 +41,23 @@ function attestedCorrections(facts: Json): readonly ShownCorrection[] {
   });
 }
 
-export function correctionsIn(evidence: Evidence): readonly ShownCorrection[] {
-  if (evidence.disclosure) return attestedCorrections(evidence.disclosure.facts);
+/** Full evidence holds the voiding and correcting records themselves. */
+function recordedCorrections(evidence: Evidence): readonly ShownCorrection[] {
   const index = new EvidenceIndex(evidence);
   return evidence.records.flatMap(({ record }) => {
     if (!/\.(voided|corrected)$/.test(kindOf(record))) return [];
     const lot = record.body.has("origin") ? asText(valueAt(record.body, "about")) : null;
     return {
-      what: whatOf(isVoiding(record), lot !== null),
-      day: record.claimed.slice(0, 10),
+      what: classify(isVoiding(record), lot !== null),
+      day: record.claimed.slice(0, DAY_LENGTH),
       record: asText(valueAt(record.body, "record")),
       lot,
+      // From the state, as a later record may have corrected the origin again.
       origin: lot === null ? null : asCountry(index.state(lot, "origin")),
     };
   });
+}
+
+export function correctionsIn(evidence: Evidence): readonly ShownCorrection[] {
+  return evidence.disclosure ? attestedCorrections(evidence.disclosure.facts) : recordedCorrections(evidence);
 }
