@@ -57,7 +57,8 @@ impl Desktop {
     }
 
     fn keystore(&self) -> Keystore {
-        let (folder, lock) = (DataFolder::open(&self.folder), KeyLock::Passphrase(PASSPHRASE.into()));
+        let folder = DataFolder::open(&self.folder);
+        let lock = KeyLock::Passphrase(PASSPHRASE.into());
         Keystore::open(&folder.unwrap(), &lock).unwrap()
     }
 

@@ -67,7 +67,8 @@ impl PeerClient {
     /// Connects with this node key.
     pub fn with_key(key: SecretKey, network: Hash, descriptor: &ValidatorDescriptor) -> Self {
         let transport = start_transport(key, network, false, Limits::default(), Arc::new(RefuseAll));
-        let (peer, addresses) = (descriptor.node, &descriptor.addresses);
+        let peer = descriptor.node;
+        let addresses = &descriptor.addresses;
         transport.book().invite(peer, addresses, Instant::now()).unwrap();
         Self { transport, peer }
     }

@@ -111,7 +111,8 @@ impl<'a> FlipTrial<'a> {
         for (kind, of_kind) in &pages.kinds {
             for _ in 0..flips {
                 let page = of_kind[rng.below(of_kind.len())];
-                let (mut within, bit) = (rng.below(PAGE_SIZE), rng.below(8));
+                let mut within = rng.below(PAGE_SIZE);
+                let bit = rng.below(8);
                 // A partly filled page is mostly zeros, so aim at a non-zero byte three times out of four.
                 for _ in 0..if rng.below(4) == 0 { 0 } else { 64 } {
                     if self.intact[(page - 1) * PAGE_SIZE + within] == 0 {
@@ -160,9 +161,10 @@ impl<'a> FlipTrial<'a> {
             return Err(format!("ledger.db is not named: {:?}", report.faults));
         }
         let names_record = |fault: &&&node::FsckFault| fault.height.is_some() && fault.place.is_some();
-        match is_record && !faults.iter().any(|fault| names_record(&fault)) {
-            true => Err(format!("neither block nor record is named: {faults:?}")),
-            false => Ok(()),
+        if is_record && !faults.iter().any(|fault| names_record(&fault)) {
+            Err(format!("neither block nor record is named: {faults:?}"))
+        } else {
+            Ok(())
         }
     }
 }

@@ -80,7 +80,8 @@ impl Alliance {
                 .zip(&parties)
                 .enumerate()
                 .map(|(at, (address, party))| {
-                    let (vote, node) = (vote_key(at).public(), node_key(at).public());
+                    let vote = vote_key(at).public();
+                    let node = node_key(at).public();
                     ValidatorDescriptor::new(format!("V{at}"), *party, vote, node, vec![Address::from(address)])
                 });
         let mut alliance = Self {
@@ -110,7 +111,8 @@ impl Alliance {
     /// blocks.
     pub fn vote_in_follower(&mut self) -> SecretKey {
         let at = self.descriptors.len();
-        let (party, vote) = (self.traffic.operators(at + 1)[at], vote_key(at).public());
+        let party = self.traffic.operators(at + 1)[at];
+        let vote = vote_key(at).public();
         let mut sign = |operator: usize, kind: &str, body| {
             let payload = build_payload(kind, body).unwrap();
             self.traffic.sign(operator, &payload).unwrap()
@@ -121,7 +123,8 @@ impl Alliance {
         let votes = [1, 2].map(|operator| sign(operator, "alliance.validators-voted.1", approval.clone()));
         self.submit_and_confirm(0, vec![proposal]);
         self.submit_and_confirm(0, votes.into());
-        let (node, addresses) = (node_key(at).public(), vec![Address::from(reserve_address())]);
+        let node = node_key(at).public();
+        let addresses = vec![Address::from(reserve_address())];
         let mut descriptors = self.descriptors.clone();
         descriptors.push(ValidatorDescriptor::new(format!("V{at}"), party, vote, node, addresses));
         for running in self.running() {
@@ -241,7 +244,8 @@ impl Alliance {
         let started = std::time::Instant::now();
         loop {
             let heights: Vec<u64> = self.running().map(RunningNode::height).collect();
-            let (low, high) = (heights.iter().min().copied(), heights.iter().max().copied());
+            let low = heights.iter().min().copied();
+            let high = heights.iter().max().copied();
             if low == high && low >= Some(min_height) {
                 return low.unwrap_or(0);
             }

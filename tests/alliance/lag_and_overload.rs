@@ -17,7 +17,8 @@ fn validator_that_skipped_a_vote_votes_after_restart() {
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
     (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
     confirm_batches(&mut alliance, &founding);
-    let (late, batch) = (VALIDATOR_COUNT - 1, traffic.shipment_records(0).unwrap());
+    let late = VALIDATOR_COUNT - 1;
+    let batch = traffic.shipment_records(0).unwrap();
     alliance.drop_messages(|to, message| {
         to == VALIDATOR_COUNT - 1 && matches!(message, PeerMessage::Records(_) | PeerMessage::Block(_))
     });
@@ -93,7 +94,10 @@ fn large_block_is_reported_completely_across_pages() {
         .iter()
         .flat_map(|subject| subject.index_key().0.into_iter().take(4))
         .collect();
-    let (mut from, mut after, mut named, mut requests) = (height - 1, None, BTreeSet::new(), 0);
+    let mut from = height - 1;
+    let mut after = None;
+    let mut named = BTreeSet::new();
+    let mut requests = 0;
     while from < height {
         let request = PageAsked {
             after,

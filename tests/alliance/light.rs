@@ -129,7 +129,8 @@ fn dependent_offline_records_are_confirmed_later() {
     let light = start_light_node(&alliance, &path, Arc::new(SystemClock));
     let shipment_subjects = subjects_of(&alliance.traffic.shipment_records(0).unwrap());
     wait_until("the firms it depends on", || {
-        let (party, product) = (alliance.traffic.operators(1)[0], &shipment_subjects);
+        let party = alliance.traffic.operators(1)[0];
+        let product = &shipment_subjects;
         let products = light
             .node
             .follow(vec![Subject::owned("product", &party, "DUVET-220").unwrap()]);

@@ -15,7 +15,8 @@ const FOLLOWED_SUBJECTS: usize = 70;
 /// Runs one sync round of the shipper against the first validator.
 fn run_sync_round(sync_round: &mut SyncRound, light: &mut Driver, alliance: &mut Alliance<'_>, millis: u64) {
     let traffic = Traffic::new(Hash::of(b""), sim_alliance::alliance_genesis().created(), 1);
-    let (validator, shipper) = (alliance.driver_mut(0), traffic.unwrap().operators(1)[0]);
+    let validator = alliance.driver_mut(0);
+    let shipper = traffic.unwrap().operators(1)[0];
     let mut next = Some(
         sync_round
             .begin(light, sim_alliance::vote_key(0).public(), false)
@@ -90,7 +91,8 @@ fn pending_record_is_confirmed_in_all_its_subjects_at_once() {
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
     (0..VALIDATOR_COUNT).for_each(|at| alliance.start(at));
     let records = traffic.shipment_records(0).unwrap()[..3].to_vec();
-    let (lot, packing) = (records[0].subjects()[0].clone(), records[2].clone());
+    let lot = records[0].subjects()[0].clone();
+    let packing = records[2].clone();
     assert!(packing.subjects().len() > 1 && packing.subjects().contains(&lot));
     batches.push(records);
     confirm_batches(&mut alliance, &batches);

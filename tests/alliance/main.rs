@@ -160,7 +160,8 @@ fn record_is_confirmed_after_its_dependency_arrives() {
     let mut alliance = start_alliance("early");
     let records = alliance.traffic.shipment_records(0).unwrap();
     let (first, rest) = records.split_at(1);
-    let (first, rest) = (first.to_vec(), rest.to_vec());
+    let first = first.to_vec();
+    let rest = rest.to_vec();
     alliance.wait_for_same_height(1);
     let node = Arc::clone(&alliance.validators[2].as_ref().unwrap().node);
     drop(node.submit_batch(rest.clone()).unwrap());

@@ -64,7 +64,8 @@ fn syncs_own_subjects_before_listings() {
     let shipped = traffic.shipment_records(9).unwrap();
     confirm_batches(&mut alliance, &[shipped.clone(), offers.clone()]);
 
-    let (path, firms) = (folder.0.join("desktop"), traffic.operators(FIRM_COUNT));
+    let path = folder.0.join("desktop");
+    let firms = traffic.operators(FIRM_COUNT);
     std::fs::create_dir_all(&path).unwrap();
     Driver::create_light(&path, &Trusted::from_anchor(&Anchor::of(alliance_genesis()))).unwrap();
     let mut desktop = Driver::open(DriverConfig {

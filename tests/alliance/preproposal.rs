@@ -66,7 +66,8 @@ fn validators_vote_without_preproposals() {
 fn missing_records_are_requested_once_and_late_copies_are_not_proposed() {
     const LATE: usize = VALIDATOR_COUNT - 1;
     let (folder, mut traffic, founding) = prepare_validators("copies");
-    let (requests, announced) = (Cell::new(0), Cell::new(0));
+    let requests = Cell::new(0);
+    let announced = Cell::new(0);
     let mut alliance = Alliance::new(&folder.0, 0, |event| match event {
         SimEvent::MessageSent(LATE, PeerMessage::GetRecords(_)) => requests.set(requests.get() + 1),
         SimEvent::MessageSent(_, PeerMessage::Preproposal(next)) => announced.set(next.leaves.len()),

@@ -89,7 +89,8 @@ fn validator_without_ledger_and_votes_syncs_then_votes() {
     let level = alliance.wait_for_same_height(height);
     assert_same_block(&alliance, level);
     // It signs nothing for two heights after the last peer has reported, which may be long after it has synced.
-    let (started, mut number) = (std::time::Instant::now(), 3);
+    let started = std::time::Instant::now();
+    let mut number = 3;
     let first_signed = loop {
         let records = alliance.traffic.shipment_records(number).unwrap();
         alliance.submit_and_confirm(0, records);

@@ -69,7 +69,8 @@ impl PageMap {
         let start = (page - 1) * PAGE_SIZE;
         let head = start + if page == 1 { 100 } else { 0 };
         let kind = self.bytes[head];
-        let (interior, table) = (matches!(kind, 2 | 5), matches!(kind, 5 | 13));
+        let interior = matches!(kind, 2 | 5);
+        let table = matches!(kind, 5 | 13);
         assert!(matches!(kind, 2 | 5 | 10 | 13), "page {page} of {name} is a {kind}");
         self.add_page(name, if interior { "interior" } else { "leaf" }, page);
         let cells = self.read_u16(head + 3);
@@ -108,7 +109,8 @@ impl PageMap {
         let min_local = (PAGE_SIZE - 12) * 32 / 255 - 23;
         let candidate = min_local + (size - min_local) % (PAGE_SIZE - 4);
         let local = if candidate <= max_local { candidate } else { min_local };
-        let (mut page, mut remaining) = (self.read_u32(offset + local), size - local);
+        let mut page = self.read_u32(offset + local);
+        let mut remaining = size - local;
         while page != 0 {
             self.add_page(name, "overflow", page);
             self.overflow_bytes.insert(page, remaining.min(PAGE_SIZE - 4));

@@ -139,7 +139,8 @@ pub fn tamper_reader_pages(tamper: impl Fn(&mut ReaderPage) -> bool + Send + Syn
         if ask.path != Path::Follow {
             return None;
         }
-        let (page, reading) = (Page::parse(honest).unwrap(), ReadingNotices::parse(honest).unwrap());
+        let page = Page::parse(honest).unwrap();
+        let reading = ReadingNotices::parse(honest).unwrap();
         let mut served = ReaderPage { page, reading };
         tamper(&mut served).then(|| Reply::whole(served.to_bytes().unwrap()))
     })

@@ -153,7 +153,8 @@ fn rate_limits_each_of_many_clients() {
     let clients: Vec<PeerClient> = (0..20).map(|_| testnet.buyer_client(2)).collect();
     let mut refused = BTreeMap::<String, u64>::new();
     for client in &clients {
-        let (started, mut answered) = (Instant::now(), 0);
+        let started = Instant::now();
+        let mut answered = 0;
         for _ in 0..3 * row.burst {
             match client.request(Path::Evidence, &format!("subject={}", testnet.lot), Bytes::new()) {
                 Ok(_) => answered += 1,

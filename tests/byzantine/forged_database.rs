@@ -41,7 +41,8 @@ fn testnet_with_forged_ledger(name: &str, signers: &[usize]) -> Testnet {
     other.wait_for_equal_heights(1);
     (0..VALIDATORS).for_each(|at| other.stop(at));
     testnet.stop(0);
-    let (forged, original) = (other.path(0).join("ledger.db"), testnet.path(0).join("ledger.db"));
+    let forged = other.path(0).join("ledger.db");
+    let original = testnet.path(0).join("ledger.db");
     assert!(recertify(&forged, signers) > 1);
     for file in ["ledger.db-wal", "ledger.db-shm"] {
         let _none = std::fs::remove_file(testnet.path(0).join(file));
@@ -49,7 +50,8 @@ fn testnet_with_forged_ledger(name: &str, signers: &[usize]) -> Testnet {
     }
     std::fs::copy(forged, original).unwrap();
     for file_name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
-        let (from, to) = (other.path(0).join(file_name), testnet.path(0).join(file_name));
+        let from = other.path(0).join(file_name);
+        let to = testnet.path(0).join(file_name);
         let _none = std::fs::remove_file(&to);
         if from.exists() {
             std::fs::copy(from, to).unwrap();

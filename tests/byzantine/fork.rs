@@ -48,7 +48,8 @@ fn fork_halts_node_across_restarts() {
         vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
     );
     wait_until_halted(&light);
-    let (head, proof) = (light.node.head().unwrap(), fork_proof(&light.node).unwrap());
+    let head = light.node.head().unwrap();
+    let proof = fork_proof(&light.node).unwrap();
     assert_eq!(proof.height(), head.height);
     light.stop();
     // After a restart with only an honest validator, it still reports the fork and stays halted.
@@ -109,8 +110,10 @@ fn node_on_abandoned_branch_recovers_its_records() {
     );
     let folder = TempFolder::new("wrong-branch");
     let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
-    let (honest, wrong) = (testnet.validator(1), &light.node);
-    let (us, ours) = (&testnet.parties[1], Subject::party(&testnet.parties[1]));
+    let honest = testnet.validator(1);
+    let wrong = &light.node;
+    let us = &testnet.parties[1];
+    let ours = Subject::party(&testnet.parties[1]);
     let misled = || {
         light.network.notify_outbox();
         let heights = [honest.node.head(), wrong.head()].map(|head| head.map(|head| head.height));

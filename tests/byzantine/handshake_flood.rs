@@ -40,11 +40,14 @@ impl Flood {
         at: &[usize],
         client: impl Fn(usize) -> Arc<RawClient> + Send + Sync + 'static,
     ) -> Self {
-        let (ended, opened) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicUsize::new(0)));
+        let ended = Arc::new(AtomicBool::new(false));
+        let opened = Arc::new(AtomicUsize::new(0));
         let client = Arc::new(client);
         let to = |at: &usize| {
             let address: SocketAddr = testnet.descriptors[*at].addresses[0].to_string().parse().unwrap();
-            let (ended, opened, client) = (Arc::clone(&ended), Arc::clone(&opened), Arc::clone(&client));
+            let ended = Arc::clone(&ended);
+            let opened = Arc::clone(&opened);
+            let client = Arc::clone(&client);
             std::thread::spawn(move || {
                 let mut held = VecDeque::new();
                 while !ended.load(Ordering::SeqCst) && opened.fetch_add(1, Ordering::SeqCst) < MAX_CONNECTIONS {

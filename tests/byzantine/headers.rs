@@ -123,7 +123,8 @@ fn does_not_accept_head_from_the_future() {
 /// Responses of a second alliance with the same keys and companies are replayed here.
 #[test]
 fn refuses_replay_from_another_network() {
-    let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere"));
+    let testnet = Testnet::shared();
+    let other = Testnet::create("elsewhere");
     let honest = other.buyer_client(1);
     let byzantine = ByzantinePeer::with_upstream(
         &testnet,
@@ -136,7 +137,8 @@ fn refuses_replay_from_another_network() {
 /// The headers are ours; the pages come from the second alliance.
 #[test]
 fn refuses_pages_from_another_network() {
-    let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere-pages"));
+    let testnet = Testnet::shared();
+    let other = Testnet::create("elsewhere-pages");
     let honest = other.buyer_client(1);
     let replay = move |ask: &PeerRequest, _: &Bytes| {
         let response = (ask.path == Path::Follow).then(|| honest.request(ask.path, &ask.query, ask.body.clone()));

@@ -26,7 +26,8 @@ pub fn request_until(light: &LightNode, testnet: &Testnet, holds: impl Fn() -> b
 
 /// Waits until the light node has all records of the lot, without an explicit request.
 pub fn wait_for_lot_records(light: &LightNode, testnet: &Testnet) {
-    let (lot, honest) = (&testnet.lot, testnet.validator(1));
+    let lot = &testnet.lot;
+    let honest = testnet.validator(1);
     let holds = || {
         light.network.notify_outbox();
         light.record_ids(lot) == honest.record_ids(lot)
@@ -45,7 +46,8 @@ pub fn wait_for_lot_records(light: &LightNode, testnet: &Testnet) {
 pub fn plan_new_shipment(testnet: &Testnet) -> Subject {
     let place = |name: &str, country: &str| json!({"name": name, "country": country});
     let leg = json!({"from": place("Xi'an", "CN"), "to": place("Duisburg", "DE"), "mode": "rail"});
-    let (from, to) = (testnet.parties[0], testnet.parties[1]);
+    let from = testnet.parties[0];
+    let to = testnet.parties[1];
     let body = json!({"number": "S-NEW", "consignor": {"party": from}, "consignee": {"party": to}, "legs": [leg]});
     testnet.submit_and_confirm(1, vec![testnet.sign(0, "logistics.shipment-planned.1", &body)]);
     format!("shipment:{from}:S-NEW").parse().unwrap()

@@ -262,7 +262,8 @@ fn false_page_signed_by_quorum_is_accepted() {
     let testnet = Testnet::create("false-page");
     let subject = testnet.lot.clone();
     let forged: Arc<Mutex<Option<ledger::light::Certified>>> = Arc::default();
-    let (shared_head, page_head) = (Arc::clone(&forged), forged);
+    let shared_head = Arc::clone(&forged);
+    let page_head = forged;
     let heads = tamper_headers(move |_, response| {
         let Some(head) = &response.head else { return };
         let mut header = fake_successor(&head.header);

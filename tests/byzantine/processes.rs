@@ -183,7 +183,8 @@ impl ProcessAlliance {
 #[test]
 fn double_voter_is_listed_on_every_node() {
     let alliance = ProcessAlliance::create();
-    let (data, key) = (&alliance.data, alliance.offender_key());
+    let data = &alliance.data;
+    let key = alliance.offender_key();
     let listed = |status: &Value| offence_count(status, "validators", &key) > 0;
     // The offender's validator runs normally while its keys also sign elsewhere.
     let running = alliance.start();

@@ -43,7 +43,8 @@ impl Proxy {
                     continue;
                 };
                 for (at, (from, to)) in [(&client, &server), (&server, &client)].into_iter().enumerate() {
-                    let (from, to) = (from.try_clone().unwrap(), to.try_clone().unwrap());
+                    let from = from.try_clone().unwrap();
+                    let to = to.try_clone().unwrap();
                     let modes = Arc::clone(&shared);
                     std::thread::spawn(move || forward(from, to, &modes, at));
                 }

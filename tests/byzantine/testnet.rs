@@ -156,7 +156,8 @@ impl Testnet {
             .take(VALIDATORS)
             .enumerate()
             .map(|(at, address)| {
-                let (vote, node) = (vote_key(at).public(), node_key(at).public());
+                let vote = vote_key(at).public();
+                let node = node_key(at).public();
                 ValidatorDescriptor::new(format!("V{at}"), parties[at], vote, node, vec![Address::from(address)])
             })
             .collect();
@@ -384,7 +385,8 @@ impl Testnet {
             );
         }
         for subject in [&self.lot, &self.shipment] {
-            let (received, expected) = (light.record_ids(subject), honest.record_ids(subject));
+            let received = light.record_ids(subject);
+            let expected = honest.record_ids(subject);
             assert_eq!(
                 received,
                 expected[..received.len().min(expected.len())],
@@ -461,7 +463,8 @@ impl LightNode {
     pub fn describe_peers(&self) -> String {
         let view = self.network.status();
         let one = |peer: &node::transport::PeerView| {
-            let (us, them) = (&peer.refused_by_us, &peer.refused_by_peer);
+            let us = &peer.refused_by_us;
+            let them = &peer.refused_by_peer;
             format!(
                 "refused {us:?}, failed {them:?}, {:?}, {} points",
                 peer.ban_status, peer.points

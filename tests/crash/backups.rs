@@ -27,7 +27,9 @@ fn read_blocks(ledger: &Path) -> Vec<Vec<Value>> {
 #[test]
 fn restore_clears_fresh_vote_key_marker() {
     let scratch = TempFolder::new("fresh");
-    let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
+    let ledger = scratch.join("ledger");
+    let backup = scratch.join("backup");
+    let restored = scratch.join("restored");
     create_ledger(&ledger);
     let fresh_marker = |path: &Path| {
         let local_store = LocalStore::open(&DataFolder::open(path).unwrap()).unwrap();
@@ -47,7 +49,9 @@ fn restore_clears_fresh_vote_key_marker() {
 #[test]
 fn restored_node_halts_until_vote_loss_is_confirmed() {
     let scratch = TempFolder::new("backup");
-    let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
+    let ledger = scratch.join("ledger");
+    let backup = scratch.join("backup");
+    let restored = scratch.join("restored");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
     let logged = populate(&opened.node, SystemClock.now(), 1, 3);
@@ -88,7 +92,8 @@ fn restored_node_halts_until_vote_loss_is_confirmed() {
 #[test]
 fn backup_older_than_votes_never_signs() {
     let scratch = TempFolder::new("older");
-    let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
+    let ledger = scratch.join("ledger");
+    let backup = scratch.join("backup");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
     let logged = populate(&opened.node, SystemClock.now(), 1, 2);
@@ -143,7 +148,9 @@ fn backup_older_than_votes_never_signs() {
 #[test]
 fn interrupted_restore_is_completed() {
     let scratch = TempFolder::new("cut-restore");
-    let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
+    let ledger = scratch.join("ledger");
+    let backup = scratch.join("backup");
+    let restored = scratch.join("restored");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
     let logged = populate(&opened.node, SystemClock.now(), 1, 2);
@@ -166,7 +173,8 @@ fn interrupted_restore_is_completed() {
 #[test]
 fn damaged_backup_is_not_restored() {
     let scratch = TempFolder::new("bad-backup");
-    let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
+    let ledger = scratch.join("ledger");
+    let backup = scratch.join("backup");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
     populate(&opened.node, SystemClock.now(), 1, 1);

@@ -93,9 +93,10 @@ fn submit_until_error(node: &Node, load: &mut LoadGenerator, acknowledged: &mut 
         match node.submit(batch.clone()) {
             Ok(receipts) => {
                 // A block that found no room for its certificate is acknowledged as signed.
-                let ids = match receipts.iter().all(|receipt| receipt.outcome == node::Outcome::Signed) {
-                    true => receipts.iter().map(|receipt| receipt.id).collect(),
-                    false => confirmed_ids(&receipts),
+                let ids = if receipts.iter().all(|receipt| receipt.outcome == node::Outcome::Signed) {
+                    receipts.iter().map(|receipt| receipt.id).collect()
+                } else {
+                    confirmed_ids(&receipts)
                 };
                 print_acks(&ids);
                 acknowledged.extend(ids);
@@ -129,10 +130,13 @@ fn fill_disk(ballast: &Path) {
 /// Fills a small disk when the save point is reached for the fourth time, then frees it and continues. Asserts that
 /// every acknowledged record survives a restart.
 fn run_on_full_disk(disk: &Path, point: &str) {
-    let (ballast, folder) = (disk.join("ballast"), disk.join("ledger"));
+    let ballast = disk.join("ballast");
+    let folder = disk.join("ledger");
     create_ledger(&folder);
     let folder = DataFolder::open(&folder).unwrap();
-    let (passed, full, name) = (AtomicU64::new(0), ballast.clone(), point.to_owned());
+    let passed = AtomicU64::new(0);
+    let full = ballast.clone();
+    let name = point.to_owned();
     let failpoint = move |at: SavePoint| {
         if format!("{at:?}") == name && passed.fetch_add(1, Ordering::Relaxed) == 3 {
             fill_disk(&full);

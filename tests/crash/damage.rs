@@ -165,7 +165,8 @@ fn detects_every_changed_value() {
     let mut rng = SeededRng::new("changed values");
     let tries = if is_long_run() { 25 } else { 3 };
     let file = ledger.join("ledger.db");
-    let (mut changes, mut missed) = (0, Vec::new());
+    let mut changes = 0;
+    let mut missed = Vec::new();
     for table in table_names(&file).unwrap() {
         for column in column_names(&file, &table).unwrap() {
             let proved = !UNVERIFIED_COLUMNS.contains(&(table.as_str(), column.as_str()));
@@ -230,7 +231,8 @@ fn detects_every_bit_flip_that_changes_content() {
     let queries = content_queries(&ledger.join("ledger.db"));
     let expected = run_queries(&ledger.join("ledger.db"), &queries).unwrap();
     let flips = if is_long_run() { 3000 } else { 120 };
-    let (mut mattered, mut missed) = (0, Vec::new());
+    let mut mattered = 0;
+    let mut missed = Vec::new();
     for flip in 0..flips {
         let copy = scratch.join("copy");
         copy_folder(&ledger, &copy);

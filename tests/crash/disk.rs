@@ -7,10 +7,8 @@ use std::process::{Command, Output};
 use test_support::TempFolder;
 
 fn summarize_output(output: &Output) -> String {
-    let (out, err) = (
-        String::from_utf8_lossy(&output.stdout),
-        String::from_utf8_lossy(&output.stderr),
-    );
+    let out = String::from_utf8_lossy(&output.stdout);
+    let err = String::from_utf8_lossy(&output.stderr);
     let last = out.lines().last().unwrap_or_default();
     format!("{}: {last} {err}", output.status)
 }

@@ -36,7 +36,8 @@ fn all_verifiers_accept_migrated_record() {
         let file = call(json!({ "call": "export", "subject": subject, "record": null, "as": kind }));
         STANDARD.decode(file["content"].as_str().unwrap()).unwrap()
     };
-    let (evidence, anchor) = (export(Some(&subject), "evidence"), export(None, "anchor"));
+    let evidence = export(Some(&subject), "evidence");
+    let anchor = export(None, "anchor");
     assert!(evidence.windows(10).any(|some| some == b"\"brought\":"));
     let [file, anchor_file] = ["evidence.json", "anchor.json"].map(|name| folder.0.join(name));
     std::fs::write(&file, &evidence).unwrap();

@@ -141,7 +141,8 @@ pub fn here_and_now(mut body: Value) -> Value {
 pub async fn answer(phone: &Chromium, address: &str) -> TestResult<String> {
     phone.visit(address).await?;
     let root = phone.find("#passport[data-verdict]").await?;
-    let (verdict, why) = (root.attr("data-verdict").await?, root.attr("data-why").await?);
+    let verdict = root.attr("data-verdict").await?;
+    let why = root.attr("data-why").await?;
     Ok(format!("{}/{}", verdict.unwrap_or_default(), why.unwrap_or_default()))
 }
 
@@ -177,7 +178,8 @@ async fn printed_label_opens_its_passport_on_a_phone() -> TestResult {
     let warnings = json!({ "copied": ["SN0002"], "destroyed": ["SN0003"] });
     let published = json!({ "about": lot, "topic": "serial-warnings/0", "value": warnings, "travels": false });
     factory.sign("published", published);
-    let (label, plain_label) = (factory.scan_label(&lot)?, factory.scan_label(&plain)?);
+    let label = factory.scan_label(&lot)?;
+    let plain_label = factory.scan_label(&plain)?;
     factory.publish(Some(&lot));
     factory.publish(Some(&plain));
 

@@ -154,10 +154,8 @@ fn assert_evidence_verifies(folder: &Path) {
     let settled = place("records", &|entry| {
         entry["record"]["kind"] == "contracts.settlement-offered.1"
     });
-    let (met, share) = (
-        format!("/subjects/{contract}/state/terms/0/met"),
-        format!("/records/{}/record/body/share", settled.unwrap()),
-    );
+    let met = format!("/subjects/{contract}/state/terms/0/met");
+    let share = format!("/records/{}/record/body/share", settled.unwrap());
     let changed = |penalty: &str| {
         let mut forged = good.clone();
         assert_eq!(forged.pointer(penalty), Some(&json!(100)), "{penalty}");

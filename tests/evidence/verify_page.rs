@@ -123,7 +123,8 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
     let mut reasons: BTreeMap<String, usize> = BTreeMap::new();
     for number in 0..FLIP_COUNT {
         let good = [&demo.evidence, &alliance][number % 2];
-        let (byte, bit) = (rng.below(good.len()), rng.below(8));
+        let byte = rng.below(good.len());
+        let bit = rng.below(8);
         let bad = flip_bit(good, byte, bit);
         let rust_report = verify_in_rust(&bad, None, None);
         let failed = rust_report["first_failed"]
@@ -196,7 +197,8 @@ fn write_large_evidence(folder: &Path) -> (PathBuf, PathBuf) {
         party: Party::of(SecretKey::from_seed(&node::random().unwrap()).public()),
         weight: 1,
     }]);
-    let (clock, salt) = (GenesisClock::System, node::random().unwrap());
+    let clock = GenesisClock::System;
+    let salt = node::random().unwrap();
     let genesis = Genesis::new("Hundred", Profile::Solo, clock, SystemClock.now(), salt, set.unwrap()).unwrap();
     let data = DataFolder::open(folder.join("data")).unwrap();
     let node = Node::create(&data, &genesis, vote, Arc::new(SystemClock)).unwrap();

@@ -132,7 +132,8 @@ fn stolen_keys_deceive_only_within_trusting_period() {
     let start = Trusted::from_anchor(&Anchor::of(genesis.clone()));
     let seen = trusted_at_head(&genesis);
     // Long-range attack: keys stolen much later sign an alternative history.
-    let (soon, late) = (time_at(29 * DAY_MILLIS), time_at(40 * DAY_MILLIS));
+    let soon = time_at(29 * DAY_MILLIS);
+    let late = time_at(40 * DAY_MILLIS);
     let forged = |at: Time| build_header(&genesis, 9, "another story", at);
     let offer = |trusted: &Trusted, byzantine: u8, now: Time| {
         let forged = forged(now.plus_millis(-MINUTE_MILLIS));

@@ -32,7 +32,8 @@ fn run_targets(inputs: impl Fn(&'static Target) -> Vec<(String, Vec<u8>)> + Sync
     let read = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for target in TARGETS {
-            let (inputs, read) = (&inputs, &read);
+            let inputs = &inputs;
+            let read = &read;
             scope.spawn(move || {
                 for (name, bytes) in inputs(target) {
                     let outcome = std::panic::catch_unwind(|| target.run(&bytes));

@@ -105,7 +105,8 @@ impl Cluster {
             assert!(output.status.success(), "{arguments:?}: {output:?}");
         };
         for (at, (descriptor, data)) in descriptors.iter().zip(&data).enumerate() {
-            let (name, address) = (format!("V{}", at + 1), format!("10.213.7.{}:4747", at + 1));
+            let name = format!("V{}", at + 1);
+            let address = format!("10.213.7.{}:4747", at + 1);
             plain(&[
                 "network",
                 "seat",

@@ -94,9 +94,10 @@ impl ValidatorProcess {
 impl Drop for ValidatorProcess {
     fn drop(&mut self) {
         let group = format!("-{}", self.0.id());
-        let _ended_already = match cfg!(unix) {
-            true => Command::new("kill").args(["-KILL", "--", &group]).status().map(drop),
-            false => self.0.kill(),
+        let _ended_already = if cfg!(unix) {
+            Command::new("kill").args(["-KILL", "--", &group]).status().map(drop)
+        } else {
+            self.0.kill()
         };
         let _ended = self.0.wait();
     }

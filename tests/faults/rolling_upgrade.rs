@@ -54,13 +54,11 @@ impl Desktop {
             .stdout(Stdio::piped())
             .spawn()
             .unwrap();
-        let (mut desktop, mut line) = (
-            Self {
-                process,
-                ready: Value::Null,
-            },
-            String::new(),
-        );
+        let mut desktop = Self {
+            process,
+            ready: Value::Null,
+        };
+        let mut line = String::new();
         BufReader::new(desktop.process.stdout.as_mut().unwrap())
             .read_line(&mut line)
             .unwrap();
@@ -70,12 +68,11 @@ impl Desktop {
 
     fn call(&self, call: &Value) -> Value {
         let [url, token] = ["url", "token"].map(|name| self.ready[name].as_str().unwrap());
-        let (host, body) = (
-            url.trim_start_matches("http://").trim_end_matches('/'),
-            call.to_string(),
-        );
+        let host = url.trim_start_matches("http://").trim_end_matches('/');
+        let body = call.to_string();
         let head = format!("POST /call HTTP/1.0\r\nHost: {host}\r\nx-sealroad-token: {token}");
-        let (mut stream, mut response) = (TcpStream::connect(host).unwrap(), String::new());
+        let mut stream = TcpStream::connect(host).unwrap();
+        let mut response = String::new();
         write!(stream, "{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).unwrap();
         stream.read_to_string(&mut response).unwrap();
         assert_eq!(response.split(' ').nth(1), Some("200"), "{call}: {response}");

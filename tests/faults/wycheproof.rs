@@ -49,7 +49,8 @@ fn wycheproof_vectors_yield_expected_verdicts() {
     for vector in vectors.iter().filter(|vector| vector.result == "valid") {
         let signature = <[u8; 64]>::try_from(decode_hex(&vector.signature)).unwrap();
         let key: PublicKey = vector.did.parse().unwrap();
-        let (mut message, mut other) = (decode_hex(&vector.message), signature);
+        let mut message = decode_hex(&vector.message);
+        let mut other = signature;
         message.push(0);
         other[40] ^= 1;
         assert!(!verify_zip215(&key, &message, &signature), "{}", vector.id);

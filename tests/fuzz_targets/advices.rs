@@ -16,7 +16,8 @@ pub fn fuzz_advice(bytes: &[u8]) {
 pub fn seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
     let id = |of: &str| format!("{of}:{}:A-1", fixture.party);
-    let (name, time) = (json!({ "en": "Lamps" }), "2026-01-05T12:00:00.000Z");
+    let name = json!({ "en": "Lamps" });
+    let time = "2026-01-05T12:00:00.000Z";
     let place = json!({ "name": "Ningbo", "country": "CN", "locode": "CNNGB" });
     let quantity = json!({ "value": 30, "scale": 0, "unit": "H87" });
     let line = json!({ "product": id("product"), "quantity": quantity, "price": 123_450, "discount": { "rate": 250 } });

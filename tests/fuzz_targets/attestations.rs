@@ -36,8 +36,10 @@ pub fn fuzz_attestation(bytes: &[u8]) {
 /// A valid file, and one valid message of each kind.
 pub fn seeds() -> Vec<Vec<u8>> {
     let file: Value = serde_json::from_slice(&good_file()).unwrap();
-    let (statement, signature) = (&file["statement"], &file["attestation"]["signatures"][0]);
-    let (about, audience) = (&statement["about"], &statement["audience"]);
+    let statement = &file["statement"];
+    let signature = &file["attestation"]["signatures"][0];
+    let about = &statement["about"];
+    let audience = &statement["audience"];
     let messages = [
         json!({ "height": 5, "question": { "disclosure": { "about": about, "audience": audience } } }),
         json!({ "height": 5, "question": { "hashes": { "audience": "public", "subjects": [about] } } }),

@@ -11,7 +11,8 @@ pub fn fuzz_backup(bytes: &[u8]) {
         let mut names = header["files"].as_object().into_iter().flatten();
         assert!(names.all(|(name, _)| !name.starts_with('/') && name.split('/').all(|part| part != "..")));
     }
-    let (mut file, mut plain) = (bytes, Vec::<u8>::new());
+    let mut file = bytes;
+    let mut plain = Vec::<u8>::new();
     assert!(decrypt_backup_file(&[7; 32], "ledger.db", &mut file, &mut plain).is_err());
     assert!(plain.is_empty());
 }

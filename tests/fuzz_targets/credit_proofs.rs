@@ -73,7 +73,8 @@ pub fn fuzz_credit_proof(bytes: &[u8]) {
 
 /// A valid file and a valid request.
 pub fn seeds() -> Vec<Vec<u8>> {
-    let (binding, firm) = (GOOD.statement.binding, GOOD.statement.firm);
+    let binding = GOOD.statement.binding;
+    let firm = GOOD.statement.firm;
     let question = json!({ "binding": binding, "blinding": BLINDING, "firm": firm, "role": "overall" });
     let request = json!({ "height": 7, "question": { "score": question } });
     vec![GOOD.to_bytes().unwrap(), request.to_string().into_bytes()]

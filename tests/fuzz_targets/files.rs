@@ -161,10 +161,8 @@ pub(super) fn build_workbook(rows: &[u8]) -> Vec<u8> {
     };
     let sheets = r#"<sheets><sheet name="A" sheetId="1" r:id="rId1"/></sheets>"#;
     let book = format!(r#"<workbook xmlns="{main}" xmlns:r="{office}">{sheets}</workbook>"#);
-    let (start, end) = (
-        format!(r#"<worksheet xmlns="{main}"><sheetData>"#),
-        "</sheetData></worksheet>",
-    );
+    let start = format!(r#"<worksheet xmlns="{main}"><sheetData>"#);
+    let end = "</sheetData></worksheet>";
     let sheet = [start.as_bytes(), rows, end.as_bytes()].concat();
     let parts = [
         ("_rels/.rels", link("officeDocument", "xl/workbook.xml").into_bytes()),

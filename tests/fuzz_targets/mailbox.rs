@@ -22,7 +22,9 @@ pub fn fuzz_mailbox(bytes: &[u8]) {
 /// One valid input of each form.
 pub fn seeds() -> Vec<Vec<u8>> {
     let fixture = FuzzFixture::get();
-    let (hash, party, key) = (fixture.header.id(), fixture.party, SecretKey::from_seed(&[7; 32]));
+    let hash = fixture.header.id();
+    let party = fixture.party;
+    let key = SecretKey::from_seed(&[7; 32]);
     let device = DeviceCertificate::issue(hash, party, key.public(), hash.0, &key);
     let position = json!({ "sequence": 3, "session": hash });
     let request = |action: Value, chunk: &str| {

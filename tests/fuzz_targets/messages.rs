@@ -38,7 +38,8 @@ pub fn peer_message(bytes: &[u8]) {
 /// Feeds one engine of four with a message per line; an empty line fires a timer.
 pub fn fuzz_consensus(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
-    let (set, network) = (fixture.genesis.validators(), fixture.genesis.network());
+    let set = fixture.genesis.validators();
+    let network = fixture.genesis.network();
     let key = Arc::new(sim_alliance::vote_key(RECEIVING_VALIDATOR));
     let mut engine = Engine::new(network, key, set.clone(), Timeouts::default());
     let mut timers: Vec<Timer> = Vec::new();

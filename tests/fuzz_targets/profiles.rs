@@ -34,7 +34,8 @@ pub fn fuzz_profile(bytes: &[u8]) {
 
 /// A profile with a contact person, a request and a receipt.
 pub fn seeds() -> Vec<Vec<u8>> {
-    let (party, record) = (party(), Hash([2; 32]));
+    let party = party();
+    let record = Hash([2; 32]);
     let signed = |statement: Value| json!({ "key": party, "signature": "ab".repeat(64), "statement": statement });
     let identifiers = json!([{ "scheme": "eori", "value": "DE123" }]);
     let messages = [

@@ -11,7 +11,8 @@ pub fn fuzz_stamp(bytes: &[u8]) {
     assert_eq!(Stamp::from_query(&stamp.to_query()), Some(stamp));
     for length in [0, 1 << 20, u64::MAX] {
         let pays = |difficulty| {
-            let (network, time) = (Hash([0; 32]), Time::MIN);
+            let network = Hash([0; 32]);
+            let time = Time::MIN;
             stamp.pays(
                 &StampTerms {
                     network,

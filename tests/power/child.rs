@@ -25,7 +25,8 @@ fn main() {
     let [task, root, log, rest @ ..] = &arguments[..] else {
         panic!("not a task: {arguments:?}");
     };
-    let (root, log) = (Path::new(root), Arc::new(RecordingLog::new(Path::new(log))));
+    let root = Path::new(root);
+    let log = Arc::new(RecordingLog::new(Path::new(log)));
     let until_failure = Arc::new(AtomicUsize::new(0));
     let recorder = Recorder::new(root, &log, &until_failure);
     if ["upgrade", "word"].contains(&task.as_str()) {

@@ -220,7 +220,8 @@ fn write_chunks(
     size: usize,
     survives: &mut dyn FnMut(usize, usize) -> bool,
 ) {
-    let (mut from, start) = (usize::try_from(at).unwrap(), usize::try_from(at).unwrap());
+    let mut from = usize::try_from(at).unwrap();
+    let start = usize::try_from(at).unwrap();
     let end = start + written.len();
     let mut piece = 0;
     while from < end {

@@ -205,7 +205,8 @@ impl DatabaseHandle for RecordedFile {
     }
 
     fn write_all_at(&mut self, buffer: &[u8], offset: u64) -> Result<()> {
-        let (file, bytes) = (self.entry.file, buffer.to_vec());
+        let file = self.entry.file;
+        let bytes = buffer.to_vec();
         let step = || Step::Write {
             file,
             at: offset,

@@ -194,7 +194,8 @@ fn interrupted_ledger_creation_can_be_redone() {
     let cases = disk::distinct_cases(&ends, &SURVIVAL_MODES, |end, survival| {
         files_after_loss(&steps, end, survival, seed, None)
     });
-    let (again, leftover_votes) = (AtomicUsize::new(0), AtomicUsize::new(0));
+    let again = AtomicUsize::new(0);
+    let leftover_votes = AtomicUsize::new(0);
     run_parallel(&cases, |(end, survival)| {
         let scratch = scratch_dir("founding");
         disk::write_files(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
@@ -217,7 +218,8 @@ fn interrupted_ledger_creation_can_be_redone() {
         let report = node.fsck().unwrap();
         assert!(report.clean, "{context}: {:?}", report.faults);
     });
-    let (again, leftover_votes) = (again.into_inner(), leftover_votes.into_inner());
+    let again = again.into_inner();
+    let leftover_votes = leftover_votes.into_inner();
     assert!(again > 0 && again < cases.len());
     println!(
         "{} different disks, founded anew {again} times, votes in the way {leftover_votes} times",

@@ -109,9 +109,10 @@ impl Recording {
         std::array::from_fn(|at| {
             let cut = PowerCut::new(&self.steps, loss.end, loss.ignored_syncs);
             let rng = &mut SeededRng::new(loss.seed + at as u64, loss.end, loss.survival);
-            match loss.victim.is_none_or(|victim| victim == at) {
-                true => cut.after_power_loss(&sim_alliance::validator_folder(at), loss.survival, rng),
-                false => cut.after_process_exit(&sim_alliance::validator_folder(at)),
+            if loss.victim.is_none_or(|victim| victim == at) {
+                cut.after_power_loss(&sim_alliance::validator_folder(at), loss.survival, rng)
+            } else {
+                cut.after_process_exit(&sim_alliance::validator_folder(at))
             }
         })
     }
@@ -141,7 +142,9 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
     let scratch = restore_folders(recording, loss);
     let (signed, newest_blocks) = recording.state_before(loss.end);
     let chain: BTreeMap<u64, Hash> = newest_blocks.values().copied().collect();
-    let (signed, newest, chain) = (RefCell::new(signed), Cell::new(0), RefCell::new(chain));
+    let signed = RefCell::new(signed);
+    let newest = Cell::new(0);
+    let chain = RefCell::new(chain);
     let mut alliance = Alliance::new(scratch.path(), RESTART_MILLIS, |event| match event {
         SimEvent::MessageSent(by, message) => signed.borrow_mut().observe(by, message),
         SimEvent::BlockStored { by, height, block } => {

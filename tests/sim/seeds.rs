@@ -103,7 +103,8 @@ fn no_seed_violates_an_invariant() {
 #[test]
 fn same_seed_gives_same_run() {
     for seed in 0..9 {
-        let (once, again) = (simulate(&Plan::from_seed(seed)), simulate(&Plan::from_seed(seed)));
+        let once = simulate(&Plan::from_seed(seed));
+        let again = simulate(&Plan::from_seed(seed));
         println!("seed {seed}: trace {}", once.trace);
         assert_eq!(once, again, "{}", once.command);
     }

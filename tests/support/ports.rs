@@ -13,9 +13,10 @@ const PORT_COUNT: u16 = 22_000;
 /// Linux can listen on any of it.
 fn loopback_host() -> Ipv4Addr {
     let [_, a, b, c] = std::process::id().to_be_bytes();
-    match cfg!(target_os = "linux") {
-        true => Ipv4Addr::new(127, a, b, c),
-        false => Ipv4Addr::LOCALHOST,
+    if cfg!(target_os = "linux") {
+        Ipv4Addr::new(127, a, b, c)
+    } else {
+        Ipv4Addr::LOCALHOST
     }
 }
 

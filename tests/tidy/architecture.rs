@@ -185,7 +185,8 @@ pub mod no_cycle_crosses_a_folder {
     }
 
     fn reachable_from<T: Ord + Copy>(edges: &BTreeSet<(T, T)>, start: T) -> BTreeSet<T> {
-        let (mut reached, mut queue) = (BTreeSet::new(), vec![start]);
+        let mut reached = BTreeSet::new();
+        let mut queue = vec![start];
         while let Some(next) = queue.pop() {
             let targets = edges.iter().filter(|(from, _)| *from == next).map(|(_, to)| *to);
             queue.extend(targets.filter(|to| reached.insert(*to)));

@@ -73,7 +73,8 @@ impl<'a> Crate<'a> {
                 if let Target::Module(to) | Target::Item(to) = self.resolve(from, &path, MAX_DEPTH)
                     && to != *from
                 {
-                    let (source, from) = (module.source, from.clone());
+                    let source = module.source;
+                    let from = from.clone();
                     imports.push(Import {
                         source,
                         line,
@@ -112,7 +113,8 @@ impl<'a> Crate<'a> {
         if self.0.contains_key(&inner) {
             return Some(Target::Module(inner));
         }
-        let (module, depth) = (self.0.get(path)?, depth.checked_sub(1)?);
+        let module = self.0.get(path)?;
+        let depth = depth.checked_sub(1)?;
         if let Some((_, imported)) = module.bindings.iter().find(|(bound, _)| bound == name) {
             return Some(self.resolve(path, imported, depth));
         }

@@ -39,7 +39,8 @@ fn continues_identifier(text: &[char], at: usize) -> bool {
 }
 
 fn block_comment_end(text: &[char], start: usize) -> usize {
-    let (mut depth, mut at) = (0_u32, start);
+    let mut depth = 0_u32;
+    let mut at = start;
     while at + 1 < text.len() {
         match (text[at], text[at + 1]) {
             ('/', '*') => depth += 1,
@@ -192,7 +193,8 @@ fn flatten_use_tree(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
         .trim_end()
         .strip_suffix('}')
         .unwrap_or(&tree[open + 1..]);
-    let (mut depth, mut start) = (0_u32, 0);
+    let mut depth = 0_u32;
+    let mut start = 0;
     for (at, character) in inside.char_indices() {
         match character {
             '{' => depth += 1,

@@ -32,7 +32,8 @@ pub mod same_keys {
                 found.push(english.offence(0, format!("{translated_path} is missing")));
                 continue;
             };
-            let (english_texts, translated_texts) = (super::texts_by_key(english), super::texts_by_key(other));
+            let english_texts = super::texts_by_key(english);
+            let translated_texts = super::texts_by_key(other);
             if english_texts.is_empty() {
                 found.push(english.offence(0, "no messages, or not a flat JSON object of texts"));
             }
@@ -82,7 +83,8 @@ pub mod unique_keys {
     ];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
-        let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
+        let mut seen = BTreeSet::new();
+        let mut found = Vec::new();
         for source in super::english_files(tree).filter(|source| !STANDALONE_FILES.contains(&source.path.as_str())) {
             for key in super::texts_by_key(source).into_keys() {
                 if !seen.insert(key.clone()) {

@@ -87,7 +87,8 @@ fn measure_filters(app: &App, shipments: usize) -> Result<Map<String, Value>, Us
 fn measure_scans(app: &App) -> Result<Vec<f64>, UserError> {
     let of = json!({ "shipment": subjects(app, "under-way", 1)?.pop() });
     call(app, json!({ "call": "count", "of": of }))?;
-    let (mut times, series) = (Vec::with_capacity(SCANS), SystemClock.now().millis());
+    let mut times = Vec::with_capacity(SCANS);
+    let series = SystemClock.now().millis();
     for scan in 0..SCANS {
         let code = match scan % 10 {
             0 => fill::container(scan),
@@ -102,7 +103,9 @@ fn measure_scans(app: &App) -> Result<Vec<f64>, UserError> {
 /// An arrival, until it is confirmed and in the tables. It is undone after each run; the slowest run counts.
 fn measure_milestone(app: &App) -> Result<Value, UserError> {
     let shipments = subjects(app, "under-way", MILESTONE_SHIPMENTS)?;
-    let (mut preview_ms, mut sign_ms, mut changed) = (0.0_f64, 0.0_f64, u64::MAX);
+    let mut preview_ms = 0.0_f64;
+    let mut sign_ms = 0.0_f64;
+    let mut changed = u64::MAX;
     for _ in 0..RUNS {
         let at = json!({ "time": SystemClock.now(), "zone": "+05:00" });
         let input = json!({ "shipments": shipments, "action": { "arrive": { "at": at } } });
@@ -117,7 +120,8 @@ fn measure_milestone(app: &App) -> Result<Value, UserError> {
 }
 
 fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
-    let (start, is_new) = (Instant::now(), !path.join("ledger.db").exists());
+    let start = Instant::now();
+    let is_new = !path.join("ledger.db").exists();
     if is_new {
         fill::fill(&open(path)?, bench.shipments.max(1), bench.events)?;
     }
@@ -126,10 +130,8 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     call(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
     app.workspace()?.node.wait_for_views();
     let catch_up_ms = timed(&app, json!({ "call": "home" }))?.1;
-    let (board, trains) = (
-        page(json!({})),
-        json!({ "call": "train-page", "offset": 0, "limit": 8 }),
-    );
+    let board = page(json!({}));
+    let trains = json!({ "call": "train-page", "offset": 0, "limit": 8 });
     let (first, first_ms) = timed(&app, board.clone())?;
     let first_ms = first_ms + timed(&app, trains.clone())?.1;
     let shipments = first["chips"]["all"].as_u64().unwrap_or(0);
@@ -138,7 +140,8 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     let open_ms = median_ms(&app, &board)? + median_ms(&app, &trains)?;
     let filters = measure_filters(&app, shipments as usize)?;
     let scans = measure_scans(&app)?;
-    let (milestone, home) = (measure_milestone(&app)?, json!({ "call": "home", "limit": 10 }));
+    let milestone = measure_milestone(&app)?;
+    let home = json!({ "call": "home", "limit": 10 });
     let home_after_milestone_ms = timed(&app, home.clone())?.1;
     Ok(json!({
         "shipments": shipments,

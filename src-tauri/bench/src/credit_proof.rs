@@ -27,8 +27,12 @@ pub fn run(validators: usize) -> Result<Value, UserError> {
 
 fn measure(path: &Path, validators: usize) -> Result<Value, UserError> {
     let network = BenchNetwork::start(path, validators)?;
-    let (desktop, anchor) = (join(&network, path, validators)?, Anchor::of(network.genesis.clone()));
-    let (mut proving, mut checking, mut held, mut size) = (Vec::new(), Vec::new(), 0, 0);
+    let desktop = join(&network, path, validators)?;
+    let anchor = Anchor::of(network.genesis.clone());
+    let mut proving = Vec::new();
+    let mut checking = Vec::new();
+    let mut held = 0;
+    let mut size = 0;
     for number in 0..PROOFS {
         // After a new block no validator has the score cached.
         desktop.sign_and_time(number)?;

@@ -34,7 +34,8 @@ pub fn run() -> Result<Value, UserError> {
 /// The milliseconds from when each record was due until it was confirmed, so that a stall counts for every record that
 /// it delays.
 fn confirm_on_schedule(node: &Node, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
-    let (mut due, mut latencies) = (Instant::now(), Vec::new());
+    let mut due = Instant::now();
+    let mut latencies = Vec::new();
     for record in records {
         due += INTERVAL;
         std::thread::sleep(due.saturating_duration_since(Instant::now()));
@@ -83,10 +84,13 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         }
         Ok(records)
     };
-    let (mut quiet, mut busy, mut exports) = (Vec::new(), Vec::new(), Vec::new());
+    let mut quiet = Vec::new();
+    let mut busy = Vec::new();
+    let mut exports = Vec::new();
     for _ in 0..PAIRS {
         quiet.extend(confirm_on_schedule(node, phase()?)?);
-        let (records, stop) = (phase()?, AtomicBool::new(false));
+        let records = phase()?;
+        let stop = AtomicBool::new(false);
         let (latencies, times) = std::thread::scope(|scope| {
             let exporter = scope.spawn(|| export_until(&app, &lot, &stop));
             let latencies = confirm_on_schedule(node, records);
@@ -96,7 +100,8 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         busy.extend(latencies?);
         exports.extend(times.map_err(|_| bench_error("the exporter panicked"))??);
     }
-    let (quiet, busy) = (percentiles(quiet.into_iter()), percentiles(busy.into_iter()));
+    let quiet = percentiles(quiet.into_iter());
+    let busy = percentiles(busy.into_iter());
     let report = |[p50, p90, p99]: [f64; 3]| json!({ "p50_ms": p50, "p90_ms": p90, "p99_ms": p99 });
     let [evidence_ms, list_ms] = [0, 1].map(|kind| percentiles(exports.iter().map(|times| times[kind]))[0]);
     Ok(json!({

@@ -112,7 +112,8 @@ fn prepare(folder: &Path, orders: usize, purchases: usize) -> Result<(App, Value
     } else {
         format!("{orders}-{purchases}")
     });
-    let (start, is_new) = (Instant::now(), !path.join("ledger.db").exists());
+    let start = Instant::now();
+    let is_new = !path.join("ledger.db").exists();
     if is_new {
         let app = open(&path)?;
         fill::fill(&app, orders, false)?;

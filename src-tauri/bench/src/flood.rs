@@ -107,8 +107,11 @@ fn time_phase(desktop: &Desktop, phase: usize) -> Result<Vec<f64>, UserError> {
 
 fn measure(path: &Path, validators: usize) -> Result<Value, UserError> {
     let network = BenchNetwork::start_open(path, validators)?;
-    let (desktop, flood) = (join_with(&network, path, |_| Ok(()))?, Flood::new(&network)?);
-    let (mut quiet, mut flooded, mut flooding) = (Vec::new(), Vec::new(), Duration::ZERO);
+    let desktop = join_with(&network, path, |_| Ok(()))?;
+    let flood = Flood::new(&network)?;
+    let mut quiet = Vec::new();
+    let mut flooded = Vec::new();
+    let mut flooding = Duration::ZERO;
     for phase in 0..PHASES {
         quiet.extend(time_phase(&desktop, 2 * phase)?);
         let started = Instant::now();
@@ -121,7 +124,8 @@ fn measure(path: &Path, validators: usize) -> Result<Value, UserError> {
         let [p50, p90] = [0.5, 0.9].map(|share| round_to_thousandths(quantile(sorted, share)));
         json!({ "records": sorted.len(), "p50_ms": p50, "p90_ms": p90 })
     };
-    let (refused, accepted) = (flood.refused.into_inner(), flood.accepted.into_inner());
+    let refused = flood.refused.into_inner();
+    let accepted = flood.accepted.into_inner();
     let offered = (refused + accepted) as f64 * flood.records as f64;
     Ok(json!({
         "validators": validators,

@@ -84,19 +84,23 @@ fn import(folder: &Path) -> Result<Value, UserError> {
     })?;
     let call = |request: Value| app.call(request).map_err(bench_error);
     let profile = json!({"name": {"en": "Bench"}, "country": "CN", "identifiers": [], "roles": ["exporter"]});
-    call(match call(json!({"call": "session"}))?["stage"] == "first-run" {
-        true => json!({"call": "set-up", "profile": profile, "passphrase": PASSPHRASE}),
-        false => json!({"call": "unlock", "passphrase": PASSPHRASE}),
+    call(if call(json!({"call": "session"}))?["stage"] == "first-run" {
+        json!({"call": "set-up", "profile": profile, "passphrase": PASSPHRASE})
+    } else {
+        json!({"call": "unlock", "passphrase": PASSPHRASE})
     })?;
-    let (start, cpu_before) = (Instant::now(), cpu_ms());
+    let start = Instant::now();
+    let cpu_before = cpu_ms();
     let elapsed = || round_to_thousandths(start.elapsed().as_secs_f64());
     let options = json!({"eta_only": true, "max_problems": 2000});
     let mut request = json!({"call": "import-preview", "name": SHEET_FILE, "options": options});
     let file = STANDARD.encode(std::fs::read(folder.join(SHEET_FILE)).map_err(bench_error)?);
     request["file"] = Value::String(file);
     let preview = call(request)?;
-    let (preview_seconds, preview_peak) = (elapsed(), peak_resident_bytes());
-    let (id, mapping) = (&preview["import"], &preview["mapping"]);
+    let preview_seconds = elapsed();
+    let preview_peak = peak_resident_bytes();
+    let id = &preview["import"];
+    let mapping = &preview["mapping"];
     let mut progress = call(json!({"call": "import-start", "import": id, "mapping": mapping, "mended": []}))?;
     while progress["state"] == "running" {
         std::thread::sleep(POLL_INTERVAL);

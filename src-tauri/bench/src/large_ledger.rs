@@ -40,7 +40,8 @@ fn filled_ledger(path: &Path, records: usize) -> Result<BenchNode, UserError> {
 
 fn first_page_query() -> RowQuery {
     let types = vec!["shipment".to_owned()];
-    let (sort, chip) = ("at".to_owned(), "all".to_owned());
+    let sort = "at".to_owned();
+    let chip = "all".to_owned();
     RowQuery {
         type_filter: types,
         sort,
@@ -77,11 +78,10 @@ pub fn bench_startup(records: usize) -> Result<Value, UserError> {
     let outcome = (|| {
         drop(filled_ledger(&path.join("full"), records)?);
         drop(create_ledger(&path.join("empty"))?);
-        let (empty, full) = (
-            measure_starts(&path.join("empty"))?,
-            measure_starts(&path.join("full"))?,
-        );
-        let (empty, full) = (quantile(&empty, 0.5), quantile(&full, 0.5));
+        let empty = measure_starts(&path.join("empty"))?;
+        let full = measure_starts(&path.join("full"))?;
+        let empty = quantile(&empty, 0.5);
+        let full = quantile(&full, 0.5);
         Ok(
             json!({"records": records, "empty_ms": round_to_thousandths(empty), "full_ms": round_to_thousandths(full), "added_ms": round_to_thousandths(full - empty)}),
         )
@@ -101,7 +101,9 @@ pub fn bench_search(records: usize) -> Result<Value, UserError> {
 fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
     let bench = filled_ledger(path, records)?;
     let shipments = records.div_ceil(RECORDS_PER_SHIPMENT);
-    let (mut searches, mut openings, mut pages) = (Vec::new(), Vec::new(), Vec::new());
+    let mut searches = Vec::new();
+    let mut openings = Vec::new();
+    let mut pages = Vec::new();
     for round in 0..SEARCH_RUNS {
         // A prime stride spreads the samples over the ledger.
         let number = round.wrapping_mul(7919) % shipments;
@@ -119,7 +121,8 @@ fn measure_search(path: &Path, records: usize) -> Result<Value, UserError> {
                 return Err(UserError::new(ErrorCode::BenchNotFound).with("value", text));
             };
             let start = Instant::now();
-            let (entry, history) = (bench.node.entry(&subject)?, bench.node.history(&subject, 0, 200)?);
+            let entry = bench.node.entry(&subject)?;
+            let history = bench.node.history(&subject, 0, 200)?;
             openings.push(elapsed_ms(start));
             if entry.is_none() || history.is_empty() {
                 return Err(UserError::new(ErrorCode::BenchNotFound).with("value", subject));

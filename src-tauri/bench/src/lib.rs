@@ -121,7 +121,8 @@ pub struct BenchArgs {
 /// # Errors
 /// The benchmark cannot run. Missing a target is not an error.
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
-    let (records, mix) = (bench.records, Workload::from_flag(bench.rooms));
+    let records = bench.records;
+    let mix = Workload::from_flag(bench.rooms);
     match bench.what.as_str() {
         "network" if bench.spread.enabled => spread::run_network(bench.validators, records, &bench.spread),
         "solo" if bench.spread.enabled => spread::run_solo(records, &bench.spread),

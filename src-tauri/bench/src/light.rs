@@ -60,10 +60,8 @@ fn middle_checkpoint(served: &ServedChain) -> Result<Trusted, UserError> {
     let mut height = served.height() / 2;
     loop {
         let block = served.node.block(height)?.ok_or_else(|| bench_error("no block"))?;
-        let (header, commit) = (
-            block.header,
-            block.certificate.ok_or_else(|| bench_error("no certificate"))?,
-        );
+        let header = block.header;
+        let commit = block.certificate.ok_or_else(|| bench_error("no certificate"))?;
         if header.next_validators == header.validators {
             let set = served.node.validators_of(height)?;
             let checkpoint = Checkpoint::of(served.genesis.clone(), header, commit, set);
@@ -81,7 +79,8 @@ pub(super) fn serve_chain(path: &Path, blocks: u64) -> Result<(ServedChain, Vec<
     let shipments: BTreeSet<&Subject> = records.iter().flat_map(Record::subjects).collect();
     let between = (blocks.saturating_sub(chain.height()) / (SET_CHANGES + 1)).max(4);
     for change in 0..SET_CHANGES {
-        let (key, weight) = (vote_key(0).public(), 1 + (change + 1) % 2);
+        let key = vote_key(0).public();
+        let weight = 1 + (change + 1) % 2;
         for records in chain.traffic.change_weight(VALIDATOR_COUNT, &key, weight, change)? {
             chain.append(records)?;
         }
@@ -121,9 +120,11 @@ fn sync_light_node(
     let network = served.connect(&node, proxy.address, firm)?;
     let newest = served.height();
     wait_until(started, || Ok(node.head().is_some_and(|head| head.height >= newest)))?;
-    let (ms, bytes) = (rounded_elapsed_ms(started), proxy.bytes.load(Ordering::Relaxed));
+    let ms = rounded_elapsed_ms(started);
+    let bytes = proxy.bytes.load(Ordering::Relaxed);
     let records = || Ok::<_, UserError>(node.records_between(None, None, None, 0, 0)?.1);
-    let (mut caught_up_ms, mut caught_up_bytes) = (0.0, 0);
+    let mut caught_up_ms = 0.0;
+    let mut caught_up_bytes = 0;
     if !follow.is_empty() {
         wait_until(started, || {
             Ok(node.light_status()?.is_some_and(|following| following.waiting == 0))
@@ -177,7 +178,8 @@ impl CountingProxy {
                 let (Ok(near_too), Ok(far_too)) = (near.try_clone(), far.try_clone()) else {
                     return;
                 };
-                let (there, back) = (Arc::clone(&bytes), Arc::clone(&bytes));
+                let there = Arc::clone(&bytes);
+                let back = Arc::clone(&bytes);
                 std::thread::spawn(move || forward(near, far, &there));
                 std::thread::spawn(move || forward(far_too, near_too, &back));
             }

@@ -197,7 +197,8 @@ fn serve_page(driver: &mut Driver, reader: &Party, request_bytes: &[u8]) -> Resu
 
 fn measure_cpu(mut answer: impl FnMut() -> Result<Vec<u8>, UserError>) -> Result<(f64, usize), UserError> {
     let bytes = answer()?.len();
-    let (started, mut count) = (cpu_ms(), 0.0);
+    let started = cpu_ms();
+    let mut count = 0.0;
     loop {
         for _ in 0..20 {
             answer()?;
@@ -224,9 +225,11 @@ fn measure_idle(path: &Path, served: &ServedChain) -> Result<Value, UserError> {
     })?;
     // Wait for the first scan and for the subjects that it names.
     std::thread::sleep(Duration::from_secs(8));
-    let (bytes, cpu) = (wire.bytes.load(Ordering::Relaxed), cpu_ms());
+    let bytes = wire.bytes.load(Ordering::Relaxed);
+    let cpu = cpu_ms();
     std::thread::sleep(IDLE_WINDOW);
-    let (bytes, cpu) = (wire.bytes.load(Ordering::Relaxed) - bytes, cpu_ms() - cpu);
+    let bytes = wire.bytes.load(Ordering::Relaxed) - bytes;
+    let cpu = cpu_ms() - cpu;
     network.stop();
     node.close();
     Ok(

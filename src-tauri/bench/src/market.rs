@@ -58,7 +58,8 @@ fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
         .as_u64()
         .unwrap_or(0);
     let mut report = json!({ "products": products });
-    let (mut everything, mut searches) = (Vec::new(), serde_json::Map::new());
+    let mut everything = Vec::new();
+    let mut searches = serde_json::Map::new();
     for (screen, queries) in search_queries(products) {
         let mut all = Vec::new();
         for (name, request) in queries {
@@ -92,7 +93,8 @@ fn add_percentiles(report: &mut Value, latencies: &mut [f64]) {
 
 /// The number of rows found, and the sorted milliseconds.
 fn measure_query(app: &App, request: &Value) -> Result<(u64, Vec<f64>), UserError> {
-    let (mut reply, mut latencies) = (Value::Null, Vec::with_capacity(QUERY_RUNS));
+    let mut reply = Value::Null;
+    let mut latencies = Vec::with_capacity(QUERY_RUNS);
     for _ in 0..QUERY_RUNS {
         let start = Instant::now();
         reply = call(app, request.clone())?;
@@ -140,7 +142,8 @@ fn list_products(node: &node::Node, products: usize) -> Result<(), UserError> {
 /// The records that define and list a product; every tenth has a safety claim backed by a certificate.
 fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Result<Vec<Record>, UserError> {
     let ([en, zh, de], hs, material) = LISTED_GOODS[number % LISTED_GOODS.len()];
-    let (seller, certifier) = (number % firms.len(), (number + 1) % firms.len());
+    let seller = number % firms.len();
+    let certifier = (number + 1) % firms.len();
     let own = format!("P-{number}");
     let product = format!("product:{}:{own}", firms[seller]);
     let defined = json!({"number": own, "name": {"en": en, "zh": zh, "de": de}, "unit": "H87", "hs": hs});

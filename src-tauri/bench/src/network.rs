@@ -99,7 +99,8 @@ impl ValidatorProcess {
             .stdout(Stdio::piped())
             .spawn()
             .map_err(bench_error)?;
-        let (input, output) = (child.stdin.take(), child.stdout.take());
+        let input = child.stdin.take();
+        let output = child.stdout.take();
         let counts = Arc::new(RecordCounts::default());
         let reported = Arc::clone(&counts);
         std::thread::spawn(move || {
@@ -224,7 +225,8 @@ impl BenchNetwork {
         let descriptors = free_ports(validators)?.into_iter().zip(&parties).enumerate();
         let descriptors: Vec<ValidatorDescriptor> = descriptors
             .map(|(index, (address, party))| {
-                let (vote, node) = (vote_key(index).public(), node_key(index).public());
+                let vote = vote_key(index).public();
+                let node = node_key(index).public();
                 ValidatorDescriptor::new(format!("V{index}"), *party, vote, node, vec![Address::from(address)])
             })
             .collect();
@@ -371,7 +373,8 @@ impl BenchNetwork {
     }
 
     pub(super) fn wait_for_records(&self, records: u64) -> Result<(), UserError> {
-        let (mut moved, mut at) = (Instant::now(), 0);
+        let mut moved = Instant::now();
+        let mut at = 0;
         while self.committed_records() < records {
             if self.committed_records() != at {
                 (moved, at) = (Instant::now(), self.committed_records());
@@ -401,12 +404,15 @@ struct Throughput {
 /// Counts the records committed after the warm-up, for `time` or while the clients have records left.
 fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() -> bool) -> Throughput {
     std::thread::sleep(WARM_UP);
-    let (start, cpu, before) = (Instant::now(), network.cpu_ms(), network.committed_records());
+    let start = Instant::now();
+    let cpu = network.cpu_ms();
+    let before = network.committed_records();
     let written_bytes = network.written_bytes();
     while start.elapsed() < time && has_records() {
         std::thread::sleep(Duration::from_millis(20));
     }
-    let (seconds, committed) = (start.elapsed().as_secs_f64(), network.committed_records());
+    let seconds = start.elapsed().as_secs_f64();
+    let committed = network.committed_records();
     let per_s = (committed - before) as f64 / seconds;
     let unindexed = committed.saturating_sub(network.indexed_records());
     Throughput {
@@ -427,14 +433,17 @@ fn generate_load(
     time: Duration,
     rate: Option<f64>,
 ) -> Result<Throughput, UserError> {
-    let (before, started) = (network.committed_records(), Instant::now());
+    let before = network.committed_records();
+    let started = Instant::now();
     let pacer = Pacer::new(before, started);
     let first = from.load(Ordering::Relaxed);
     let over = AtomicBool::new(false);
     let failed = Mutex::new(None);
     let counted = std::thread::scope(|scope| {
         for index in 0..network.descriptors.len() {
-            let (over, failed, pacer) = (&over, &failed, &pacer);
+            let over = &over;
+            let failed = &failed;
+            let pacer = &pacer;
             scope.spawn(move || {
                 let sent = run_client(network, index, batches, from, over, &|sent: usize| {
                     let sent_here = ((sent - first) * RECORDS_PER_REQUEST) as u64;
@@ -487,7 +496,8 @@ fn run_client(
 /// Sorted milliseconds from submitting a single record until it is reported in a block.
 fn measure_latency(network: &BenchNetwork, traffic: &Traffic, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
     let key = SecretKey::from_seed(&node::random()?);
-    let (node, firms) = (key.public(), traffic.operators(FIRM_COUNT));
+    let node = key.public();
+    let firms = traffic.operators(FIRM_COUNT);
     let net = network.start_client_with(key)?;
     let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
     for record in records.into_iter().take(LATENCY_SAMPLES) {
@@ -595,8 +605,11 @@ fn measure(
 
 /// Stops all validators and checks their stored ledgers.
 fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, UserError> {
-    let (mut clean, mut roots, mut heights) = (true, Vec::new(), Vec::new());
-    let (mut verified, mut rule_set) = (0, 0);
+    let mut clean = true;
+    let mut roots = Vec::new();
+    let mut heights = Vec::new();
+    let mut verified = 0;
+    let mut rule_set = 0;
     for (index, folder) in network.stop()?.into_iter().enumerate() {
         let report = node::fsck(&folder)?;
         clean &= report.clean;

@@ -45,7 +45,8 @@ pub fn run(bench: &BenchArgs) -> Result {
 }
 
 fn measure(path: &Path, bench: &BenchArgs) -> Result {
-    let (folder, count) = (path.join("days"), bench.parcels.to_string());
+    let folder = path.join("days");
+    let count = bench.parcels.to_string();
     set_up(&folder)?;
     let days = (0..bench.days).map(|_| in_own_process(&["parcels", "--parcels", &count], &folder));
     let days = days.collect::<Result<Vec<_>>>()?;
@@ -172,7 +173,9 @@ fn work_a_day(folder: &Path, parcels: usize) -> Result {
     let first = FIRST_NUMBER + count(&app, json!({}))?;
     let day = Day(first..first + parcels);
     let export = day.export(app.workspace()?.clock.now());
-    let (start, cpu_before, mut report) = (Instant::now(), cpu_ms(), json!({}));
+    let start = Instant::now();
+    let cpu_before = cpu_ms();
+    let mut report = json!({});
     let mut step_start = start;
     let mut end_step = |name: &str| {
         report[name] = json!(round_to_thousandths(step_start.elapsed().as_secs_f64()));
@@ -203,10 +206,8 @@ fn work_a_day(folder: &Path, parcels: usize) -> Result {
 /// How much the closed data folder grows for a parcel that is delivered and not declared.
 fn deliver(folder: &Path, parcels: usize) -> Result {
     set_up(folder)?;
-    let (before, day) = (
-        folder_size(folder).map_err(bench_error)?,
-        Day(FIRST_NUMBER..FIRST_NUMBER + parcels),
-    );
+    let before = folder_size(folder).map_err(bench_error)?;
+    let day = Day(FIRST_NUMBER..FIRST_NUMBER + parcels);
     let app = unlock(folder)?;
     import(&app, "orders", &day.export(app.workspace()?.clock.now()))?;
     ship(&app, &day)?;
@@ -225,8 +226,9 @@ fn deliver(folder: &Path, parcels: usize) -> Result {
 }
 
 fn folder_size(path: &Path) -> std::io::Result<f64> {
-    match path.is_dir() {
-        true => std::fs::read_dir(path)?.map(|entry| folder_size(&entry?.path())).sum(),
-        false => Ok(file_size(path)),
+    if path.is_dir() {
+        std::fs::read_dir(path)?.map(|entry| folder_size(&entry?.path())).sum()
+    } else {
+        Ok(file_size(path))
     }
 }

@@ -67,7 +67,8 @@ impl Case {
         let node = Arc::new(Node::open_with(&folder, Options::new(None, Arc::new(SystemClock)))?);
         let started = Instant::now();
         let network = self.served.connect(&node, self.served.address, READER)?;
-        let (mut missing, mut woken) = (self.wanted.iter().peekable(), started);
+        let mut missing = self.wanted.iter().peekable();
+        let mut woken = started;
         wait_until(started, || {
             if woken.elapsed() > WAKE_INTERVAL {
                 network.notify_outbox();

@@ -74,7 +74,8 @@ fn measure(path: &Path, form: Form, tiers: u32, units: usize) -> Result<Value, U
         let reply = app.call(request).map_err(bench_error)?;
         Ok((reply, round_to_thousandths(start.elapsed().as_secs_f64())))
     };
-    let (mut runs, mut reply) = (Vec::new(), Value::Null);
+    let mut runs = Vec::new();
+    let mut reply = Value::Null;
     for _ in 0..RUNS {
         let (impact, seconds) = timed(json!({ "call": "recall-impact", "scope": { "subjects": [dye] } }))?;
         runs.push(seconds);
@@ -82,7 +83,8 @@ fn measure(path: &Path, form: Form, tiers: u32, units: usize) -> Result<Value, U
     }
     let (_, trace_s) = timed(json!({ "call": "trace", "subject": dye, "whole": true }))?;
     let impact: RecallImpact = serde_json::from_value(reply).map_err(bench_error)?;
-    let (holders, has_gaps) = (impact.holders.len(), !impact.gaps.is_empty());
+    let holders = impact.holders.len();
+    let has_gaps = !impact.gaps.is_empty();
     let found = outcome(impact);
     Ok(json!({
         "lots": found.lots.len(),

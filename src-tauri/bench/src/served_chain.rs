@@ -128,7 +128,8 @@ impl ChainBuilder {
 }
 
 fn descriptor(party: Party, address: SocketAddr) -> ValidatorDescriptor {
-    let (vote, node) = (vote_key(0).public(), node_key(0).public());
+    let vote = vote_key(0).public();
+    let node = node_key(0).public();
     ValidatorDescriptor::new("V0".to_owned(), party, vote, node, vec![Address::from(address)])
 }
 

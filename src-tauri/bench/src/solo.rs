@@ -87,7 +87,8 @@ struct LoadResult {
 
 /// Submits all records with a sliding window of batches. Each batch is parsed on arrival, as a peer's would be.
 fn submit_all(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
-    let (start, cpu) = (Instant::now(), cpu_ms());
+    let start = Instant::now();
+    let cpu = cpu_ms();
     let batches = signed.chunks(BATCH_SIZE).count();
     let mut memory = Vec::with_capacity(batches);
     let mut latencies = Vec::with_capacity(batches);

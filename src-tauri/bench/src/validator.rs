@@ -51,7 +51,9 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
 
 /// Prints the height, the total record count and the records in the index of readers whenever they change.
 fn report_progress(node: &Node, stopped: &AtomicBool) -> Result<(), UserError> {
-    let (mut height, mut records, mut reported) = (0, 0, None);
+    let mut height = 0;
+    let mut records = 0;
+    let mut reported = None;
     while !stopped.load(Ordering::Relaxed) {
         let newest = node.head().map_or(0, |head| head.height);
         while height < newest {

@@ -269,7 +269,8 @@ impl EffectInterpreter {
     /// Returns the total weight of the votes, or `None` if a validator is unknown or repeated or a signature is
     /// invalid.
     fn verified_weight<'a>(&self, votes: impl Iterator<Item = (&'a PublicKey, &'a [u8], &'a [u8; 64])>) -> Option<u64> {
-        let (mut seen, mut weight) = (BTreeSet::new(), 0);
+        let mut seen = BTreeSet::new();
+        let mut weight = 0;
         for (key, bytes, signature) in votes {
             let validator = self.validators.get(key)?;
             if !seen.insert(*key) || !verify_zip215(key, bytes, signature) {

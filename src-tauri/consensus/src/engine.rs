@@ -279,7 +279,8 @@ impl Engine {
     }
 
     fn on_message(&mut self, message: Message) -> Result<Vec<Effect>, String> {
-        let (height, own_height) = (message.height(), self.height());
+        let height = message.height();
+        let own_height = self.height();
         // The last decided height is over; before the first start nothing was decided.
         let over = height < own_height || (!self.started && height == own_height);
         if !message.is_well_formed() || over {
@@ -323,7 +324,8 @@ impl Engine {
     /// Returns whether the engine will store a proposal: it is signed by the round's proposer, for a round not too far
     /// ahead, and within the per-round cap.
     fn is_admissible(&self, proposed: &ProposedHeader) -> bool {
-        let (proposal, round) = (&proposed.proposal, Round::new(proposed.proposal.round));
+        let proposal = &proposed.proposal;
+        let round = Round::new(proposed.proposal.round);
         let height = proposed.header.height;
         proposal.round <= self.round().saturating_add(MAX_FUTURE_ROUND_LOOKAHEAD)
             && proposal.key == Self::proposer(self.interpreter.validators(), height, proposal.round)
@@ -365,7 +367,8 @@ impl Engine {
     }
 
     fn run(&mut self, input: EngineInput<Tendermint>) -> Result<Vec<Effect>, String> {
-        let (interpreter, timeouts) = (&mut self.interpreter, &self.timeouts);
+        let interpreter = &mut self.interpreter;
+        let timeouts = &self.timeouts;
         let outcome: Result<(), malachite::Error<Tendermint>> = process!(
             input: input,
             state: &mut self.state,

@@ -386,7 +386,8 @@ fn round_to_engine(round: &RoundVotes) -> RoundCertificate<Tendermint> {
 }
 
 pub(crate) fn round_from_engine(certificate: &RoundCertificate<Tendermint>) -> RoundVotes {
-    let (height, round) = (certificate.height.0, certificate.round.as_u32().unwrap_or(0));
+    let height = certificate.height.0;
+    let round = certificate.round.as_u32().unwrap_or(0);
     let votes = certificate.round_signatures.iter().map(|one| SignedVote {
         kind: kind_from_engine(one.vote_type),
         height,

@@ -12,7 +12,8 @@ const MAX_WORDS: usize = 9;
 
 const fn digit_values() -> [u8; 256] {
     let mut table = [u8::MAX; 256];
-    let (mut digit, mut value) = (0, 0_u8);
+    let mut digit = 0;
+    let mut value = 0_u8;
     while digit < ALPHABET.len() {
         table[ALPHABET[digit] as usize] = value;
         digit += 1;
@@ -31,7 +32,8 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
     let zeros = text.bytes().take_while(|byte| *byte == b'1').count();
     let mut number = [0_u64; MAX_WORDS];
     for digits in text.as_bytes()[zeros..].chunks(DIGITS_PER_STEP) {
-        let (mut value, mut factor) = (0_u64, 1_u64);
+        let mut value = 0_u64;
+        let mut factor = 1_u64;
         for byte in digits {
             let digit = DIGIT_VALUES[usize::from(*byte)];
             if digit == u8::MAX {
@@ -146,7 +148,8 @@ mod tests {
 
     #[test]
     fn handles_extreme_values() {
-        let (all, text) = ([0xFF; 64], encode_to_string(&[0xFF; 64]));
+        let all = [0xFF; 64];
+        let text = encode_to_string(&[0xFF; 64]);
         assert_eq!(decode(&text), Some(all));
         assert_eq!(decode::<64>(&"z".repeat(88)), None);
         assert_eq!(decode::<64>(&"1".repeat(64)), Some([0; 64]));

@@ -6,7 +6,8 @@ use crate::testing::{alliance, key};
 #[test]
 fn verify_accepts_quorum_and_names_each_failure() {
     let ledger = alliance().ledger;
-    let (head, set) = (ledger.head().clone(), ledger.genesis.validators().clone());
+    let head = ledger.head().clone();
+    let set = ledger.genesis.validators().clone();
     let good = ledger.certificate(&head, 4);
     assert_eq!(good.verify(&head, &set), Ok(()));
     assert_eq!(CommitCertificate::parse(&good.to_bytes()), Ok(good.clone()));

@@ -24,7 +24,8 @@ impl TryFrom<BTreeMap<String, String>> for Commitment {
 
     fn try_from(mut members: BTreeMap<String, String>) -> Result<Self, String> {
         let mut take = |name: &str| members.remove(name).ok_or_else(|| format!("missing field `{name}`"));
-        let (hash, name) = (take("hash")?, take("name")?);
+        let hash = take("hash")?;
+        let name = take("name")?;
         match members.into_keys().next() {
             Some(unknown) => Err(format!("unknown field `{unknown}`")),
             None => hash

@@ -195,9 +195,12 @@ impl Evidence {
     }
 
     fn check_form(&self) -> Result<(), DocumentError> {
-        let sorted = |good: bool, name: &str| match good {
-            true => Ok(()),
-            false => Err(structure_error(format!("`{name}` not sorted or with repeats"))),
+        let sorted = |good: bool, name: &str| {
+            if good {
+                Ok(())
+            } else {
+                Err(structure_error(format!("`{name}` not sorted or with repeats")))
+            }
         };
         sorted(
             is_strictly_ascending(self.blocks.iter().map(|block| block.header.height)),
@@ -354,7 +357,9 @@ fn write_block(out: &mut Vec<u8>, block: &ShownBlock) {
 }
 
 fn write_record(out: &mut Vec<u8>, shown: &ShownRecord) {
-    let (height, index, path) = (shown.height, shown.index, hashes_json(&shown.path));
+    let height = shown.height;
+    let index = shown.index;
+    let path = hashes_json(&shown.path);
     out.extend_from_slice(format!(r#"{{"height":{height},"index":{index},"path":{path},"record":"#).as_bytes());
     out.extend_from_slice(shown.record.bytes());
     out.push(b'}');

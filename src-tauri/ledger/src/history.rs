@@ -126,14 +126,16 @@ pub fn verify(id: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
     if index >= count {
         return false;
     }
-    let (mut at, mut last, mut hash) = (index, count - 1, leaf_hash(id));
+    let mut at = index;
+    let mut last = count - 1;
+    let mut hash = leaf_hash(id);
     for sibling in path {
         if last == 0 {
             return false;
         }
         if at % 2 == 1 || at == last {
             hash = node_hash(sibling, &hash);
-            while at % 2 == 0 && at != 0 {
+            while at.is_multiple_of(2) && at != 0 {
                 at >>= 1;
                 last >>= 1;
             }

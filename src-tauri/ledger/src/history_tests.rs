@@ -23,9 +23,11 @@ fn reference_root(ids: &[Hash]) -> Hash {
 #[test]
 fn frontier_and_stored_tree_match_rfc_roots_and_paths() {
     let ids = sample_ids(70);
-    let (mut stored, mut frontier) = (Stored::default(), Frontier::default());
+    let mut stored = Stored::default();
+    let mut frontier = Frontier::default();
     for count in 0..=ids.len() {
-        let (size, so_far) = (count as u64, &ids[..count]);
+        let size = count as u64;
+        let so_far = &ids[..count];
         let root = reference_root(so_far);
         assert_eq!(frontier.root(), root, "{count}");
         assert_eq!(stored_root(size, &stored).unwrap(), root);

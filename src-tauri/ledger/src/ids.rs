@@ -297,9 +297,10 @@ fn split_subject(text: &str) -> Result<SubjectParts<'_>, IdError> {
     }
     let (first, rest) = split_at_colon(text).ok_or(IdError::Subject)?;
     if split_at_colon(rest).is_none() {
-        return match SCHEMES.contains(&first) {
-            true => check_encoded(rest).map(|code| SubjectParts::Code { scheme: first, code }),
-            false => Err(IdError::Subject),
+        return if SCHEMES.contains(&first) {
+            check_encoded(rest).map(|code| SubjectParts::Code { scheme: first, code })
+        } else {
+            Err(IdError::Subject)
         };
     }
     let lower = first.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');

@@ -121,9 +121,12 @@ impl IndexProof {
         if n > SIBLINGS {
             return None;
         }
-        let step = |hash: Hash, (j, sibling): (usize, &Hash)| match key_bit(key, n - j - 1) {
-            false => inner_hash(&hash, sibling),
-            true => inner_hash(sibling, &hash),
+        let step = |hash: Hash, (j, sibling): (usize, &Hash)| {
+            if key_bit(key, n - j - 1) {
+                inner_hash(sibling, &hash)
+            } else {
+                inner_hash(&hash, sibling)
+            }
         };
         Some(self.siblings.iter().enumerate().fold(start, step))
     }

@@ -48,7 +48,8 @@ fn signature_matches_rfc_8032_vector() {
 
 #[test]
 fn rejects_changed_message_key_or_signature() {
-    let (secret, message) = (key("a"), b"message");
+    let secret = key("a");
+    let message = b"message";
     let signature = secret.sign(message);
     assert!(!verify_zip215(&secret.public(), b"messagf", &signature));
     assert!(!verify_zip215(&key("b").public(), message, &signature));

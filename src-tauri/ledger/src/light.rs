@@ -292,7 +292,8 @@ impl Trusted {
     /// # Errors
     /// Always: the fork, or the reason why it is not one.
     pub fn refuse(&self, conflicting: &Certified) -> Result<(), LightError> {
-        let (trusted, offered) = (self.height(), conflicting.header.height);
+        let trusted = self.height();
+        let offered = conflicting.header.height;
         let not_above = LightError::NotAbove { trusted, offered };
         let Some(head) = self.head.as_ref().filter(|_| trusted == offered) else {
             return Err(not_above);
@@ -353,14 +354,16 @@ impl Trusted {
                 commit: commit.clone(),
                 header: header.clone(),
             };
-            let (trusted_block, conflicting) = (certified(&head.header, &head.commit), certified(header, commit));
+            let trusted_block = certified(&head.header, &head.commit);
+            let conflicting = certified(header, commit);
             return Err(LightError::Fork(Box::new(Fork::of(
                 trusted_block,
                 conflicting,
                 head.signers.clone(),
             ))));
         }
-        let (trusted, offered) = (self.height(), header.height);
+        let trusted = self.height();
+        let offered = header.height;
         ensure(offered > trusted, LightError::NotAbove { trusted, offered })
     }
 

@@ -304,7 +304,9 @@ fn fork_yields_verifiable_proof() {
         bytes,
         crate::canonical::to_bytes(&serde_json::to_value(&fork).unwrap()).unwrap()
     );
-    let (one, other, set) = (fork.first().clone(), fork.second().clone(), fork.validators().clone());
+    let one = fork.first().clone();
+    let other = fork.second().clone();
+    let set = fork.validators().clone();
     let verdict = |one: &Certified, other: &Certified| Fork::of(one.clone(), other.clone(), set.clone()).verify();
     let with = |change: &dyn Fn(&mut Header), certified: &Certified| {
         let mut changed = certified.clone();
@@ -329,8 +331,10 @@ fn fork_yields_verifiable_proof() {
         Err(ForkError::Commit(CommitError::WrongSet))
     );
     let text = String::from_utf8(bytes).unwrap();
-    let (first, second) = (one.to_bytes(), other.to_bytes());
-    let (first, second) = (String::from_utf8(first).unwrap(), String::from_utf8(second).unwrap());
+    let first = one.to_bytes();
+    let second = other.to_bytes();
+    let first = String::from_utf8(first).unwrap();
+    let second = String::from_utf8(second).unwrap();
     let swapped = text
         .replace(&first, "FIRST")
         .replace(&second, &first)

@@ -90,16 +90,18 @@ impl InclusionProof {
         if self.index >= self.count {
             return false;
         }
-        let (mut i, mut n, mut value) = (self.index, self.count, *leaf);
+        let mut i = self.index;
+        let mut n = self.count;
+        let mut value = *leaf;
         let mut path = self.path.iter();
         while n > 1 {
-            if i % 2 == 0 && i == n - 1 {
+            if i.is_multiple_of(2) && i == n - 1 {
                 value = node_hash(&value, &value);
             } else {
                 let Some(sibling) = path.next().filter(|sibling| **sibling != value) else {
                     return false;
                 };
-                value = if i % 2 == 0 {
+                value = if i.is_multiple_of(2) {
                     node_hash(&value, sibling)
                 } else {
                     node_hash(sibling, &value)

@@ -186,9 +186,10 @@ impl Record {
     /// # Errors
     /// [`RecordError::Signature`].
     pub fn verify_signature(&self) -> Result<(), RecordError> {
-        match verify_zip215(&self.0.key, &self.0.signed, &self.0.signature) {
-            true => Ok(()),
-            false => Err(RecordError::Signature),
+        if verify_zip215(&self.0.key, &self.0.signed, &self.0.signature) {
+            Ok(())
+        } else {
+            Err(RecordError::Signature)
         }
     }
 

@@ -158,10 +158,8 @@ fn signature_matches_w3c_vector() {
 
 #[test]
 fn alliance_subjects_are_public_codes() {
-    let (party, vote) = (
-        crate::testing::party("exporter"),
-        crate::testing::vote_key("exporter").public(),
-    );
+    let party = crate::testing::party("exporter");
+    let vote = crate::testing::vote_key("exporter").public();
     let z = |did: String| did.trim_start_matches("did:key:").to_owned();
     for (subject, text) in [
         (Subject::validators(), "alliance:validators".to_owned()),
@@ -333,7 +331,8 @@ fn fast_parser_checks_order_numbers_and_depth() {
 
 #[test]
 fn a_dry_run_differs_only_in_a_signature_that_never_verifies() {
-    let (origin, secret) = (origin_record(), key("exporter"));
+    let origin = origin_record();
+    let secret = key("exporter");
     let draft = RecordDraft {
         network: origin.network(),
         kind: origin.kind().clone(),

@@ -42,7 +42,8 @@ impl SetChange {
     /// The canonical bytes.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        let (commit, header) = (self.commit.to_bytes(), self.header.to_bytes());
+        let commit = self.commit.to_bytes();
+        let header = self.header.to_bytes();
         let parts: [&[u8]; 7] = [
             br#"{"commit":"#,
             &commit,
@@ -82,9 +83,11 @@ pub(crate) fn verify_chain<'a>(
     changes: &'a [SetChange],
     head: &Header,
 ) -> Result<&'a ValidatorSet, String> {
-    let (mut set, mut before) = (genesis.validators(), None);
+    let mut set = genesis.validators();
+    let mut before = None;
     for change in changes {
-        let (height, time) = (change.header.height, change.header.time);
+        let height = change.header.height;
+        let time = change.header.time;
         if height >= head.height {
             return Err(format!(
                 "the change of validators at height {height} is not below the head"

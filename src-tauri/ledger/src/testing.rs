@@ -284,7 +284,8 @@ impl MemoryLedger {
     /// The subjects that evidence about `about` must list: the transitive closure over links and authors.
     #[must_use]
     pub fn closure(&self, about: &Subject) -> BTreeSet<Subject> {
-        let (mut all, mut waiting) = (BTreeSet::from([about.clone()]), vec![about.clone()]);
+        let mut all = BTreeSet::from([about.clone()]);
+        let mut waiting = vec![about.clone()];
         while let Some(subject) = waiting.pop() {
             let Some((_, state, ids)) = self.subjects.get(&subject) else {
                 continue;

@@ -147,7 +147,9 @@ fn assert_round_trip(double: &DoubleVote) {
 fn double_vote_proof_is_independent_of_argument_order() {
     let (one, other) = two_block_ids();
     for kind in [VoteKind::Prevote, VoteKind::Precommit] {
-        let (one, other, nil) = (vote(kind, Some(one)), vote(kind, Some(other)), vote(kind, None));
+        let one = vote(kind, Some(one));
+        let other = vote(kind, Some(other));
+        let nil = vote(kind, None);
         for (left, right) in [(&one, &other), (&one, &nil), (&other, &nil)] {
             let double = DoubleVote::of_votes(left.clone(), right.clone());
             assert_eq!(double.verify(&network_id()), Ok(()));
@@ -157,7 +159,8 @@ fn double_vote_proof_is_independent_of_argument_order() {
             assert_round_trip(&double);
         }
     }
-    let (left, right) = (proposal(one, None), proposal(one, Some(0)));
+    let left = proposal(one, None);
+    let right = proposal(one, Some(0));
     let double = DoubleVote::of_proposals(left.clone(), right.clone());
     assert_eq!(double.verify(&network_id()), Ok(()));
     assert_eq!(double, DoubleVote::of_proposals(right, left));
@@ -185,7 +188,8 @@ fn proof_round_must_precede_round() {
 #[test]
 fn invalid_double_vote_reports_reason() {
     let (one, other) = two_block_ids();
-    let (first, second) = (vote(VoteKind::Prevote, Some(one)), vote(VoteKind::Prevote, Some(other)));
+    let first = vote(VoteKind::Prevote, Some(one));
+    let second = vote(VoteKind::Prevote, Some(other));
     let verdict = |second: SignedVote| DoubleVote::of_votes(first.clone(), second).verify(&network_id());
     let other_key = vote_key("stranger");
     let mut other_signer = second.clone();

@@ -75,7 +75,8 @@ impl World {
         const SETTLING_MILLIS: u64 = 60_000;
         /// Maximum wake-ups of one machine per second.
         const MAX_WAKES_PER_S: u64 = 100;
-        let (from, end) = (self.now + SETTLING_MILLIS, self.now + SETTLING_MILLIS + IDLE_MILLIS);
+        let from = self.now + SETTLING_MILLIS;
+        let end = self.now + SETTLING_MILLIS + IDLE_MILLIS;
         let mut height = None;
         self.quiet = true;
         while self.now < end {
@@ -92,13 +93,14 @@ impl World {
         }
         let new_blocks = self.invariants.height() - height.unwrap_or(0);
         let busiest = self.machines.iter().map(|machine| machine.busiest).max().unwrap_or(0);
-        match new_blocks <= 1 && busiest <= MAX_WAKES_PER_S {
-            true => Ok(()),
-            false => Err(invariant_violation(
+        if new_blocks <= 1 && busiest <= MAX_WAKES_PER_S {
+            Ok(())
+        } else {
+            Err(invariant_violation(
                 "restless",
                 format!("with nothing to do {new_blocks} blocks and {busiest} wakes in a second"),
             )
-            .into()),
+            .into())
         }
     }
 }

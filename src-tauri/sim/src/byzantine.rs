@@ -101,7 +101,8 @@ impl Adversary {
                 let mut other = one.clone();
                 other.header.time = one.header.time.plus_millis(1);
                 let block = other.header.id();
-                let (height, round) = (other.header.height, other.proposal.round);
+                let height = other.header.height;
+                let round = other.proposal.round;
                 let bytes = proposal_bytes(&validator.network, height, round, &block, None);
                 other.proposal.block = block;
                 other.proposal.signature = validator.key.sign(&bytes);
@@ -244,7 +245,9 @@ impl Adversary {
             4 => header.previous = unknown,
             _ => header.rules = unknown,
         }
-        let (height, round, block) = (header.height, forgery.proposal.round, header.id());
+        let height = header.height;
+        let round = forgery.proposal.round;
+        let block = header.id();
         forgery.proposal.block = block;
         forgery.proposal.signature =
             validator
@@ -270,7 +273,9 @@ impl Adversary {
         const HOUR_MILLIS: i64 = 3_600_000;
         let mut header = one.header.clone();
         header.time = header.time.plus_millis(HOUR_MILLIS);
-        let (height, round, block) = (header.height, one.proposal.round, header.id());
+        let height = header.height;
+        let round = one.proposal.round;
+        let block = header.id();
         let validators = u32::try_from(validator.colluders.len() + validator.victims.len()).unwrap_or(u32::MAX);
         let propose = |round, proof_round| {
             let bytes = proposal_bytes(&validator.network, height, round, &block, proof_round);
@@ -365,7 +370,8 @@ impl Adversary {
                     2 => forgery.header.next_validators = unknown,
                     _ => forgery.header.records_root = unknown,
                 }
-                let (block, round) = (forgery.header.id(), forgery.proposal.round);
+                let block = forgery.header.id();
+                let round = forgery.proposal.round;
                 let proof = forgery.proposal.proof_round;
                 forgery.proposal.block = block;
                 let bytes = proposal_bytes(&validator.network, forgery.header.height, round, &block, proof);

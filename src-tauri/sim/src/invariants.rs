@@ -101,12 +101,13 @@ impl Invariants {
         let index = usize::try_from(height).unwrap_or(0).wrapping_sub(1);
         if let Some(known) = self.chain.get(index) {
             self.check_certificate(header, certificate, sets, index)?;
-            return match known.id == id {
-                true => Ok(Vec::new()),
-                false => Err(invariant_violation(
+            return if known.id == id {
+                Ok(Vec::new())
+            } else {
+                Err(invariant_violation(
                     "fork",
                     format!("{id} and {} at height {height}", known.id),
-                )),
+                ))
             };
         }
         if index != self.chain.len() {
@@ -174,12 +175,13 @@ impl Invariants {
             Some(known) => known.id,
             None => *self.claims.entry(height).or_insert(block),
         };
-        match known == block {
-            true => Ok(()),
-            false => Err(invariant_violation(
+        if known == block {
+            Ok(())
+        } else {
+            Err(invariant_violation(
                 "light-fork",
                 format!("a light node trusts {block} at height {height}, not {known}"),
-            )),
+            ))
         }
     }
 
@@ -212,7 +214,8 @@ impl Invariants {
             let counted = set.validators().iter().filter(|one| counts(&one.key));
             counted.map(|one| one.weight).sum()
         };
-        let (all, signed_weight) = (weight(&|_| true), weight(&|key| signers.contains(key)));
+        let all = weight(&|_| true);
+        let signed_weight = weight(&|key| signers.contains(key));
         if signed_weight * 3 > all * 2 {
             return Ok(());
         }

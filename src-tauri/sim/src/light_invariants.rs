@@ -15,7 +15,8 @@ impl World {
     /// Checks that a light node's head is on the chain, never goes back, and does not move during an eclipse.
     pub(super) fn check_light_head(&mut self, at: usize) -> Result<(), SimAbort> {
         let light_node = &mut self.light_nodes[at];
-        let (before, now) = (light_node.checked_head, light_node.head());
+        let before = light_node.checked_head;
+        let now = light_node.head();
         if now.0 < before.0 || (now.0 == before.0 && now.1 != before.1) {
             return Err(invariant_violation(
                 "light-backwards",
@@ -69,7 +70,8 @@ impl World {
                 let upto = positions.iter().filter(|(height, ..)| *height <= known);
                 upto.copied().collect()
             };
-            let (held, chain) = (upto(&held), upto(self.invariants.positions(&subject)));
+            let held = upto(&held);
+            let chain = upto(self.invariants.positions(&subject));
             if held != chain {
                 let what = format!("light node {at} has of {subject} at {seen}: {held:?}, the chain: {chain:?}");
                 return Err(invariant_violation("light-records", what).into());

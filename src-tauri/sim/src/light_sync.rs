@@ -112,7 +112,8 @@ impl World {
 
     /// The next validator in rotation, skipping avoided ones if possible.
     fn next_peer(&mut self, at: usize) -> usize {
-        let (now, count) = (self.now, self.machines.len());
+        let now = self.now;
+        let count = self.machines.len();
         let light_node = &mut self.light_nodes[at];
         light_node.avoided.retain(|_, until| *until > now);
         let turns = (1..=count).map(|more| (light_node.current_peer + more) % count);

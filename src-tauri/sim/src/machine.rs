@@ -201,7 +201,8 @@ impl Machine {
             return Ok(None);
         };
         let records = driver.records(height)?;
-        let (header, certificate) = (block.header, block.certificate);
+        let header = block.header;
+        let certificate = block.certificate;
         Ok(certificate.map(|certificate| DecidedBlock {
             header,
             certificate,

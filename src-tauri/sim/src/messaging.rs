@@ -62,9 +62,12 @@ impl World {
         // Seeing both versions lets honest validators detect the equivocation. With one too many faulty, each half sees
         // only one and the chain forks.
         let both = !too_many;
-        let sent = self.with_adversary(at, |adversary, byzantine, rng| match double {
-            true => adversary.equivocate(byzantine, rng, &to, peer_message, both),
-            false => adversary.corrupt(byzantine, rng, &to, peer_message, too_many),
+        let sent = self.with_adversary(at, |adversary, byzantine, rng| {
+            if double {
+                adversary.equivocate(byzantine, rng, &to, peer_message, both)
+            } else {
+                adversary.corrupt(byzantine, rng, &to, peer_message, too_many)
+            }
         });
         self.send_raw(at, sent);
         Ok(())

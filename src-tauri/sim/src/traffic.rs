@@ -211,12 +211,13 @@ impl Traffic {
         product: &str,
         order: Option<&str>,
     ) -> Result<Vec<Record>, UserError> {
-        let (party, buyer) = (self.firms[from].party, self.firms[to].party);
-        let (lot, shipment) = (
-            format!("lot:{party}:L-{number}"),
-            format!("shipment:{party}:S-{number}"),
-        );
-        let ([xian, border, duisburg], at, amount) = (route_places(), self.event_time(), shipment_quantity());
+        let party = self.firms[from].party;
+        let buyer = self.firms[to].party;
+        let lot = format!("lot:{party}:L-{number}");
+        let shipment = format!("shipment:{party}:S-{number}");
+        let [xian, border, duisburg] = route_places();
+        let at = self.event_time();
+        let amount = shipment_quantity();
         let lot_made = json!({"number": format!("L-{number}"), "product": product, "quantity": amount, "place": xian, "at": at, "origin": "CN"});
         let mut planned = json!({"number": format!("S-{number}"), "consignor": {"party": party}, "consignee": {"party": buyer}, "legs": [
             {"from": xian, "to": border, "mode": "rail"}, {"from": border, "to": duisburg, "mode": "rail"}]});
@@ -238,11 +239,10 @@ impl Traffic {
     /// Transport to Duisburg with a delay and a damage, then delivery and inspection.
     fn transport_records(&mut self, number: usize, firm_index: usize) -> Result<Vec<Record>, UserError> {
         let party = self.firms[firm_index].party;
-        let (lot, shipment) = (
-            format!("lot:{party}:L-{number}"),
-            format!("shipment:{party}:S-{number}"),
-        );
-        let ([xian, border, duisburg], at) = (route_places(), self.event_time());
+        let lot = format!("lot:{party}:L-{number}");
+        let shipment = format!("shipment:{party}:S-{number}");
+        let [xian, border, duisburg] = route_places();
+        let at = self.event_time();
         let exception = |code: &str| json!({"shipment": shipment, "code": code, "packages": ["C-1"], "place": border, "at": at, "note": FILLER_REMARK});
         let mut records = Vec::with_capacity(RECORDS_PER_SHIPMENT);
         let mut add = |traffic: &mut Self, kind: &str, body: Value| -> Result<Hash, UserError> {

@@ -255,7 +255,8 @@ fn build_invalid_records(genesis: &Genesis, traffic: &mut Traffic) -> Result<Vec
         let body = json!({"about": about, "outcome": "passed", "at": at, "note": note});
         traffic.sign(0, &build_payload("supply-chain.inspected.1", body)?)
     };
-    let (one, other) = (inspected(traffic, "one")?, inspected(traffic, "other")?);
+    let one = inspected(traffic, "one")?;
+    let other = inspected(traffic, "other")?;
     bad.extend(with_proof_of(&one, &other));
     Ok(bad)
 }

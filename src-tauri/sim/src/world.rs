@@ -308,7 +308,8 @@ impl World {
     /// valid.
     pub(super) fn verify_signatures(&mut self, records: &[Record]) -> (Vec<Arc<Candidate>>, bool) {
         let unchecked = self.plan.mutant == Some(Mutant::SignaturesUnchecked);
-        let (mut good, mut all) = (Vec::with_capacity(records.len()), true);
+        let mut good = Vec::with_capacity(records.len());
+        let mut all = true;
         for record in records {
             let (candidate, is_good) = self.verified.entry(record.leaf()).or_insert_with(|| {
                 let is_good = unchecked || record.verify_signature().is_ok();
@@ -385,7 +386,8 @@ impl World {
         self.trace_event(b"starts", &[at], &[]);
         let machine = &mut self.machines[at];
         machine.start(self.now)?;
-        let (found, durable) = (machine.newest_block()?, machine.durable_head());
+        let found = machine.newest_block()?;
+        let durable = machine.durable_head();
         let lost = durable.is_some_and(|(height, block)| match found {
             Some((now, newest)) => now < height || (now == height && newest != block),
             None => true,

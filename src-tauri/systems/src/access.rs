@@ -100,9 +100,10 @@ pub fn reading<E>(
         }
     }
     let is_named = |reader: &Reader| lookup(subject).is_some_and(|state| is_named_in(reader, subject, &state, lookup));
-    Ok(match best < Reading::Whole && reader.is_some_and(is_named) {
-        true => Reading::Whole,
-        false => best,
+    Ok(if best < Reading::Whole && reader.is_some_and(is_named) {
+        Reading::Whole
+    } else {
+        best
     })
 }
 

@@ -122,7 +122,8 @@ pub(crate) fn check(record: &Record, author: &Subject, payload: &Payload, ctx: &
 /// copy that writes a stock was made under those rules. A late copy is older than any partner's link to a member.
 pub(crate) fn unshared_ledger(record: &Record, ctx: &Context<'_>) -> Option<(Alliance, BTreeMap<Subject, Entry>)> {
     applies(record, ctx.alliance.rules).then(|| {
-        let (mut alliance, mut entries) = (ctx.alliance.clone(), ctx.entries.clone());
+        let mut alliance = ctx.alliance.clone();
+        let mut entries = ctx.entries.clone();
         if !stock::is_written_by(record) {
             alliance.profile = Profile::Solo;
             entries.remove(&Subject::validators());

@@ -14,7 +14,8 @@ fn refusal(world: &mut World, is_brought: bool, kind: &str, body: Value) -> Opti
 /// Plays a move, and returns the rules that it has triggered.
 pub(crate) fn triggered_rules() -> BTreeSet<&'static str> {
     let mut world = World::with_parties(&["M"]);
-    let (firm, product) = (json!({ "profile": profile("N") }), "supply-chain.product-defined");
+    let firm = json!({ "profile": profile("N") });
+    let product = "supply-chain.product-defined";
     let shared = json!({ "about": ledger::Subject::party(&party("N")), "shared_with": [party("M")] });
     let own = json!({ "about": ledger::Subject::party(&party("N")) });
     for (is_brought, kind, body, expected) in [
@@ -39,7 +40,8 @@ pub(crate) fn triggered_rules() -> BTreeSet<&'static str> {
 #[test]
 fn the_mark_of_a_brought_record_means_nothing_under_set_2() {
     let mut world = World::with_rule_set(RuleSet::Two);
-    let (firm, product) = (json!({ "profile": profile("N") }), "supply-chain.product-defined");
+    let firm = json!({ "profile": profile("N") });
+    let product = "supply-chain.product-defined";
     assert_eq!(refusal(&mut world, true, "parties.registered", firm), None);
     assert_eq!(refusal(&mut world, false, product, product_body("P", "H87")), None);
     assert_eq!(refusal(&mut world, true, product, product_body("Q", "H87")), None);

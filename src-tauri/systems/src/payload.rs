@@ -336,13 +336,12 @@ impl Payload {
         subscribers_of: impl Fn(&Subject) -> Option<Vec<Subject>>,
     ) -> Result<AccessSet> {
         let access = self.access_set(party)?;
-        match self.propagates() {
-            true => {
-                let mut notified = transitive_subscribers(&access.subjects(), &subscribers_of);
-                notified.retain(|subject| !is_optional_subscriber(subject) || subscribers_of(subject).is_some());
-                access.with_subscribers(notified.into_iter())
-            }
-            false => Ok(access),
+        if self.propagates() {
+            let mut notified = transitive_subscribers(&access.subjects(), &subscribers_of);
+            notified.retain(|subject| !is_optional_subscriber(subject) || subscribers_of(subject).is_some());
+            access.with_subscribers(notified.into_iter())
+        } else {
+            Ok(access)
         }
     }
 

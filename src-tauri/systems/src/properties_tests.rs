@@ -196,7 +196,8 @@ fn initial_world() -> World {
     world.submit("", "M", "supply-chain.product-defined", product).unwrap();
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     for n in 0..3 {
-        let (owner, other) = (PARTY_NAMES[n], format!("@{}", PARTY_NAMES[(n + 1) % 3]));
+        let owner = PARTY_NAMES[n];
+        let other = format!("@{}", PARTY_NAMES[(n + 1) % 3]);
         let made = json!({"number": format!("L{n}"), "product": "product:@M:P", "quantity": amount(100, "KGM"), "place": place("CNXIA"), "at": day(1), "origin": "CN"});
         world.submit("", owner, "supply-chain.lot-made", made).unwrap();
         let plan = json!({"number": format!("S{}", n % 2), "consignor": {"party": format!("@{owner}")}, "consignee": {"party": other}, "legs": [leg]});

@@ -68,9 +68,10 @@ impl ValidatedPayload {
     /// The records that the [`Context`] must hold, if the ledger has them.
     #[must_use]
     pub fn records_to_read<'a>(&'a self, record: &'a Record) -> &'a [Hash] {
-        match self.payload.record_body().reads_records() {
-            true => record.refers(),
-            false => self.predecessor.as_slice(),
+        if self.payload.record_body().reads_records() {
+            record.refers()
+        } else {
+            self.predecessor.as_slice()
         }
     }
 

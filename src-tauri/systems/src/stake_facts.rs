@@ -203,7 +203,8 @@ impl Facts {
     }
 
     fn add_referral(&mut self, dispute: &Subject, contract: &Subject, third: &ThirdParty) {
-        let (holder, dispute) = (Stakeholder::Party(third.party), dispute.clone());
+        let holder = Stakeholder::Party(third.party);
+        let dispute = dispute.clone();
         self.stake_while(contract, holder, Role::Arbiter, Basis::Referral { dispute });
     }
 
@@ -251,7 +252,8 @@ impl Facts {
             Payload::FinanceAsked(asked) => self.link(main, &asked.invoice),
             Payload::FinanceAccepted(accepted) => self.link(&accepted.invoice, &accepted.finance),
             Payload::GrantGiven(given) if !crate::is_sink(&given.subject) => {
-                let (owner, subject) = (*author, given.subject.clone());
+                let owner = *author;
+                let subject = given.subject.clone();
                 let reader = Stakeholder::Party(given.reader);
                 self.stake_while(&given.subject, reader, Role::Viewer, Basis::Grant { owner, subject });
             }

@@ -130,10 +130,8 @@ impl World {
         let mut world = Self::default();
         let mut validators: Vec<Validator> = Vec::new();
         for (name, weight) in operators {
-            let (vote_key, other) = (
-                secret_key(&format!("V{name}")).public(),
-                secret_key(&format!("W{name}")).public(),
-            );
+            let vote_key = secret_key(&format!("V{name}")).public();
+            let other = secret_key(&format!("W{name}")).public();
             let first = validators.iter().all(|validator| validator.key != vote_key);
             validators.push(Validator {
                 key: if first { vote_key } else { other },
@@ -173,7 +171,8 @@ impl World {
             .into_iter()
             .chain(["M", "C", "B", "D", "E", "S", "K", "R", "T"])
         {
-            let (short, full) = (format!("^{name}"), format!("@{name}"));
+            let short = format!("^{name}");
+            let full = format!("@{name}");
             // Deriving a key is slow, and most bodies name few parties.
             if text.contains(&short) || text.contains(&full) {
                 let did = party(name).to_string();
@@ -191,7 +190,8 @@ impl World {
     }
 
     pub(crate) fn payload(&self, kind: &str, body: &Value) -> Result<Payload, Violation> {
-        let (kind, body): (Kind, Value) = (format!("{kind}.1").parse().unwrap(), self.expand(body));
+        let kind: Kind = format!("{kind}.1").parse().unwrap();
+        let body: Value = self.expand(body);
         let parsed = Payload::parse(&kind, &body.to_string());
         if parsed.is_err() && vectors::folder().is_some() {
             self.write_malformed_vector(party("M"), kind, body);
@@ -270,9 +270,10 @@ impl World {
             refers: access.refers.clone(),
             claimed: self.time,
             until: self.time.plus_millis(1000),
-            nonce: match self.brings {
-                true => crate::brought::nonce(&Hash::of(&self.height.to_be_bytes()), 0),
-                false => u128::from(self.height).to_be_bytes(),
+            nonce: if self.brings {
+                crate::brought::nonce(&Hash::of(&self.height.to_be_bytes()), 0)
+            } else {
+                u128::from(self.height).to_be_bytes()
             },
             body: payload.body(),
             commits: private

@@ -87,7 +87,8 @@ fn rules_for_invalid_provenance() -> BTreeSet<&'static str> {
             verdict.map_err(|violation| violation.rule),
         )
     };
-    let (elsewhere, before) = ("c".repeat(64), "2020-01-01T00:00:00.000Z");
+    let elsewhere = "c".repeat(64);
+    let before = "2020-01-01T00:00:00.000Z";
     let (here, good) = verdict_for(&elsewhere, before);
     assert_eq!(good, Ok(()));
     let bad = [

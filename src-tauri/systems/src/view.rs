@@ -179,7 +179,8 @@ pub fn packing_of(payload: Payload) -> Option<Packing> {
     let goods = contents.filter(|_| holds_goods).map(|content| content.subject.clone());
     let further = packages.iter().flat_map(|package| package.marks().skip(1));
     let firsts = packages.iter().map(|package| package.mark.clone());
-    let (goods, marks) = (goods.collect(), firsts.chain(further.take(MAX_INDEXED_MARKS)).collect());
+    let goods = goods.collect();
+    let marks = firsts.chain(further.take(MAX_INDEXED_MARKS)).collect();
     Some(Packing { shipment, marks, goods })
 }
 
@@ -208,7 +209,8 @@ fn fill_alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
 
 /// From–to, in every language.
 fn route_name(from: &StoredPlace, to: &StoredPlace) -> LocalText {
-    let (from, to) = (places::localised_name(from), places::localised_name(to));
+    let from = places::localised_name(from);
+    let to = places::localised_name(to);
     let between = |from: Option<String>, to: Option<String>| Some(format!("{} → {}", from?, to?));
     LocalText {
         en: between(from.en, to.en),

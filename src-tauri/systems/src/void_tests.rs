@@ -250,7 +250,8 @@ fn voids_consents_and_predecessors_need_rule_set_3() {
 
 /// An order, an opening invoice and a shipment are voided and created again on a shared ledger.
 pub(crate) fn created_again_in_an_alliance() -> World {
-    let (us, customer) = (json!({"party": "@M"}), json!({"partner": "partner:@M:Y"}));
+    let us = json!({"party": "@M"});
+    let customer = json!({"partner": "partner:@M:Y"});
     let order = json!({"number": "E", "buyer": customer, "seller": us, "lines": trade::cover_lines(20),
         "delivery": trade::delivery_terms()});
     let invoice = json!({"number": "R", "buyer": customer, "opening": true, "due": trade::DEADLINE,

@@ -31,9 +31,10 @@ pub fn download(
     let is_loopback = url.is_loopback();
     let redirects = Policy::custom(move |attempt: Attempt<'_>| {
         let is_allowed = WebUrl::parse(attempt.url().as_str()).is_some_and(|next| next.is_loopback() == is_loopback);
-        match is_allowed && attempt.previous().len() <= MAX_REDIRECTS {
-            true => attempt.follow(),
-            false => attempt.stop(),
+        if is_allowed && attempt.previous().len() <= MAX_REDIRECTS {
+            attempt.follow()
+        } else {
+            attempt.stop()
         }
     });
     let builder = client_builder(url, proxy)?.redirect(redirects).referer(false);

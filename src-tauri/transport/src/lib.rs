@@ -218,7 +218,8 @@ impl Transport {
     /// # Errors
     /// If the request fails; see [`RequestError`].
     pub async fn request(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
-        let (client, query) = (Arc::clone(&self.client), query.to_owned());
+        let client = Arc::clone(&self.client);
+        let query = query.to_owned();
         let task = self
             .threads
             .spawn(async move { client.request(peer, path, &query, body).await });
@@ -236,7 +237,8 @@ impl Transport {
         query: &str,
         body: Bytes,
     ) -> Result<Bytes, RequestError> {
-        let (client, query) = (Arc::clone(&self.client), query.to_owned());
+        let client = Arc::clone(&self.client);
+        let query = query.to_owned();
         let (sender, answer) = std::sync::mpsc::sync_channel(1);
         drop(self.threads.spawn(async move {
             // The caller may have hung up.

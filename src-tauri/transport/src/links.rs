@@ -103,7 +103,8 @@ impl Link {
             .route(path)
             .max_request
             .saturating_sub(frames::PREFIX_BYTES);
-        let (max_messages, max_queued_bytes) = (client.limits().link_messages.max(1), client.limits().link_bytes);
+        let max_messages = client.limits().link_messages.max(1);
+        let max_queued_bytes = client.limits().link_bytes;
         let task = threads
             .spawn(run(client, peer, path, Arc::clone(&shared)))
             .abort_handle();
@@ -163,7 +164,8 @@ impl Drop for Link {
 /// Frames as many of the oldest messages as fit in one request, with the last one's number; `None` if the queue is
 /// empty.
 fn next_batch(queue: &Queue, max_bytes: usize) -> Option<(u64, Bytes)> {
-    let (mut bytes, mut count) = (0, 0_usize);
+    let mut bytes = 0;
+    let mut count = 0_usize;
     for (_, message) in queue.messages.iter().take(frames::MAX_MESSAGES) {
         bytes += frames::PREFIX_BYTES + message.len();
         if bytes > max_bytes {

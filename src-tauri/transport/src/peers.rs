@@ -195,10 +195,8 @@ impl PeerEntry {
     }
 
     fn ban_status(&self, now: Instant) -> BanStatus {
-        let (slowed, dropped) = (
-            time_until(self.throttled_until, now),
-            time_until(self.banned_until, now),
-        );
+        let slowed = time_until(self.throttled_until, now);
+        let dropped = time_until(self.banned_until, now);
         if !dropped.is_zero() {
             BanStatus::Banned(dropped)
         } else if !slowed.is_zero() {

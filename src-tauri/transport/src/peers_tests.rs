@@ -172,7 +172,8 @@ fn misbehaving_peer_is_throttled_then_banned_then_forgiven() {
 #[test]
 fn peer_exchange_is_bounded() {
     let now = Instant::now();
-    let (sender, listener) = (sample_book(now), PeerBook::new(key(1)));
+    let sender = sample_book(now);
+    let listener = PeerBook::new(key(1));
     sender.invite(key(2), &[address("two.example:2")], now).unwrap();
     assert_eq!(
         listener.add_discovered(&sender.peers_response(now), now).unwrap(),

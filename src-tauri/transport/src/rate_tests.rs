@@ -14,7 +14,8 @@ fn allows_burst_then_steady_rate() {
     let limits = Limits::default();
     let row = limits.route(Path::Head);
     let quota = Quota::of(row);
-    let (mut rates, start) = (RateLimiter::new(MAX_CLIENTS, Overflow::Evict), Instant::now());
+    let mut rates = RateLimiter::new(MAX_CLIENTS, Overflow::Evict);
+    let start = Instant::now();
     for _ in 0..row.burst {
         assert_eq!(rates.try_acquire(address(1), row.path, quota, start), Ok(()));
     }
@@ -43,7 +44,8 @@ fn client_flood_is_bounded_and_busiest_stay_limited() {
     let limits = Limits::default();
     let row = limits.route(Path::Peers);
     let quota = Quota::of(row);
-    let (mut rates, now) = (RateLimiter::new(MAX_CLIENTS, Overflow::Evict), Instant::now());
+    let mut rates = RateLimiter::new(MAX_CLIENTS, Overflow::Evict);
+    let now = Instant::now();
     for _ in 0..row.burst {
         assert!(rates.try_acquire(address(u32::MAX), row.path, quota, now).is_ok());
     }
@@ -74,7 +76,8 @@ fn further_clients_share_a_bucket_until_idle_ones_are_forgotten() {
 fn unknown_peers_share_subnet_bucket_but_members_do_not() {
     let key = SecretKey::from_seed(&[1; 32]).public();
     let six = |text: &str| text.parse::<IpAddr>().unwrap();
-    let (a, b) = (six("2001:db8:1:2::1"), six("2001:db8:1:2:ffff::9"));
+    let a = six("2001:db8:1:2::1");
+    let b = six("2001:db8:1:2:ffff::9");
     assert_eq!(
         RateKey::for_peer(key, Role::Unknown, a),
         RateKey::for_peer(key, Role::Unknown, b)

@@ -204,10 +204,8 @@ fn admit<'a>(
     if role < route.min_role {
         return Err(Refusal::NotAllowed.into());
     }
-    let (query, length) = (
-        request.uri().query().unwrap_or_default(),
-        request.body().size_hint().exact(),
-    );
+    let query = request.uri().query().unwrap_or_default();
+    let length = request.body().size_hint().exact();
     let screening = shared.service.screen(route.path, query, length);
     if screening == Screening::Unpaid {
         return Err(Refusal::Stamp.into());
@@ -223,7 +221,8 @@ fn admit<'a>(
 /// The value of a header that occurs exactly once.
 fn single_header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a [u8]> {
     let mut values = headers.get_all(name).iter();
-    let (first, second) = (values.next(), values.next());
+    let first = values.next();
+    let second = values.next();
     first.filter(|_| second.is_none()).map(HeaderValue::as_bytes)
 }
 
@@ -300,7 +299,8 @@ async fn run_handler(
         permits.push(acquire_permit(queue, until).await?);
     }
     let (response_sender, ready) = oneshot::channel();
-    let (service, peer) = (Arc::clone(&connection.shared.service), connection.peer);
+    let service = Arc::clone(&connection.shared.service);
+    let peer = connection.peer;
     // The task is not awaited; a panic shows as a dropped sender.
     drop(tokio::task::spawn_blocking(move || {
         let _until_done = (held, permits);

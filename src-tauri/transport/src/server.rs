@@ -147,7 +147,8 @@ pub async fn accept_loop(listener: TcpListener, acceptor: TlsAcceptor, shared: A
             debug!(%address, "no free connection slot");
             continue;
         };
-        let (acceptor, shared) = (acceptor.clone(), Arc::clone(&shared));
+        let acceptor = acceptor.clone();
+        let shared = Arc::clone(&shared);
         tokio::spawn(async move {
             // Nagle's algorithm would delay every vote; failing to disable it only costs latency.
             let _slower = stream.set_nodelay(true);

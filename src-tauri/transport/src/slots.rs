@@ -53,7 +53,9 @@ impl SlotTable {
     /// Evicts one connection of the group matching `in_group`, whose capacity is `capacity`.
     fn evict_from(&mut self, capacity: usize, in_group: impl Fn(&SlotEntry) -> bool) -> bool {
         let evictable = |entry: &SlotEntry| in_group(entry) && entry.role() != Some(Role::Validator);
-        let (mut unauthenticated, mut of_address, mut of_key) = (0_usize, BTreeMap::new(), BTreeMap::new());
+        let mut unauthenticated = 0_usize;
+        let mut of_address = BTreeMap::new();
+        let mut of_key = BTreeMap::new();
         for entry in self.entries.values().filter(|entry| evictable(entry)) {
             unauthenticated += usize::from(entry.key.is_none());
             *of_address.entry(entry.address).or_insert(0_usize) += 1;
@@ -61,7 +63,8 @@ impl SlotTable {
         }
         let unauthenticated_first = unauthenticated >= capacity.div_ceil(2);
         let order = |entry: &SlotEntry| {
-            let (address, key) = (of_address.get(&entry.address), of_key.get(&entry.key));
+            let address = of_address.get(&entry.address);
+            let key = of_key.get(&entry.key);
             let later = entry.key.is_none() != unauthenticated_first;
             (
                 later,
@@ -140,7 +143,8 @@ impl ConnectionSlots {
             inner.refused += 1;
             return None;
         }
-        let (id, eviction) = (inner.next_sequence(), Arc::new(Notify::new()));
+        let id = inner.next_sequence();
+        let eviction = Arc::new(Notify::new());
         let entry = SlotEntry {
             address,
             key: None,

@@ -37,7 +37,8 @@ fn is_connected(slot: &ConnectionSlot) -> bool {
 
 /// The order in which these connections are evicted as validators, which are never evicted, connect.
 fn eviction_order(slots: &Arc<ConnectionSlots>, held: &[ConnectionSlot], limits: &Limits) -> Vec<usize> {
-    let (mut evicted, mut newcomers) = (Vec::new(), Vec::new());
+    let mut evicted = Vec::new();
+    let mut newcomers = Vec::new();
     while let Some(slot) = slots.acquire(address(200), limits) {
         evicted.extend(
             (0..held.len())
@@ -94,7 +95,8 @@ fn evicts_from_heaviest_user_first() {
 
 #[test]
 fn evicts_unauthenticated_only_when_they_hold_half() {
-    let (slots, limits) = (Arc::default(), small_limits());
+    let slots = Arc::default();
+    let limits = small_limits();
     let named = connect_all(
         &slots,
         &[(1, 1, Role::Member), (2, 2, Role::Member), (3, 3, Role::Member)],
@@ -114,7 +116,8 @@ fn evicts_unauthenticated_only_when_they_hold_half() {
 
 #[test]
 fn key_flood_does_not_lock_out_same_address() {
-    let (slots, limits) = (Arc::new(ConnectionSlots::default()), small_limits());
+    let slots = Arc::new(ConnectionSlots::default());
+    let limits = small_limits();
     let mut flood = Vec::new();
     for seed in 0..100 {
         flood.push(slots.acquire(address(1), &limits).unwrap());
@@ -150,7 +153,8 @@ fn address_flood_evicts_only_its_own_connections() {
 
 #[test]
 fn per_key_limit_evicts_idle_connections_first() {
-    let (slots, limits) = (Arc::new(ConnectionSlots::default()), small_limits());
+    let slots = Arc::new(ConnectionSlots::default());
+    let limits = small_limits();
     let held = connect_all(&slots, &[(1, 1, Role::Validator), (2, 1, Role::Validator)]);
     held[0].set_busy(true);
     let three = slots.acquire(address(3), &limits).unwrap();

@@ -4,7 +4,8 @@ use super::*;
 
 #[test]
 fn detects_sleep_once_on_either_clock() {
-    let (monotonic, clock) = (Instant::now(), SystemTime::now());
+    let monotonic = Instant::now();
+    let clock = SystemTime::now();
     let long = POLL_INTERVAL + SLEEP_THRESHOLD;
     let mut detector = SleepDetector::new(monotonic, clock);
     assert!(!detector.poll(monotonic + POLL_INTERVAL, clock + POLL_INTERVAL));

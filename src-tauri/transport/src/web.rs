@@ -36,7 +36,8 @@ impl WebUrl {
     /// Appends a path segment, unless the path ends with it.
     #[must_use]
     pub fn ending_with(mut self, segment: &str) -> Self {
-        let (path, ending) = (self.0.path().trim_end_matches('/').to_owned(), format!("/{segment}"));
+        let path = self.0.path().trim_end_matches('/').to_owned();
+        let ending = format!("/{segment}");
         let base = path.strip_suffix(&ending).unwrap_or(&path);
         self.0.set_path(&format!("{base}{ending}"));
         self

@@ -35,9 +35,10 @@ fn build(dir: &Path, variables: &[(&str, &str)]) -> Result<String, String> {
         .iter()
         .fold(cmd, |cmd, (name, value)| cmd.env(name, value))
         .read()?;
-    match output.contains("cargo::error=") {
-        true => Err(output),
-        false => paths::read(dir.join("assets.rs")),
+    if output.contains("cargo::error=") {
+        Err(output)
+    } else {
+        paths::read(dir.join("assets.rs"))
     }
 }
 

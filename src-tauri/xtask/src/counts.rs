@@ -29,7 +29,8 @@ impl Counts {
         let mut summaries = Vec::new();
         while let Some(line) = lines.next() {
             let count = |label| number_before(line, label).unwrap_or(0);
-            let (passed, failed) = (count(" passed"), count(" failed"));
+            let passed = count(" passed");
+            let failed = count(" failed");
             if line.starts_with("test result:") {
                 summaries.push(Self::new(passed, failed, count(" ignored")));
             } else if line.starts_with("Tests ") {
@@ -39,7 +40,8 @@ impl Counts {
             } else if line.starts_with("Ran ") && line.contains(" test") {
                 let verdict = lines.find(|line| !line.is_empty())?;
                 let detail = |label| number_after(verdict, label).unwrap_or(0);
-                let (failed, skipped) = (detail("failures=") + detail("errors="), detail("skipped="));
+                let failed = detail("failures=") + detail("errors=");
+                let skipped = detail("skipped=");
                 let passed = count(" test").saturating_sub(failed + skipped);
                 summaries.push(Self::new(passed, failed, skipped));
             }
@@ -58,7 +60,9 @@ impl Sum for Counts {
 
 impl fmt::Display for Counts {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        let (passed, failed, skipped) = (self.passed, self.failed, self.skipped);
+        let passed = self.passed;
+        let failed = self.failed;
+        let skipped = self.skipped;
         write!(f, "{passed} passed, {failed} failed, {skipped} skipped")
     }
 }

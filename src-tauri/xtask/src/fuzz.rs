@@ -34,7 +34,9 @@ const RUSTFLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-
 
 /// Returns whether no target crashed or, with `--planted`, whether every planted bug was found.
 pub fn run(args: &[&str]) -> Result<bool> {
-    let (mut seconds, mut planted, mut names) = (60, false, Vec::new());
+    let mut seconds = 60;
+    let mut planted = false;
+    let mut names = Vec::new();
     let mut args = args.iter().copied();
     while let Some(arg) = args.next() {
         match arg {
@@ -55,16 +57,18 @@ pub fn run(args: &[&str]) -> Result<bool> {
     let mut targets = fuzzer.targets()?;
     mutation::check_names(&names, targets.iter().map(|target| target.name.as_str()))?;
     targets.retain(|target| names.is_empty() || names.contains(&target.name.as_str()));
-    match planted {
-        true => find_planted_bugs(&fuzzer, &targets, seconds),
-        false => run_campaign(&fuzzer, &targets, seconds),
+    if planted {
+        find_planted_bugs(&fuzzer, &targets, seconds)
+    } else {
+        run_campaign(&fuzzer, &targets, seconds)
     }
 }
 
 /// Gives the fuzz workspace the product's dependency versions. Cargo then adds libFuzzer's, which may need the network,
 /// so this is only repeated when the product's lock file changes.
 fn sync_lock_file() -> Result {
-    let (product, stamp) = (paths::read("Cargo.lock")?, paths::repo(WORK_DIR).join("Cargo.lock"));
+    let product = paths::read("Cargo.lock")?;
+    let stamp = paths::repo(WORK_DIR).join("Cargo.lock");
     if paths::repo(LOCK_FILE).is_file() && paths::read(&stamp).is_ok_and(|copied| copied == product) {
         return Ok(());
     }
@@ -97,14 +101,16 @@ impl Fuzzer {
         println!("building the instrumented targets ({name})");
         // With an explicit `--target`, build scripts and macros are not instrumented.
         let host = Cmd::new("rustc --print host-tuple", 1).read()?;
-        let (host, work_dir) = (host.trim(), paths::repo(WORK_DIR));
+        let host = host.trim();
+        let work_dir = paths::repo(WORK_DIR);
         Cmd::new(&format!("cargo build --release --target {host} --manifest-path"), 120)
             .env(setup::WITHOUT_UI, "1")
             .arg(repository.join("tests/fuzz/Cargo.toml"))
             .env("CARGO_TARGET_DIR", work_dir.join("built"))
             .env("RUSTFLAGS", RUSTFLAGS)
             .read()?;
-        let (program, dir) = (work_dir.join(format!("fuzzer-{name}")), work_dir.join(name));
+        let program = work_dir.join(format!("fuzzer-{name}"));
+        let dir = work_dir.join(name);
         let built = work_dir.join(format!("built/{host}/release/sealroad-fuzz"));
         fs::copy(&built, &program).map_err(paths::io_error(&built))?;
         Ok(Self { program, dir })
@@ -114,7 +120,8 @@ impl Fuzzer {
         let list = Cmd::program(&self.program, 1).env("SEALROAD_FUZZ_LIST", "1").read()?;
         let parse = |line| {
             let entry: Value = serde_json::from_str(line).ok()?;
-            let (name, max_len) = (entry["name"].as_str()?.to_owned(), entry["longest"].as_u64()?);
+            let name = entry["name"].as_str()?.to_owned();
+            let max_len = entry["longest"].as_u64()?;
             Some(Target { name, max_len })
         };
         Ok(list.lines().filter_map(parse).collect())
@@ -127,7 +134,8 @@ impl Fuzzer {
     /// Fuzzes a target, starting from its seeds, the corpus of earlier runs and `extra_inputs`.
     fn fuzz(&self, target: &Target, seconds: u64, extra_inputs: Option<PathBuf>) -> Result<FuzzRun> {
         let dir = self.dir.join(&target.name);
-        let (corpus, crash_dir) = (dir.join("corpus"), dir.join("crashes"));
+        let corpus = dir.join("corpus");
+        let crash_dir = dir.join("crashes");
         for dir in [&corpus, &crash_dir] {
             fs::create_dir_all(dir).map_err(paths::io_error(dir))?;
         }
@@ -191,7 +199,9 @@ fn run_campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<boo
         let regressions = Some(paths::repo(REGRESSIONS_DIR).join(&target.name)).filter(|dir| dir.is_dir());
         fuzzer.fuzz(target, seconds, regressions)
     };
-    let (mut clean, mut executions, mut crashes) = (0, 0, 0);
+    let mut clean = 0;
+    let mut executions = 0;
+    let mut crashes = 0;
     for batch in targets.chunks(parallel) {
         let runs: Vec<_> = thread::scope(|scope| {
             let threads: Vec<_> = batch.iter().map(|target| scope.spawn(|| fuzz(target))).collect();

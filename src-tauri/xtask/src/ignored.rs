@@ -24,7 +24,8 @@ pub fn skipped_tests(program: &TestProgram, filter: &[&str], long: bool) -> Resu
         let Some((name, reason)) = line.split_once(" ... ignored") else {
             continue;
         };
-        let (name, reason) = (name.to_owned(), reason.trim_start_matches(", ").to_owned());
+        let name = name.to_owned();
+        let reason = reason.trim_start_matches(", ").to_owned();
         match can_run(&reason, long) {
             Some(true) => {}
             Some(false) => skipped.push(SkippedTest { name, reason }),

@@ -47,9 +47,10 @@ pub fn run(given: &[&str]) -> Result<bool> {
     setup::install_packages(&[(&["poppler-utils"], Probe::Program(&["pdftotext"]))])?;
     let try_file = |file: &&str| {
         let path = path::absolute(file).map_err(paths::io_error(Path::new(file)));
-        match file.ends_with(".deb") {
-            true => try_install(file, |root| unpack_deb(&path?, root)),
-            false => try_install(file, |_| path),
+        if file.ends_with(".deb") {
+            try_install(file, |root| unpack_deb(&path?, root))
+        } else {
+            try_install(file, |_| path)
         }
     };
     let counts: Counts = match given {
@@ -69,7 +70,8 @@ pub fn run(given: &[&str]) -> Result<bool> {
 fn try_install(name: &str, install: impl FnOnce(&Path) -> Result<PathBuf>) -> Counts {
     let start = Instant::now();
     let dir = env::temp_dir().join(format!("sealroad-install-{}", std::process::id()));
-    let (root, work) = (dir.join("root"), dir.join("work"));
+    let root = dir.join("root");
+    let work = dir.join("work");
     let result = paths::empty_dir(&dir)
         .and_then(|()| paths::empty_dir(&work))
         .and_then(|()| install(&root))
@@ -196,10 +198,8 @@ impl Server {
 
     /// The body of the response, whose status must be 200.
     fn request(&self, method_and_path: &str, body: &str) -> Result<String> {
-        let (url, token) = (
-            paths::json_string(&self.ready, "url")?,
-            paths::json_string(&self.ready, "token")?,
-        );
+        let url = paths::json_string(&self.ready, "url")?;
+        let token = paths::json_string(&self.ready, "token")?;
         let host = url.trim_start_matches("http://").trim_end_matches('/');
         let head = format!("{method_and_path} HTTP/1.0\r\nHost: {host}\r\nx-sealroad-token: {token}");
         let mut response = Vec::new();

@@ -38,7 +38,8 @@ pub fn run(names: &[&str]) -> Result<bool> {
             survivors.push(mutant.name.as_str());
         }
     }
-    let (caught, survived) = (mutants.len() - survivors.len(), survivors.len());
+    let caught = mutants.len() - survivors.len();
+    let survived = survivors.len();
     println!("{caught} caught, {survived} survived {}", survivors.join(", "));
     Ok(survivors.is_empty())
 }

@@ -26,9 +26,10 @@ pub fn is_installed(program: &str) -> bool {
 
 /// Looks a program up in `PATH`. On Windows its file ends in one of `PATHEXT`: `npm` is `npm.cmd`.
 pub fn find_program(program: &str) -> Option<PathBuf> {
-    let endings = match cfg!(windows) {
-        true => env::var("PATHEXT").unwrap_or_else(|_| ".EXE;.CMD".to_owned()),
-        false => String::new(),
+    let endings = if cfg!(windows) {
+        env::var("PATHEXT").unwrap_or_else(|_| ".EXE;.CMD".to_owned())
+    } else {
+        String::new()
     };
     find_in(&env::var_os("PATH")?, program, &endings)
 }

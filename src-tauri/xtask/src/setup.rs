@@ -164,7 +164,8 @@ fn check_node() -> Result {
 
 /// Runs `npm ci` if the lock file changed since the last installation.
 fn install_npm_packages() -> Result {
-    let (lock, stamp) = (paths::read("ui/package-lock.json")?, "target/ui-packages.stamp");
+    let lock = paths::read("ui/package-lock.json")?;
+    let stamp = "target/ui-packages.stamp";
     if paths::repo("ui/node_modules").is_dir() && paths::read(stamp).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
@@ -175,7 +176,8 @@ fn install_npm_packages() -> Result {
 
 /// Makes the virtual environment `target/python` if the requirements changed since the last installation.
 fn install_python_packages() -> Result {
-    let (list, stamp) = ("tests/python/requirements.txt", "target/python/requirements.stamp");
+    let list = "tests/python/requirements.txt";
+    let stamp = "target/python/requirements.stamp";
     let wanted = paths::read(list)?;
     if paths::read(stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());

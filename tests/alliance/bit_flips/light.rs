@@ -61,7 +61,8 @@ fn light_ledger_fixture() -> TempFolder {
     std::fs::copy(path.join("ledger.db"), scratch.0.join("ledger.db")).unwrap();
     let file = Connection::open(scratch.0.join("ledger.db")).unwrap();
     let waiting = alliance.traffic.shipment_records(3).unwrap().swap_remove(0);
-    let (id, bytes) = (waiting.id(), waiting.bytes());
+    let id = waiting.id();
+    let bytes = waiting.bytes();
     file.execute(
         "INSERT INTO pending(id, record) VALUES(?1, ?2)",
         params![id.as_bytes(), bytes],
@@ -106,7 +107,8 @@ fn fsck_reports_block_and_record_of_flipped_bit() {
     let mut rng = SplitMix64(SEED);
     let mut failures = trial.flip_page_kinds(&pages, FLIPS_PER_KIND * round_count(), &mut rng);
     for (number, record) in records.iter().enumerate() {
-        let (at, bit) = (record.start + rng.below(record.len()), rng.below(8));
+        let at = record.start + rng.below(record.len());
+        let bit = rng.below(8);
         if let Err(reason) = trial.flip(at, bit, true) {
             failures.push(format!("record {number}, byte {at}, bit {bit}: {reason}"));
         }

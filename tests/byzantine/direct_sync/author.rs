@@ -64,7 +64,8 @@ impl RecordSigner {
     /// Like `pack_shipment`, with the shipment linked to orders.
     pub fn pack_for_orders(&mut self, orders: &[Subject], firm: usize, to: usize, number: &str) -> Vec<Record> {
         let party = self.world.parties[firm];
-        let (lot, shipment) = (format!("lot:{party}:L-{number}"), self.shipment(firm, number));
+        let lot = format!("lot:{party}:L-{number}");
+        let shipment = self.shipment(firm, number);
         let amount = json!({"value": 480, "scale": 0, "unit": "H87"});
         let duisburg = json!({"name": "Duisburg Intermodal Terminal", "country": "DE", "locode": "DEDUI"});
         let lot_body = json!({"number": format!("L-{number}"), "product": format!("product:{party}:DUVET-220"), "quantity": amount,

@@ -37,9 +37,10 @@ impl ExchangeRequest {
     }
 
     pub fn to_json(&self) -> String {
-        let withheld = match self.withheld.is_empty() {
-            true => String::new(),
-            false => format!(r#","withheld":{}"#, json!(self.withheld)),
+        let withheld = if self.withheld.is_empty() {
+            String::new()
+        } else {
+            format!(r#","withheld":{}"#, json!(self.withheld))
         };
         format!(
             r#"{{"evidence":[{}],"form":"sealroad-exchange.1","have":{},"not_kept":{},"records":[{}],"wanted":{}{withheld}}}"#,

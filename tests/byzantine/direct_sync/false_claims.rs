@@ -35,7 +35,8 @@ fn ignores_acknowledgements_of_unknown_records() {
 #[test]
 fn third_party_acknowledgement_does_not_affect_recipient() {
     let desktop = Desktop::new("desk-have-other");
-    let (byzantine, honest) = (desktop.new_contact(BYZANTINE_FIRM), desktop.new_contact(HONEST_FIRM));
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let mut author = RecordSigner::new(&desktop.world);
     let own_records = author.pack_and_offer(OWN_FIRM, HONEST_FIRM, &desktop.next_shipment_number());
     desktop.submit(&own_records);
@@ -61,7 +62,8 @@ fn third_party_acknowledgement_does_not_affect_recipient() {
 fn rejections_of_unknown_records_are_not_stored() {
     let desktop = Desktop::new("desk-complaints");
     let byzantine = desktop.new_contact(BYZANTINE_FIRM);
-    let (before, memory) = (desktop.snapshot(), resident_kib());
+    let before = desktop.snapshot();
+    let memory = resident_kib();
     let mut author = RecordSigner::new(&desktop.world);
     let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE_FIRM, &desktop.next_shipment_number());
     desktop.submit(&own_records);

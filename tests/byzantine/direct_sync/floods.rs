@@ -19,7 +19,8 @@ fn peer_status(desktop: &Desktop, sender: &ExchangeClient) -> Option<BanStatus> 
 #[test]
 fn rate_limits_message_flood() {
     let desktop = Desktop::new("desk-messages");
-    let (byzantine, honest) = (desktop.new_contact(BYZANTINE_FIRM), desktop.new_contact(HONEST_FIRM));
+    let byzantine = desktop.new_contact(BYZANTINE_FIRM);
+    let honest = desktop.new_contact(HONEST_FIRM);
     let before = desktop.snapshot();
     // The client ignores all refusals.
     let codes = std::sync::Mutex::new(BTreeMap::<String, u64>::new());
@@ -90,7 +91,8 @@ fn limits_connections_of_a_contact() {
 #[test]
 fn refuses_flood_of_unknown_peers() {
     let desktop = Desktop::new("desk-strangers");
-    let (memory, before) = (resident_kib(), desktop.snapshot());
+    let memory = resident_kib();
+    let before = desktop.snapshot();
     let honest = desktop.new_contact(HONEST_FIRM);
     let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE_FIRM, OWN_FIRM, "1");
     let message = ExchangeRequest::from_records(&records);

@@ -48,11 +48,10 @@ impl EvidenceFixture {
         };
         confirm(author.pack_shipment(BYZANTINE_FIRM, THIRD_PARTY, "held"));
         confirm(author.pack_shipment(BYZANTINE_FIRM, THIRD_PARTY, "sold"));
-        let (held, sold) = (
-            author.shipment(BYZANTINE_FIRM, "held"),
-            author.shipment(BYZANTINE_FIRM, "sold"),
-        );
-        let (sold_before, lot_before) = (export_evidence(&world, &sold), export_evidence(&world, &world.lot));
+        let held = author.shipment(BYZANTINE_FIRM, "held");
+        let sold = author.shipment(BYZANTINE_FIRM, "sold");
+        let sold_before = export_evidence(&world, &sold);
+        let lot_before = export_evidence(&world, &world.lot);
         let mut selling = author.clone();
         let offer = selling.sign_body(
             BYZANTINE_FIRM,
@@ -62,7 +61,8 @@ impl EvidenceFixture {
         let accepted = selling.accept_offer(THIRD_PARTY, &offer);
         confirm(vec![offer, accepted]);
         world.recall_lot("moths");
-        let (held_now, sold_now) = (export_evidence(&world, &held), export_evidence(&world, &sold));
+        let held_now = export_evidence(&world, &held);
+        let sold_now = export_evidence(&world, &sold);
         Self {
             held,
             held_now,
@@ -117,7 +117,8 @@ fn assert_forgery_refused(name: &str, forgery: impl Fn(&EvidenceFixture) -> Stri
     let desktop = fixture.new_desktop(name);
     let byzantine = desktop.new_contact(BYZANTINE_FIRM);
     let before = desktop.snapshot();
-    let (offer, forgery) = (fixture.sign_offer(&fixture.held), forgery(&fixture));
+    let offer = fixture.sign_offer(&fixture.held);
+    let forgery = forgery(&fixture);
     assert_ne!(forgery, fixture.held_now, "{name}: the evidence was not altered");
     for _ in 0..2 {
         let answer = byzantine.send(&message_with(&offer, &[&forgery])).unwrap();

@@ -30,7 +30,8 @@ pub fn profile(name: &str, country: &str, role: &str) -> Value {
 impl Lane {
     pub fn start() -> Self {
         let folder = TempFolder::new("outsiders");
-        let (root, port) = (folder.0.join("lane"), reserve_range(VALIDATORS as u16));
+        let root = folder.0.join("lane");
+        let port = reserve_range(VALIDATORS as u16);
         let line = format!("network new --name Lane --validators {VALIDATORS} --port {port} --json --dir");
         run_json(&line.split(' ').chain(root.to_str()).collect::<Vec<_>>());
         let mut lane = Self {

@@ -126,7 +126,9 @@ impl Marks {
     }
 
     fn in_bytes(&self, bytes: &[u8]) -> Vec<String> {
-        let (mut found, mut window, mut end) = (BTreeSet::new(), 0_u32, 0);
+        let mut found = BTreeSet::new();
+        let mut window = 0_u32;
+        let mut end = 0;
         let has_start = self.has_start.as_slice();
         while end < bytes.len() {
             window = (window << 8) | bytes[end] as u32;

@@ -75,7 +75,8 @@ impl Case {
 
     fn ask_routes(&self, asker: &Asker, targets: &[Target]) -> Vec<Finding> {
         println!("{} {} asks the routes", SystemClock.now(), asker.name);
-        let (invitation, height) = (&self.lane.invitation, self.lane.height());
+        let invitation = &self.lane.invitation;
+        let height = self.lane.height();
         in_parallel(&invitation.seats, |validator| {
             let survey = Survey {
                 asker,
@@ -181,10 +182,8 @@ impl Case {
         desktop.stop();
         let mut findings = self.ask_routes(competitor, &self.targets);
         // It gets its own inspection back, which names the lot and so the seller.
-        let (lot, seller) = (
-            Target::Subject(self.trade.subject("lot")),
-            Target::Party(self.trade.seller),
-        );
+        let lot = Target::Subject(self.trade.subject("lot"));
+        let seller = Target::Party(self.trade.seller);
         let only_the_number = format!("holds {:?}", [marks::telling_part(&self.trade.subject("lot"))]);
         findings.retain(|Finding { path, target, what }| {
             let is_own = (*target == lot && what.contains("but if absent"))

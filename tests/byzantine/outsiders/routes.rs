@@ -66,7 +66,8 @@ pub struct Survey<'a> {
 impl Survey<'_> {
     /// Everything that the replies give away.
     pub fn run(&self, targets: &[Target], marks: &Marks) -> Vec<Finding> {
-        let (mut findings, mut asked) = (Vec::new(), BTreeSet::new());
+        let mut findings = Vec::new();
+        let mut asked = BTreeSet::new();
         let mut client = self.asker.connect(self.network, self.validator);
         for (number, target) in targets.iter().enumerate() {
             // Further devices keep the requests within the routes' rates.
@@ -140,7 +141,8 @@ impl Survey<'_> {
 
     fn questions(&self, target: &Target) -> Vec<Value> {
         if let Target::Party(party) = target {
-            let (binding, blinding) = ("1".repeat(64), "2".repeat(128));
+            let binding = "1".repeat(64);
+            let blinding = "2".repeat(128);
             let score = json!({ "binding": binding, "blinding": blinding, "firm": party, "role": "overall" });
             return vec![json!({ "credit": { "firm": party } }), json!({ "score": score })];
         }
@@ -167,7 +169,10 @@ const fn subject_of(target: &Target) -> Option<&Subject> {
 }
 
 fn mailbox_action(target: &Target) -> Option<MailboxAction> {
-    let (after, most, offset, length) = (0, 1 << 20, 0, 1_024);
+    let after = 0;
+    let most = 1 << 20;
+    let offset = 0;
+    let length = 1_024;
     match *target {
         Target::Any => Some(MailboxAction::Collect { after, most }),
         Target::Party(party) => Some(MailboxAction::Devices(vec![party])),
@@ -177,7 +182,8 @@ fn mailbox_action(target: &Target) -> Option<MailboxAction> {
 }
 
 fn first_chunk(hash: Hash) -> String {
-    let (offset, length) = (0, 1_024);
+    let offset = 0;
+    let length = 1_024;
     ChunkRequest { hash, offset, length }.to_query()
 }
 

@@ -26,7 +26,8 @@ const DEEPEST_PATHS_BYTES: usize = (12 + 30) * 67;
 fn one_of_300_customers_learns_the_recall_and_no_other_firm() {
     let alliance = Alliance::start();
     trade::run(&alliance);
-    let (maker, buyer) = (alliance.desktop(MAKER), alliance.desktop(&customer_name(0)));
+    let maker = alliance.desktop(MAKER);
+    let buyer = alliance.desktop(&customer_name(0));
     let earlier = Disclosure::parse(&maker.node.disclosure(&lot(), &customer(0), Vec::new()).unwrap()).unwrap();
     let hashes = || {
         buyer
@@ -131,11 +132,14 @@ fn assert_forgeries_are_refused(alliance: &Alliance, file: &Disclosure, earlier:
     // With this variable the files are kept, to be looked at.
     let folder =
         std::env::var_os("SEALROAD_EVIDENCE_OUT").map_or_else(|| alliance.folder.path().to_owned(), PathBuf::from);
-    let (anchor, anchor_path) = (alliance.validators[0].node.anchor().to_bytes(), folder.join("anchor"));
+    let anchor = alliance.validators[0].node.anchor().to_bytes();
+    let anchor_path = folder.join("anchor");
     std::fs::write(&anchor_path, &anchor).unwrap();
-    let (mut files, mut reports) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut reports = Vec::new();
     for (number, (forged, not_before, first_failed)) in cases.into_iter().enumerate() {
-        let (bytes, path) = (forged.to_bytes().unwrap(), folder.join(format!("{number}.json")));
+        let bytes = forged.to_bytes().unwrap();
+        let path = folder.join(format!("{number}.json"));
         let report = verify_in_rust(&bytes, Some(&anchor), not_before);
         let verdict = first_failed.map_or("accepted", |_| "refused");
         assert_eq!(
@@ -162,7 +166,8 @@ fn assert_who_may_ask(alliance: &Alliance, buyer: &Machine, file: &Disclosure) {
     }
     let public = String::from_utf8(buyer.node.disclosure(&lot(), &Audience::Public, Vec::new()).unwrap()).unwrap();
     assert!(public.contains("serious") && !public.contains("Sale-") && !public.contains("Customer-"));
-    let (supplier, stranger) = (alliance.desktop(SUPPLIER), Audience::Party(party("nobody")));
+    let supplier = alliance.desktop(SUPPLIER);
+    let stranger = Audience::Party(party("nobody"));
     for (asker, about, audience) in [
         (buyer, lot(), customer(1)),
         (buyer, lot(), customer(299)),

@@ -65,10 +65,12 @@ impl Alliance {
             weight: 1,
         };
         let set = ValidatorSet::new(OPERATORS.map(validator).to_vec()).unwrap();
-        let (clock, now) = (ledger::Clock::System, SystemClock.now());
+        let clock = ledger::Clock::System;
+        let now = SystemClock.now();
         let addresses: Vec<SocketAddr> = OPERATORS.iter().map(|_| reserve_address()).collect();
         let descriptors = OPERATORS.iter().zip(&addresses).map(|(name, address)| {
-            let (vote, node) = (vote_key(name).public(), node_key(name).public());
+            let vote = vote_key(name).public();
+            let node = node_key(name).public();
             ValidatorDescriptor::new(
                 (*name).to_owned(),
                 party(name),

@@ -22,9 +22,10 @@ pub fn customer_name(number: usize) -> String {
 }
 
 pub fn customer(number: usize) -> Audience {
-    match number < MEMBERS {
-        true => Audience::Party(party(&customer_name(number))),
-        false => Audience::Partner(subject("partner", MAKER, &customer_name(number))),
+    if number < MEMBERS {
+        Audience::Party(party(&customer_name(number)))
+    } else {
+        Audience::Partner(subject("partner", MAKER, &customer_name(number)))
     }
 }
 
@@ -59,7 +60,8 @@ fn packing(shipment: &Subject, goods: &Subject, quantity: Value) -> Value {
 }
 
 fn deliver(alliance: &Alliance, holder: &str, shipment: &Subject) {
-    let (origin, destination) = (place("Xi'an", "CNXIA"), place("Duisburg", "DEDUI"));
+    let origin = place("Xi'an", "CNXIA");
+    let destination = place("Duisburg", "DEDUI");
     for (kind, place) in [("logistics.departed", &origin), ("logistics.arrived", &destination)] {
         let moved = json!({"shipment": shipment, "place": place, "at": day(11), "mode": "rail"});
         alliance.submit(holder, kind, moved);
@@ -92,10 +94,8 @@ fn make(alliance: &Alliance) {
             .map(|(owner, body)| alliance.sign(owner, "supply-chain.product-defined", body))
             .to_vec(),
     );
-    let (bale, inbound) = (
-        subject("lot", SUPPLIER, "Bale-7"),
-        subject("shipment", SUPPLIER, "Inbound"),
-    );
+    let bale = subject("lot", SUPPLIER, "Bale-7");
+    let inbound = subject("shipment", SUPPLIER, "Inbound");
     let made = json!({"number": "Bale-7", "product": subject("product", SUPPLIER, "Combed"), "origin": "CN",
         "quantity": amount(500_000, "KGM"), "place": place("Huaxin mill", "CNXIA"), "at": day(5)});
     alliance.submit(SUPPLIER, "supply-chain.lot-made", made);
@@ -146,7 +146,8 @@ pub fn run(alliance: &Alliance) {
 /// The supplier recalls the cotton, and the maker the lot for another reason.
 pub fn recall(alliance: &Alliance) {
     let recall = |owner: &str, goods: Subject, hazard: &str, reason: &str| {
-        let (reason, instruction) = (json!({"en": reason}), json!({"en": "Stop selling"}));
+        let reason = json!({"en": reason});
+        let instruction = json!({"en": "Stop selling"});
         let body = json!({"about": [goods], "hazard": hazard, "reason": reason, "instruction": instruction});
         alliance.submit(owner, "supply-chain.recalled", body);
     };

@@ -127,7 +127,8 @@ pub fn inclusion_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
 
 /// Forgeries that mix ledger states of different heights.
 pub fn head_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
-    let (good, older) = (&fixtures.good, &fixtures.older);
+    let good = &fixtures.good;
+    let older = &fixtures.older;
     let height = older["head"]["height"].as_u64().unwrap();
     let earlier = alter_first_char(&good["head"]["index_root"]);
     vec![
@@ -151,7 +152,9 @@ pub fn head_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
 
 /// Forgeries that use a look-alike network with the same names.
 pub fn network_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
-    let (good, lookalike, older) = (&fixtures.good, &fixtures.lookalike, &fixtures.older);
+    let good = &fixtures.good;
+    let lookalike = &fixtures.lookalike;
+    let older = &fixtures.older;
     vec![
         Forgery::new("a look-alike, whole", "network", lookalike),
         Forgery::new("the look-alike's founding document", "quorum", good)
@@ -250,7 +253,8 @@ pub fn closure_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
 pub fn state_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
     let good = &fixtures.good;
     let [piece, ..] = &fixtures.recalled;
-    let (at, before) = (subject_index(good, piece), subject_index(&fixtures.older, piece));
+    let at = subject_index(good, piece);
+    let before = subject_index(&fixtures.older, piece);
     let shipment = index_of(good, "subjects", |entry| {
         entry["subject"].as_str().unwrap().starts_with("shipment:")
     });

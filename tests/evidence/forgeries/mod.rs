@@ -116,7 +116,8 @@ fn three_verifiers_refuse_each_forgery_at_same_check() {
             not_before: None,
         })
         .collect();
-    let (typescript_reports, python_reports) = (verify_in_typescript(&cases), verify_in_python(&cases));
+    let typescript_reports = verify_in_typescript(&cases);
+    let python_reports = verify_in_python(&cases);
     assert_eq!(
         (typescript_reports.len(), python_reports.len()),
         (forgeries.len(), forgeries.len())
@@ -145,7 +146,8 @@ fn three_verifiers_refuse_each_forgery_at_same_check() {
 #[test]
 fn older_evidence_is_accepted_unless_minimum_height_is_set() {
     let fixtures = EvidenceFixtures::build();
-    let (then, now) = (&fixtures.older["head"], &fixtures.good["head"]);
+    let then = &fixtures.older["head"];
+    let now = &fixtures.good["head"];
     let heights = [then, now].map(|head| head["height"].as_u64().unwrap());
     assert!(heights[0] + 2 < heights[1], "{heights:?}");
     let case = |not_before| VerifyCase {

@@ -100,7 +100,9 @@ pub fn fill(app: &App, shipments: usize, events: usize) -> Result<(), UserError>
         json!({ "kind": "parties.partner-named.1", "body": body })
     };
     sign(app, &(0..PARTNERS).map(customer).collect::<Vec<_>>())?;
-    let (us, now, indices) = (own_party(app)?, SystemClock.now(), Vec::from_iter(0..shipments));
+    let us = own_party(app)?;
+    let now = SystemClock.now();
+    let indices = Vec::from_iter(0..shipments);
     let batches: Vec<&[usize]> = indices.chunks((shipments / 20).clamp(1, MAX_BATCH)).collect();
     let sizes: Vec<usize> = batches.iter().map(|batch| batch.len()).collect();
     for (number, (batch, count)) in batches.iter().zip(events_by_batch(&sizes, events)).enumerate() {

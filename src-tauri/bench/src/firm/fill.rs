@@ -74,21 +74,27 @@ fn trade(us: &Party, index: usize, customers: usize, now: Time) -> Result<Vec<Ch
     } else {
         (index - index / 3) % customers
     };
-    let (buyer, seller) = (
-        json!({ "partner": subject(us, "partner", customer)? }),
-        json!({ "party": us }),
-    );
-    let (order, shipment) = (subject(us, "order", index)?, subject(us, "shipment", index)?);
-    let (mut lines, mut contents, mut billed, mut amounts) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let buyer = json!({ "partner": subject(us, "partner", customer)? });
+    let seller = json!({ "party": us });
+    let order = subject(us, "order", index)?;
+    let shipment = subject(us, "shipment", index)?;
+    let mut lines = Vec::new();
+    let mut contents = Vec::new();
+    let mut billed = Vec::new();
+    let mut amounts = Vec::new();
     for line in 0..LINES {
         let (item, count) = ordered(index, line);
-        let (product, quantity, cents) = (subject(us, "product", item)?, pieces(count), 199 + item * 13);
+        let product = subject(us, "product", item)?;
+        let quantity = pieces(count);
+        let cents = 199 + item * 13;
         lines.push(json!({ "product": product, "quantity": quantity }));
         contents.push(json!({ "subject": subject(us, "lot", index / BATCH * PRODUCTS + item)?, "quantity": quantity }));
         billed.push(json!({ "product": product, "quantity": quantity, "price": cents * 100, "amount": cents * count }));
         amounts.push(cents * count);
     }
-    let ([from, to], at, none) = (ports(), json!({ "time": now, "zone": "+08:00" }), || json!({}));
+    let [from, to] = ports();
+    let at = json!({ "time": now, "zone": "+08:00" });
+    let none = || json!({});
     let dated = now.plus_millis(-((index * 11 % 730) as i64) * DAY_MILLIS);
     let due = now.plus_millis([14, 60][index / 10 % 2] * DAY_MILLIS);
     let currency = ["USD", "EUR"][customer % 2];
@@ -130,8 +136,10 @@ pub fn fill(app: &App, orders: usize, sells_out: bool) -> Result<(), UserError> 
         app,
         json!({ "call": "set-up", "profile": profile("Bench", "CN", "exporter"), "passphrase": PASSPHRASE }),
     )?;
-    let (workspace, customers) = (app.workspace()?, orders.div_ceil(10));
-    let (us, now) = (workspace.party(), workspace.clock.now());
+    let workspace = app.workspace()?;
+    let customers = orders.div_ceil(10);
+    let us = workspace.party();
+    let now = workspace.clock.now();
     let customer = |index| {
         let body = json!({ "number": number("partner", index), "profile": profile(&format!("Customer {index}"), "DE", "buyer") });
         ("parties.partner-named.1", body, json!({}))

@@ -38,9 +38,10 @@ fn wait_until_sent(app: &App) -> Result<(), UserError> {
 
 fn move_status(app: &App) -> Result<Value, UserError> {
     let status = call(app, json!({ "call": "move-status" }))?;
-    match status["obstacle"].is_object() {
-        true => Err(bench_error(status)),
-        false => Ok(status),
+    if status["obstacle"].is_object() {
+        Err(bench_error(status))
+    } else {
+        Ok(status)
     }
 }
 

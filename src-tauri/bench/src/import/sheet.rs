@@ -40,7 +40,9 @@ impl Sheet {
         // Neighbouring rows have nothing in common, as in a sheet that is not sorted by customer.
         let mixed = index.wrapping_mul(2_654_435_761) >> 7;
         let firms = (self.rows / 100).max(1);
-        let (shipper, consignee, train) = (mixed % firms, mixed / 7 % firms, index / 50);
+        let shipper = mixed % firms;
+        let consignee = mixed / 7 % firms;
+        let train = index / 50;
         let departs = NaiveDate::from_ymd_opt(2027, 1, 4).unwrap_or_default() + TimeDelta::days(train as i64 % 300);
         let is_late = self.is_next_day && index.is_multiple_of(CHANGED_EVERY);
         let text = |text: &str| Cell::Text(text.to_owned());
@@ -83,7 +85,8 @@ impl Sheet {
 
     /// With numbers and dates stored as such.
     pub fn xlsx(self) -> Result<Vec<u8>, UserError> {
-        let (mut book, date) = (Workbook::new(), Format::new().set_num_format("yyyy-mm-dd"));
+        let mut book = Workbook::new();
+        let date = Format::new().set_num_format("yyyy-mm-dd");
         let epoch = NaiveDate::from_ymd_opt(1899, 12, 30).unwrap_or_default();
         let sheet = book.add_worksheet();
         sheet.write_row(0, 0, HEADERS.split(',')).map_err(bench_error)?;

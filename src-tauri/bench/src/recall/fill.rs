@@ -141,7 +141,8 @@ impl Mill<'_> {
         }
         self.plant(DYE, 0, MATERIAL);
         for (tier, index) in (1..=tiers).flat_map(|tier| (0..WIDTH).map(move |index| (tier, index))) {
-            let (before, count) = (tier - 1, if tier == tiers { size } else { MATERIAL });
+            let before = tier - 1;
+            let count = if tier == tiers { size } else { MATERIAL };
             let inputs = vec![
                 affected(before, index),
                 affected(before, index + 1),
@@ -154,7 +155,8 @@ impl Mill<'_> {
     }
 
     fn serialise(&mut self, number: &str, count: usize) {
-        let (lot, product) = (self.own("lot", number), self.own("product", number));
+        let lot = self.own("lot", number);
+        let product = self.own("product", number);
         if self.form == Form::Series {
             let range = json!({ "prefix": format!("{number}-"), "first": 0, "digits": 7 });
             let body = json!({ "lot": lot, "series": { "count": count, "range": range } });
@@ -178,14 +180,10 @@ impl Mill<'_> {
     /// Sends goods to the next customer and returns its name. One shipment in four stays under way.
     fn ship(&mut self, contents: &[Value]) -> String {
         self.shipments += 1;
-        let (number, customer) = (
-            format!("S-{}", self.shipments),
-            format!("C-{}", self.shipments % CUSTOMERS),
-        );
-        let (shipment, legs) = (
-            self.own("shipment", &number),
-            json!([{ "from": place("CNCGC"), "to": place("DEDUI"), "mode": "rail" }]),
-        );
+        let number = format!("S-{}", self.shipments);
+        let customer = format!("C-{}", self.shipments % CUSTOMERS);
+        let shipment = self.own("shipment", &number);
+        let legs = json!([{ "from": place("CNCGC"), "to": place("DEDUI"), "mode": "rail" }]);
         let plan = json!({ "number": number, "consignor": { "party": self.us }, "legs": legs,
             "consignee": { "partner": self.own("partner", &customer) } });
         self.add("logistics.shipment-planned", plan);
@@ -221,7 +219,8 @@ impl Mill<'_> {
         self.serialise(lot, size);
         self.serialise(sound_lot, size.div_ceil(4));
         self.sign()?;
-        let (sold, mut holders) = (size * 9 / 10, vec![FIRM.to_owned(); size]);
+        let sold = size * 9 / 10;
+        let mut holders = vec![FIRM.to_owned(); size];
         for first in (0..sold).step_by(LOAD) {
             let end = sold.min(first + LOAD);
             let contents = [

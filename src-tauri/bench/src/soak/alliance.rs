@@ -33,9 +33,10 @@ pub fn eventually(mut holds: impl FnMut() -> bool) -> bool {
 
 /// Like [`eventually`], for a step without which the soak cannot begin.
 pub fn require(what: &str, holds: impl FnMut() -> bool) -> Result<(), UserError> {
-    match eventually(holds) {
-        true => Ok(()),
-        false => Err(bench_error(format!("waited in vain for {what}"))),
+    if eventually(holds) {
+        Ok(())
+    } else {
+        Err(bench_error(format!("waited in vain for {what}")))
     }
 }
 
@@ -107,7 +108,8 @@ impl Alliance {
 }
 
 fn join(folder: &Path, invitation: &Invitation) -> Result<Firm, UserError> {
-    let (desktop, link) = (Process::new("serve", folder)?, Link::default());
+    let desktop = Process::new("serve", folder)?;
+    let link = Link::default();
     desktop.start()?;
     let profile =
         json!({ "name": { "en": desktop.name() }, "country": "DE", "identifiers": [], "roles": ["exporter"] });

@@ -43,10 +43,14 @@ impl Dice {
 
 /// Injects faults for `duration`, after which everything runs and is connected again.
 pub fn inject(alliance: &Alliance, seed: u64, duration: Duration) -> Result<Faults, UserError> {
-    let (started, step) = (Instant::now(), MAX_STEP.min(duration / MIN_STEPS));
+    let started = Instant::now();
+    let step = MAX_STEP.min(duration / MIN_STEPS);
     let state = Hash::of(&seed.to_be_bytes());
-    let (mut dice, mut faults, mut round) = (Dice { state }, Faults::default(), 0);
-    let (validators, firms) = (&alliance.validators[1..], &alliance.firms);
+    let mut dice = Dice { state };
+    let mut faults = Faults::default();
+    let mut round = 0;
+    let validators = &alliance.validators[1..];
+    let firms = &alliance.firms;
     while started.elapsed() + 2 * step < duration {
         dice.sleep(step);
         round += 1;

@@ -48,7 +48,8 @@ impl Load {
     pub fn start(alliance: &Alliance) -> Result<Self, UserError> {
         let network = alliance.invitation.genesis.network();
         let traffic = Traffic::new(network, SystemClock.now(), 1)?;
-        let (key, parties) = (SecretKey::from_seed(&node::random()?), traffic.operators(FIRM_COUNT));
+        let key = SecretKey::from_seed(&node::random()?);
+        let parties = traffic.operators(FIRM_COUNT);
         let author = |(at, party): (usize, &Party)| (*party, traffic.certificate(at, key.public()).to_bytes());
         let authors = parties.iter().enumerate().map(author).collect();
         let config = TransportConfig {
@@ -87,7 +88,9 @@ impl Load {
 
     /// Signs `rate` records a second until `is_over`. What an outage has held back is made up for afterwards.
     pub fn run(&mut self, rate: u32, is_over: &AtomicBool) -> Result<(), UserError> {
-        let (started, mut signed, mut number) = (Instant::now(), 0, 0);
+        let started = Instant::now();
+        let mut signed = 0;
+        let mut number = 0;
         while !is_over.load(Ordering::Relaxed) {
             let due = started.elapsed().as_secs_f64() * f64::from(rate);
             while (signed as f64) < due && self.waiting.len() < MAX_WAITING {

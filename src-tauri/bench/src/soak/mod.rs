@@ -41,9 +41,12 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     let started = Instant::now();
     let alliance = Alliance::start(&std::path::absolute(path).map_err(bench_error)?)?;
     let mut load = Load::start(&alliance)?;
-    let (journal, is_over) = (Mutex::new(Journal::default()), AtomicBool::new(false));
+    let journal = Mutex::new(Journal::default());
+    let is_over = AtomicBool::new(false);
     let (faults, memory) = std::thread::scope(|scope| {
-        let (alliance, journal, is_over) = (&alliance, &journal, &is_over);
+        let alliance = &alliance;
+        let journal = &journal;
+        let is_over = &is_over;
         for own in 0..alliance.firms.len() {
             let firms = &alliance.firms;
             scope.spawn(move || Clerk { firms, own, journal }.run(is_over));
@@ -61,7 +64,8 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     let drained = eventually(|| load.advance() == 0 && alliance.processes().all(Process::has_sent_all));
     let journal = lock(&journal);
     let sealed = check::sealed_items(&alliance, &journal.sealed);
-    let (rejections, double_votes) = (check::rejections(&alliance)?, check::double_votes(&alliance)?);
+    let rejections = check::rejections(&alliance)?;
+    let double_votes = check::double_votes(&alliance)?;
     let cpu_ms = faults.cpu_ms + alliance.processes().map(Process::kill).sum::<f64>();
     let cores = cpu_ms / 1_000.0 / started.elapsed().as_secs_f64();
     let placed = load.acknowledged.iter().map(|(id, position)| (*id, Some(*position)));

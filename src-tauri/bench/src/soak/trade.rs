@@ -150,7 +150,8 @@ impl Clerk<'_> {
     }
 
     fn order(&self, number: u64) -> Result<(), UserError> {
-        let (desktop, to) = (self.desktop(), (self.own + 1) % self.firms.len());
+        let desktop = self.desktop();
+        let to = (self.own + 1) % self.firms.len();
         let seller = self.firms[to].party;
         let subject = format!("order:{}:O-{number}", self.firms[self.own].party);
         let body = json!({ "number": format!("O-{number}"), "seller": seller,
@@ -188,7 +189,8 @@ impl Clerk<'_> {
     }
 
     fn accept_and_invoice(&self, order: &PrivateFields, timeline: &[Value]) -> Result<(), UserError> {
-        let (desktop, buyer) = (self.desktop(), (self.own + self.firms.len() - 1) % self.firms.len());
+        let desktop = self.desktop();
+        let buyer = (self.own + self.firms.len() - 1) % self.firms.len();
         let offer = timeline.iter().find(|entry| entry["id"] == json!(order.record));
         let prices = offer.map(|offer| &offer["committed"]["prices"]);
         let accepted = json!({ "order": order.subject, "offer": order.record, "prices": prices });

@@ -105,7 +105,8 @@ impl Writer {
 
     /// Closes the object whose members begin at index `first`, and sorts them.
     fn end_object(&mut self, first: usize) -> WriteResult {
-        let (out, members) = (&mut self.out, &mut self.members[first..]);
+        let out = &mut self.out;
+        let members = &mut self.members[first..];
         let order = |one: &MemberSpan, other: &MemberSpan| compare_keys(&out[one.key.clone()], &out[other.key.clone()]);
         let ascend = |members: &[MemberSpan]| members.is_sorted_by(|one, next| order(one, next).is_lt());
         if !ascend(members) {

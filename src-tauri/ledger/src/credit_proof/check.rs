@@ -110,7 +110,9 @@ impl CreditProof {
     /// The first failed check.
     pub fn check(&self, expected: &Expectation<'_>) -> Result<(), Refusal> {
         self.authenticate(expected.anchor, expected.known)?;
-        let (binding, statement, head) = (&self.binding, &self.statement, &self.block.head);
+        let binding = &self.binding;
+        let statement = &self.statement;
+        let head = &self.block.head;
         let set = self.block.validators(head.height);
         let signers = self.attestation.signatures.iter().filter_map(|one| set.get(&one.key));
         let others = signers.filter(|validator| validator.party != statement.firm);
@@ -134,7 +136,8 @@ impl CreditProof {
     /// # Errors
     /// The first failed check.
     pub fn authenticate(&self, anchor: &Anchor, known: &[Header]) -> Result<(), Refusal> {
-        let (block, head) = (&self.block, &self.block.head);
+        let block = &self.block;
+        let head = &self.block.head;
         let mut headers = block.sets.iter().map(|change| &change.header).chain([head]);
         let network = anchor.network();
         let is_of_network = block.genesis == *anchor.genesis() && headers.all(|header| header.network == network);

@@ -64,7 +64,8 @@ impl ScoreCommitment {
     /// The score that this commits to under `blinding`, found by trying each, so that it need not be sent.
     #[must_use]
     pub fn open(&self, blinding: &Blinding) -> Option<u16> {
-        let (point, step) = (self.point()?, generators().h_base);
+        let point = self.point()?;
+        let step = generators().h_base;
         let candidates = std::iter::successors(Some(blinding.mask()), |candidate| Some(*candidate + step));
         let found = (0..=MAX_SCORE)
             .zip(candidates)
@@ -101,7 +102,8 @@ impl Claim {
     /// `None` if the claim is false or the commitment is another one.
     pub(super) fn prove(&self, score: u16, blinding: &Blinding, rng: &mut impl CryptoRng) -> Option<[u8; PROOF_BYTES]> {
         let opening = CommitmentOpening::new(u64::from(score), vec![blinding.scalar()]);
-        let (statement, witness) = (self.statement()?, RangeWitness::init(vec![opening]).ok()?);
+        let statement = self.statement()?;
+        let witness = RangeWitness::init(vec![opening]).ok()?;
         let proof = RistrettoRangeProof::prove_with_rng(&mut self.transcript(), &statement, &witness, rng).ok()?;
         proof.to_bytes().try_into().ok()
     }

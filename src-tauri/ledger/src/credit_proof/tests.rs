@@ -247,7 +247,8 @@ fn proof_follows_set_changes_and_retired_validators_do_not_count() {
 fn file_differs_with_the_score_only_in_blinded_bytes() {
     let ledger = alliance().ledger;
     let proof = |score: u16| prove(attested(newest_block(&ledger), score, &["carrier", "port"]), 200).unwrap();
-    let (newcomer, mut best) = (proof(200), proof(1_000));
+    let newcomer = proof(200);
+    let mut best = proof(1_000);
     assert_eq!(newcomer.to_bytes().unwrap().len(), best.to_bytes().unwrap().len());
     let commitment = best.statement.commitment;
     assert_eq!(

@@ -217,7 +217,8 @@ fn check_quorum(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
 fn sets_of_blocks(file: &Evidence) -> CheckResult {
     let first = file.genesis.validators().hash();
     for block in &file.blocks {
-        let (height, named) = (block.header.height, block.header.validators);
+        let height = block.header.height;
+        let named = block.header.validators;
         let change = file.change_below(height);
         // `last_set` has verified that this is the hash of the change's set.
         let expected = change.map_or(first, |change| change.header.next_validators);
@@ -245,7 +246,8 @@ fn check_index(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
 
 /// Verifies a subject's presence or absence proof against the index root.
 fn verify_index_proof(file: &Evidence, shown: &ShownSubject) -> CheckResult {
-    let (subject, root) = (&shown.subject, &file.head.index_root);
+    let subject = &shown.subject;
+    let root = &file.head.index_root;
     let key = subject.index_key();
     match &shown.present {
         None => ensure(shown.proof.verify_absence(root, &key), || {

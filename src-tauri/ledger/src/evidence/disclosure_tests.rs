@@ -24,7 +24,8 @@ fn every_vector_has_its_report() {
 
 #[test]
 fn no_changed_byte_is_accepted() {
-    let (file, trust) = (good(), Trust::Expect(Anchor::of(good().genesis)));
+    let file = good();
+    let trust = Trust::Expect(Anchor::of(good().genesis));
     let bytes = file.to_bytes().unwrap();
     assert_eq!(Disclosure::parse(&bytes).unwrap(), file);
     assert_eq!(verify(&bytes, &trust, None).verdict(), Verdict::Accepted);

@@ -155,10 +155,8 @@ impl Node {
 
     /// Sets a child to a leaf (key and value) or an inner node (its root).
     fn set_child(&mut self, at: u8, child: &[Hash]) {
-        let (place, bit) = (
-            self.hash_offset(at)..self.hash_offset(at + 1),
-            child_mask(&(at..at + 1)),
-        );
+        let place = self.hash_offset(at)..self.hash_offset(at + 1);
+        let bit = child_mask(&(at..at + 1));
         self.hashes.splice(place, child.iter().copied());
         self.occupied |= bit;
         self.leaves = if child.len() == 2 {

@@ -22,7 +22,8 @@ impl Certified {
     /// The canonical bytes.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        let (commit, header) = (self.commit.to_bytes(), self.header.to_bytes());
+        let commit = self.commit.to_bytes();
+        let header = self.header.to_bytes();
         [br#"{"commit":"#, &commit[..], br#","header":"#, &header[..], b"}"].concat()
     }
 }
@@ -109,7 +110,8 @@ impl Fork {
     /// # Errors
     /// The first failed check.
     pub fn verify(&self) -> Result<(), ForkError> {
-        let (one, other) = (&self.first.header, &self.second.header);
+        let one = &self.first.header;
+        let other = &self.second.header;
         let ensure = |good: bool, error| if good { Ok(()) } else { Err(error) };
         ensure(one.network == other.network, ForkError::TwoNetworks)?;
         ensure(one.height == other.height, ForkError::TwoHeights)?;

@@ -42,7 +42,9 @@ pub enum Change {
 #[must_use]
 pub fn good(sample: &Sample) -> Evidence {
     let mut evidence = sample.ledger.evidence(&sample.shipment);
-    let (record, salt, value) = (sample.origin, sample.salt, private_price());
+    let record = sample.origin;
+    let salt = sample.salt;
+    let value = private_price();
     evidence.openings = vec![Opening {
         name: "price".into(),
         record,

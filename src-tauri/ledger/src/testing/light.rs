@@ -104,7 +104,8 @@ fn invalid_certificates(ledger: &MemoryLedger) -> Vec<Offer> {
         change(&mut offer.commit);
         offer
     };
-    let (forged, twice) = (CommitError::BadSignature, CommitError::SignerTwice);
+    let forged = CommitError::BadSignature;
+    let twice = CommitError::SignerTwice;
     vec![
         signed(
             "old set under the new name",

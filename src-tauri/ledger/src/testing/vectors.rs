@@ -285,7 +285,8 @@ fn merkle_vectors() -> Value {
 
 fn history_vectors() -> Value {
     let tree = |count: usize| {
-        let (ids, mut stored) = (sample_hashes(count), Stored::default());
+        let ids = sample_hashes(count);
+        let mut stored = Stored::default();
         for (at, id) in (0..).zip(&ids) {
             stored.push(at, id);
         }
@@ -326,7 +327,8 @@ fn index_vectors() -> Value {
 
 fn commit_vectors() -> Value {
     let ledger = alliance().ledger;
-    let (head, set) = (ledger.head().clone(), ledger.genesis.validators().clone());
+    let head = ledger.head().clone();
+    let set = ledger.genesis.validators().clone();
     let good = ledger.certificate(&head, 4);
     let mut cases = vec![json!({ "certificate": good, "error": null })];
     cases.push(json!({ "certificate": ledger.certificate(&head, 3), "error": null }));
@@ -370,7 +372,8 @@ fn commitment_vectors() -> Value {
 }
 
 fn sealing_vectors() -> Value {
-    let (content, content_key) = ("合同 Vertrag contract".as_bytes(), Hash::of(b"content key").0);
+    let content = "合同 Vertrag contract".as_bytes();
+    let content_key = Hash::of(b"content key").0;
     let secrets = [Hash::of(b"reader 1").0, Hash::of(b"reader 2").0];
     let public = secrets.map(|secret| sealing::RecipientSecret::from_bytes(&secret).unwrap().public());
     let document = sealing::seal(content, &content_key, &public, &mut CountingRng(0)).unwrap();

@@ -215,8 +215,12 @@ impl TradeBuilder<'_> {
 
     /// Enquiry, quotation, order and acceptance.
     fn agree_order(&mut self) -> Result<(), UserError> {
-        let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
-        let (order, number, lines) = (self.order_subject(), format!("O-{}", self.number), self.order_lines());
+        let seller = self.seller;
+        let buyer = self.buyer;
+        let start = self.traffic.start;
+        let order = self.order_subject();
+        let number = format!("O-{}", self.number);
+        let lines = self.order_lines();
         let [_, _, duisburg] = route_places();
         let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY_MS)});
         let periods = json!({"payment": 30, "withdrawal": 0});
@@ -235,8 +239,11 @@ impl TradeBuilder<'_> {
 
     /// The contract, and a third firm's guarantee for the seller.
     fn conclude_contract(&mut self) -> Result<(), UserError> {
-        let (seller, buyer, start) = (self.seller, self.buyer, self.traffic.start);
-        let (order, contract) = (self.order_subject(), self.owned_subject("contract", seller, "K"));
+        let seller = self.seller;
+        let buyer = self.buyer;
+        let start = self.traffic.start;
+        let order = self.order_subject();
+        let contract = self.owned_subject("contract", seller, "K");
         let [debtor, creditor] = [seller, buyer].map(|firm_index| self.party(firm_index));
         let [_, _, duisburg] = route_places();
         let clauses = json!([
@@ -272,8 +279,11 @@ impl TradeBuilder<'_> {
 
     /// Receipt, invoice, payment and release of the guarantee.
     fn settle(&mut self) -> Result<(), UserError> {
-        let (seller, buyer, at) = (self.seller, self.buyer, self.traffic.event_time());
-        let (order, invoice) = (self.order_subject(), self.owned_subject("invoice", seller, "I"));
+        let seller = self.seller;
+        let buyer = self.buyer;
+        let at = self.traffic.event_time();
+        let order = self.order_subject();
+        let invoice = self.owned_subject("invoice", seller, "I");
         let money = || Some(("amount", json!({"amount": 902_640, "currency": "EUR"})));
         let counted = json!([{"product": self.owned_subject("product", seller, "P"), "received": shipment_quantity()}]);
         let received = json!({"order": order, "shipment": self.owned_subject("shipment", seller, "S"), "lines": counted, "at": at});

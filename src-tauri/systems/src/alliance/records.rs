@@ -184,7 +184,8 @@ pub struct DifficultyVoted {
 
 impl RecordBody for DifficultyVoted {
     fn validate(&self) -> Result<()> {
-        let (least, most) = (MIN_DIFFICULTY.into(), MAX_DIFFICULTY.into());
+        let least = MIN_DIFFICULTY.into();
+        let most = MAX_DIFFICULTY.into();
         check::range(self.difficulty.into(), least, most, "difficulty")
     }
 

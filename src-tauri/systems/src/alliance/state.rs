@@ -334,7 +334,8 @@ impl Proposal {
     /// The latest vote of `party`.
     #[must_use]
     pub fn vote_of(&self, party: &Party) -> Option<bool> {
-        let (yes, no) = (self.yes.binary_search(party), self.no.binary_search(party));
+        let yes = self.yes.binary_search(party);
+        let no = self.no.binary_search(party);
         yes.map(|_| true).or(no.map(|_| false)).ok()
     }
 

@@ -27,7 +27,8 @@ impl ContractState {
     pub fn claim_value(&self, term: &Term) -> Option<ClaimValue> {
         let claim = term.claim.as_ref()?;
         if let Some(share) = claim.settled {
-            let (disputed, until) = (false, Time::MIN);
+            let disputed = false;
+            let until = Time::MIN;
             return Some(ClaimValue { share, disputed, until });
         }
         let cap = evaluate_clause(term, self, claim.as_of, TrustLevel::BuyerOnly).share;
@@ -42,9 +43,10 @@ impl ContractState {
     /// period.
     pub(super) fn reevaluate_claim(&self, term: &Term, now: Time) -> Option<[Bps; 2]> {
         let claim = term.claim.as_ref()?;
-        let cap = match now <= claim.until {
-            true => claim.share,
-            false => self.claim_value(term)?.share,
+        let cap = if now <= claim.until {
+            claim.share
+        } else {
+            self.claim_value(term)?.share
         };
         let by = |trust| cap.min(evaluate_clause(term, self, claim.as_of, trust).share);
         Some([TrustLevel::Independent, TrustLevel::All].map(by))
@@ -65,7 +67,8 @@ impl ContractState {
             return [None; 2];
         };
         let due = |share: Bps, from| {
-            let (debtor, met) = (*self.party(term.clause.debtor()), term.met);
+            let debtor = *self.party(term.clause.debtor());
+            let met = term.met;
             let share = Bps(share.0.saturating_sub(met.0));
             (share > Bps(0)).then_some(Due {
                 debtor,

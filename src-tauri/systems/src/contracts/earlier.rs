@@ -83,7 +83,8 @@ impl ContractState {
             let [missing, rejected] = facts.defects;
             (parts.complete, parts.defects) = (facts.complete, Defects { missing, rejected });
         }
-        let (lines, shipments) = (next.goods.ordered.len(), &next.shipments);
+        let lines = next.goods.ordered.len();
+        let shipments = &next.shipments;
         let fits = facts.received.len() == lines
             && facts.rejected.len() == lines
             && next.failed.is_empty()

@@ -145,9 +145,10 @@ pub fn evaluate_clause(term: &Term, contract: &ContractState, at: Time, trust: T
         at: end.unwrap_or(at),
         trust,
     };
-    let mut count = match released && end.is_some() {
-        true => 0,
-        false => evaluator.count(term, &mut outcome),
+    let mut count = if released && end.is_some() {
+        0
+    } else {
+        evaluator.count(term, &mut outcome)
     };
     if let Some(added) = term.added {
         count = evaluator.count_since(term, added, count, &mut outcome);
@@ -324,7 +325,9 @@ impl Evaluator<'_> {
 
     /// Milliseconds of excused customs holds before `end`; overlaps count once.
     fn excused_hold_millis(&self, end: Time, open: bool, outcome: &mut Outcome) -> i64 {
-        let (mut sum, mut until, mut still) = (0, Time::MIN, false);
+        let mut sum = 0;
+        let mut until = Time::MIN;
+        let mut still = false;
         let counts = |hold: &&Hold| hold.apart && hold.from < end;
         for hold in self.contract.holds.iter().filter(counts) {
             let released = hold.until.unwrap_or(end).min(end);
@@ -373,7 +376,8 @@ impl Evaluator<'_> {
     /// A shortage is known once the buyer has counted at least one shipment, and all that the seller planned. Until the
     /// deadline the seller may deliver the rest (Vienna Convention, Article 37).
     fn shortage_bps(&self, outcome: &mut Outcome) -> u32 {
-        let (goods, by) = (&self.contract.goods, self.contract.by);
+        let goods = &self.contract.goods;
+        let by = self.contract.by;
         if self.at <= by {
             outcome.steps.push(Step::By { at: by });
             return 0;

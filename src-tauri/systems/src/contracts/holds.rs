@@ -53,7 +53,8 @@ impl ContractState {
         now: Time,
         rules: RuleSet,
     ) {
-        let (filing, at) = (fingerprint(&record.filing), record.at.time);
+        let filing = fingerprint(&record.filing);
+        let at = record.at.time;
         let refused = record.decision == Decision::Refuse;
         // A refusal ends a filing. A hold caused by the buyer then lasts until customs decides on another of its
         // filings.
@@ -139,7 +140,8 @@ impl ContractState {
             .filter_map(|(place, hold)| Some((place, hold.final_end()?.millis() - hold.from.millis())))
             .collect();
         let added = lengths.windows(2).map(|pair| {
-            let ((first, length), (second, _)) = (pair[0], pair[1]);
+            let (first, length) = pair[0];
+            let (second, _) = pair[1];
             let mut next = without(first);
             next.holds[second - 1].from = self.holds[second].from.plus_millis(-length.max(0));
             next.holds.sort_by_key(|hold| (hold.from, hold.record));

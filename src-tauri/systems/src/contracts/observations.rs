@@ -264,8 +264,10 @@ impl Goods {
 
     /// The quantities after an offer or a change whose lines are in parts.
     fn from_closing(closing: &Closing) -> Option<Self> {
-        let (lines, order) = (closing.lines.clone()?, closing.order.as_ref()?);
-        let (missing, rejected) = (Bps::WHOLE, Bps(0));
+        let lines = closing.lines.clone()?;
+        let order = closing.order.as_ref()?;
+        let missing = Bps::WHOLE;
+        let rejected = Bps(0);
         let parts = Some(GoodsInParts {
             complete: order.complete,
             defects: closing.defects.unwrap_or(Defects { missing, rejected }),
@@ -365,11 +367,13 @@ impl ContractState {
                 let place = Some(&record.place).filter(|_| !by_buyer);
                 self.apply_movement(meta, &record.shipment, place, record.at.time, false);
                 if let Some(tracked) = self.shipment_mut(&record.shipment).filter(|_| by_buyer) {
-                    let (at, record) = (record.at.time, meta.id);
+                    let at = record.at.time;
+                    let record = meta.id;
                     tracked.had = Some(EventReport { at, record });
                 }
             }
             Payload::ShipmentCorrected(record) => {
+                let reports_before = self.count_reports(&record.shipment);
                 self.correct_confirmation(record);
                 let place = self.place.clone();
                 if let Some(tracked) = self.shipment_mut(&record.shipment) {
@@ -380,7 +384,7 @@ impl ContractState {
                     .iter()
                     .flatten()
                     .filter(|cited| cited.record != record.record);
-                self.restore_arrival(&record.shipment, others);
+                self.restore_arrival(&record.shipment, reports_before, others);
             }
             Payload::GoodsReceived(record) => self.apply_receipt(meta, record),
             Payload::Invoiced(record) => self.track_invoice(meta, record, now, rules),
@@ -447,7 +451,8 @@ impl ContractState {
 
     fn apply_receipt(&mut self, meta: &RecordMeta<'_>, record: &Received) {
         self.goods.apply_receipt(record);
-        let (at, more) = (record.at.time, record.total_delta());
+        let at = record.at.time;
+        let more = record.total_delta();
         if let Some(tracked) = self.shipment_mut(&record.shipment) {
             tracked.apply_receipt(EventReport { at, record: meta.id }, more);
         }
@@ -492,9 +497,10 @@ impl ContractState {
         let own = *meta.party == self.seller;
         if let Some(tracked) = self.shipment_mut(shipment) {
             let report = EventReport { at, record: meta.id };
-            match is_reported && tracked.moved.is_some_and(|known| at < known.at) {
-                true => tracked.apply_history(report, own, here),
-                false => tracked.apply_location(report, own, here),
+            if is_reported && tracked.moved.is_some_and(|known| at < known.at) {
+                tracked.apply_history(report, own, here)
+            } else {
+                tracked.apply_location(report, own, here)
             }
         }
     }
@@ -514,19 +520,22 @@ impl ContractState {
 
     /// Counts this inspector's failed inspections, except the one that `record` restates.
     pub(super) fn count_other_failures(&self, inspector: &Party, record: &Inspected) -> usize {
-        let (about, at) = (fingerprint(&record.about), record.at.time);
+        let about = fingerprint(&record.about);
+        let at = record.at.time;
         let other = |known: &&FailedInspection| known.by == *inspector && (&known.about, known.at) != (&about, at);
         self.failed.iter().filter(other).count()
     }
 
     fn apply_inspection(&mut self, meta: &RecordMeta<'_>, record: &Inspected, rules: RuleSet) {
-        let (about, at) = (fingerprint(&record.about), record.at.time);
+        let about = fingerprint(&record.about);
+        let at = record.at.time;
         // Restating an inspection corrects it; a later inspection does not undo an earlier failure.
         self.failed
             .retain(|known| (&known.about, known.at, &known.by) != (&about, at, meta.party));
         let found = self.count_other_failures(meta.party, record);
         if record.outcome == Outcome::Failed && found < failure_limit(rules) && self.is_inspector(meta.party) {
-            let (by, record) = (*meta.party, meta.id);
+            let by = *meta.party;
+            let record = meta.id;
             self.failed.push(FailedInspection { about, at, by, record });
             self.failed.sort();
         }

@@ -41,9 +41,10 @@ impl TrackedShipment {
         self.shipment.truncate(2 * MARK_BYTES);
         if let Some(counted) = &mut self.counted {
             counted.record = ANY_RECEIPT;
-            counted.at = match self.found > 0 {
-                true => self.had.take().map_or(counted.at, |had| had.at.min(counted.at)),
-                false => Time::MIN,
+            counted.at = if self.found > 0 {
+                self.had.take().map_or(counted.at, |had| had.at.min(counted.at))
+            } else {
+                Time::MIN
             };
         }
         for report in self.had.iter_mut().chain(&mut self.moved) {
@@ -118,9 +119,10 @@ impl ContractState {
         });
         out.write_list(&self.holds, |out, hold| out.write_hold(hold, dense));
         out.write_list(&self.invoices, |out, invoice| out.write_invoice(invoice, dense));
-        match dense {
-            true => out.write_list(&self.shipments, Writer::write_dense_shipment),
-            false => out.write_list(&self.shipments, Writer::write_shipment),
+        if dense {
+            out.write_list(&self.shipments, Writer::write_dense_shipment);
+        } else {
+            out.write_list(&self.shipments, Writer::write_shipment);
         }
         out.0
     }
@@ -144,9 +146,10 @@ impl ContractState {
         })?;
         self.holds = from.read_list(|from| from.read_hold(dense))?;
         self.invoices = from.read_list(|from| from.read_invoice(dense))?;
-        self.shipments = match dense {
-            true => from.read_list(Reader::read_dense_shipment)?,
-            false => from.read_list(Reader::read_shipment)?,
+        self.shipments = if dense {
+            from.read_list(Reader::read_dense_shipment)?
+        } else {
+            from.read_list(Reader::read_shipment)?
         };
         (self.pack() == bytes).then_some(self)
     }
@@ -281,7 +284,8 @@ impl Reader<'_> {
         let [here, own, planned, confirmed, counted, had, moved, found] = self.read_flags()?;
         let shipment = self.read_fingerprint(MARK_BYTES)?;
         let found = self.read_optional(found, |from| from.read_amount().zip(from.read_time()))?;
-        let ((found, at), record) = (found.unwrap_or((0, Time::MIN)), ANY_RECEIPT);
+        let (found, at) = found.unwrap_or((0, Time::MIN));
+        let record = ANY_RECEIPT;
         Some(TrackedShipment {
             here,
             own,
@@ -310,10 +314,8 @@ impl Reader<'_> {
 
     fn read_invoice(&mut self, dense: bool) -> Option<Invoice> {
         let [denied, has_payment, confirmed] = self.read_flags()?;
-        let (invoice, due) = (
-            self.read_fingerprint(id_bytes(FINGERPRINT_BYTES, dense))?,
-            self.read_time()?,
-        );
+        let invoice = self.read_fingerprint(id_bytes(FINGERPRINT_BYTES, dense))?;
+        let due = self.read_time()?;
         let payment = self
             .read_optional(has_payment, Self::read_time)?
             .map(|at| Payment { at, record: None });

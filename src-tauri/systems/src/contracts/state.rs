@@ -415,7 +415,8 @@ impl SubjectState for ContractState {
             }
             Payload::DisputeAnswered(record) => self.apply_ruling(record),
             Payload::AmendmentOffered(offer) => {
-                let (record, terms) = (meta.id, offer.digest());
+                let record = meta.id;
+                let terms = offer.digest();
                 self.amendment = self.side_of(meta.party).map(|by| OpenAmendment { by, record, terms });
             }
             Payload::AmendmentAnswered(record) => match &record.agreed {

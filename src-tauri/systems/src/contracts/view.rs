@@ -291,12 +291,12 @@ fn clause_view(
     at: Time,
     lookup: &Lookup<'_>,
 ) -> ClauseView {
-    let (by, when) = (state.by, &term.clause.when);
-    let (by_all, by_others) = (
-        |at| clause_outcome(term, state, at),
-        |at| evaluate_clause(term, state, at, TrustLevel::Independent),
-    );
-    let (now, without) = (by_all(at), by_others(at));
+    let by = state.by;
+    let when = &term.clause.when;
+    let by_all = |at| clause_outcome(term, state, at);
+    let by_others = |at| evaluate_clause(term, state, at, TrustLevel::Independent);
+    let now = by_all(at);
+    let without = by_others(at);
     let earlier = history.iter().filter_map(|history| match history.payload {
         Payload::ContractClaimed(record) if usize::from(record.clause) == place => Some((history.record.id(), record)),
         _ => None,
@@ -343,7 +343,8 @@ fn clause_view(
 fn claimable_as_of(state: &ContractState, term: &Term, at: Time, outcome: impl Fn(Time) -> Outcome) -> Option<String> {
     let is_fixed = (term.claim.as_ref()).is_some_and(|claim| claim.settled.is_some() || claim.is_referred(at));
     let worth = state.claim_value(term).map_or(Bps(0), |worth| worth.share);
-    let (share, earlier) = (outcome(at).share, at.plus_millis(-MAX_CLOCK_SKEW_MILLIS));
+    let share = outcome(at).share;
+    let earlier = at.plus_millis(-MAX_CLOCK_SKEW_MILLIS);
     let more = state.stage == Stage::Binding && !is_fixed && share > worth.max(term.met);
     let as_of = if outcome(earlier).share == share { earlier } else { at };
     more.then(|| as_of.to_string())
@@ -419,7 +420,8 @@ fn claim_view(
     history: &[CommittedRecord<'_>],
     at: Time,
 ) -> Option<ContractClaimView> {
-    let (claim, worth) = (term.claim.as_ref()?, state.claim_value(term)?);
+    let claim = term.claim.as_ref()?;
+    let worth = state.claim_value(term)?;
     let reason = history.iter().find_map(|history| match history.payload {
         Payload::ClaimDisputed(record) if record.claim == claim.record => Some(record.reason),
         _ => None,

@@ -48,6 +48,7 @@ impl ContractState {
             Payload::Departed(Departed { shipment, at, .. })
             | Payload::Arrived(Arrived { shipment, at, .. })
             | Payload::Delivered(Delivered { shipment, at, .. }) => {
+                let reports_before = self.count_reports(shipment);
                 if let Some(tracked) = self.shipment_mut(shipment) {
                     tracked
                         .moved
@@ -57,7 +58,7 @@ impl ContractState {
                     tracked.here &= tracked.moved.is_some();
                     tracked.own &= tracked.moved.is_some();
                 }
-                self.restore_arrival(shipment, void.cites.iter().flatten());
+                self.restore_arrival(shipment, reports_before, void.cites.iter().flatten());
             }
             Payload::GoodsReceived(receipt) => self.forget_receipt(receipt),
             Payload::Inspected(_) => self.failed.retain(|failed| failed.record != void.record),
@@ -103,7 +104,8 @@ impl ContractState {
     }
 
     fn forget_shipment(&mut self, shipment: &Subject) {
-        let (wanted, was_dense) = (fingerprint(shipment), self.shipments.len() > MAX_LISTED_SHIPMENTS);
+        let wanted = fingerprint(shipment);
+        let was_dense = self.shipments.len() > MAX_LISTED_SHIPMENTS;
         self.shipments.retain(|tracked| !wanted.starts_with(&tracked.shipment));
         if was_dense && self.shipments.len() <= MAX_LISTED_SHIPMENTS {
             self.shipments.insert(0, TrackedShipment::new(VACANT.to_owned(), false));

@@ -75,7 +75,8 @@ pub fn share_text(share: Bps) -> LocalText {
 pub fn clause_text(clause: &Clause, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> LocalText {
     if let (Condition::Due { debtor, by }, ClauseAmount::Once { share }) = (&clause.when, &clause.owes) {
         let [en, zh, de] = side_name(*debtor);
-        let ([at, at_zh, at_de], [part, _, part_de]) = (format_time(*by), format_percent(*share));
+        let [at, at_zh, at_de] = format_time(*by);
+        let [part, _, part_de] = format_percent(*share);
         let text = trilingual!(
             "The {en} pays {part} of the contract value by {at}.",
             "{zh}应于{at_zh}前支付合同总价的{part}。",
@@ -93,8 +94,8 @@ pub fn clause_text(clause: &Clause, delivery: &Delivery<'_>, lookup: &Lookup<'_>
 fn condition_text(when: &Condition, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> Trilingual {
     match when {
         Condition::Late { .. } => {
-            let ([by, by_zh, by_de], [place, place_zh, place_de]) =
-                (format_time(delivery.by), place_name(delivery.place));
+            let [by, by_zh, by_de] = format_time(delivery.by);
+            let [place, place_zh, place_de] = place_name(delivery.place);
             trilingual!(
                 "If the goods have not all arrived at {place} by {by}, ",
                 "如货物未于{by_zh}前全部运抵{place_zh}，",
@@ -157,7 +158,8 @@ fn amount_text(clause: &Clause) -> Trilingual {
             )
         }
         ClauseAmount::PerDay { share, cap } => {
-            let ([share, _, share_de], [cap, _, cap_de]) = (format_percent(*share), format_percent(*cap));
+            let [share, _, share_de] = format_percent(*share);
+            let [cap, _, cap_de] = format_percent(*cap);
             trilingual!(
                 "the {en} owes {share} of the contract value for each started day of delay, at most {cap} in all.",
                 "每逾期一日（不足一日按一日计），{zh}应支付合同总价{share}的违约金，累计不超过{cap}。",
@@ -220,13 +222,14 @@ fn exclusions_text(when: &Condition) -> Trilingual {
             " Die ersten {grace} Tage sind frei."
         ),
     };
-    match held_apart {
-        false => free,
-        true => free.append(trilingual!(
+    if held_apart {
+        free.append(trilingual!(
             " Time for which customs holds the goods through no fault of the seller does not count.",
             "非因卖方过错而被海关扣留的时间不计入逾期天数。",
             " Hält der Zoll die Ware ohne Verschulden des Verkäufers fest, zählt diese Zeit nicht."
-        )),
+        ))
+    } else {
+        free
     }
 }
 
@@ -262,7 +265,8 @@ pub fn step_text(when: &Condition, step: &Step) -> LocalText {
         ),
         Step::Part { share } => shortage_text(when, share),
         Step::Each { count, share, makes } => {
-            let ([share, _, share_de], [makes, _, makes_de]) = (format_percent(share), format_percent(makes));
+            let [share, _, share_de] = format_percent(share);
+            let [makes, _, makes_de] = format_percent(makes);
             // Days are counted in ones, goods in basis points.
             let [count, _, count_de] = match when {
                 Condition::Short {} | Condition::Rejected {} => format_percent(Bps(count)),
@@ -361,19 +365,22 @@ fn delay_text(started: u32, free: u32) -> Trilingual {
 }
 
 fn hold_text(minutes: i64, still: bool) -> Trilingual {
-    let (days, hours, minutes) = (minutes / 1440, minutes / 60 % 24, minutes % 60);
+    let days = minutes / 1440;
+    let hours = minutes / 60 % 24;
+    let minutes = minutes % 60;
     let duration_text = trilingual!(
         "Customs held the goods for {days} d {hours} h {minutes} min through no fault of the seller; this does not count.",
         "非因卖方过错，海关扣留货物{days}天{hours}小时{minutes}分钟，不计入逾期。",
         "Der Zoll hielt die Ware {days} d {hours} h {minutes} min ohne Verschulden des Verkäufers fest; das zählt nicht.",
     );
-    match still {
-        true => duration_text.append(trilingual!(
+    if still {
+        duration_text.append(trilingual!(
             " They are still held.",
             "目前仍在扣留。",
             " Sie wird noch festgehalten."
-        )),
-        false => duration_text,
+        ))
+    } else {
+        duration_text
     }
 }
 
@@ -402,7 +409,8 @@ const fn side_name(side: Side) -> [&'static str; 3] {
 
 /// Formats basis points as a percentage without trailing zeros.
 fn format_percent(share: Bps) -> [String; 3] {
-    let (whole, part) = (share.0 / 100, share.0 % 100);
+    let whole = share.0 / 100;
+    let part = share.0 % 100;
     let part = format!("{part:02}");
     let number = match part.trim_end_matches('0') {
         "" => whole.to_string(),
@@ -436,7 +444,9 @@ fn format_time(time: Time) -> [String; 3] {
             .and_then(|digits| digits.parse::<usize>().ok())
             .unwrap_or_default()
     };
-    let (year, month, day) = (text.get(..4).unwrap_or_default(), number(5), number(8));
+    let year = text.get(..4).unwrap_or_default();
+    let month = number(5);
+    let day = number(8);
     let clock = match number(17) {
         0 => text.get(11..16),
         _ => text.get(11..19),

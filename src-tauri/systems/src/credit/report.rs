@@ -44,7 +44,8 @@ impl CreditReport {
             score: score(profile, side, graph, as_of, model),
             facts: profile.facts(side, as_of.time, model),
         };
-        let (merchant, buyer) = (role(Side::Seller), role(Side::Buyer));
+        let merchant = role(Side::Seller);
+        let buyer = role(Side::Buyer);
         Self {
             party: profile.party().to_string(),
             height: as_of.height,

@@ -170,7 +170,10 @@ enum Reason {
 pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf, model: Model) -> Score {
     let sums = weighing::totals_by_reason(profile, side, graph, as_of.time, model);
     let summary = (model >= Model::Two).then(|| ScoreSummary::from_totals(&sums));
-    let (mut honoured, mut broken, mut faults, mut before) = (0, 0, 0, score_from_weights(0, 0));
+    let mut honoured = 0;
+    let mut broken = 0;
+    let mut faults = 0;
+    let mut before = score_from_weights(0, 0);
     let mut parts = vec![ScoreComponent {
         points: before,
         reason: wording::base_reason(model),
@@ -226,7 +229,8 @@ pub const fn overall_side(merchant: &Score, buyer: &Score) -> Side {
 /// The score for the given weights of honoured and broken promises, in [`FULL_WEIGHT`]s.
 fn score_from_weights(honoured: i64, broken: i64) -> i32 {
     let [good, all] = PRIOR.map(i128::from);
-    let (honoured, broken) = (i128::from(honoured), i128::from(broken));
+    let honoured = i128::from(honoured);
+    let broken = i128::from(broken);
     let start = 1000 * good / all;
     let points = 1000 * (good + honoured) / (all + honoured + i128::from(BROKEN_FACTOR) * broken);
     i32::try_from(points.max(start)).unwrap_or(1000)

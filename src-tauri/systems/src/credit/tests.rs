@@ -382,7 +382,8 @@ fn guarantee_call_is_limited_to_amount_due_and_cap() {
 
 #[test]
 fn only_acknowledged_unpledged_open_invoices_are_lendable() {
-    let (order, finance) = (Subject::party(&party("B")), Subject::party(&party("E")));
+    let order = Subject::party(&party("B"));
+    let finance = Subject::party(&party("E"));
     let payer = PartyRef::Party(party("B"));
     let good = InvoiceFacts {
         order: Some(&order),

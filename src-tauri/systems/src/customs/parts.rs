@@ -50,13 +50,13 @@ fn certificates_of(lines: &[FilingLine]) -> Vec<Subject> {
 
 /// The longest runs of lines that each fit in a part, which also reads the part before it.
 fn chunks(lines: &[FilingLine]) -> Vec<&[FilingLine]> {
-    let (mut chunks, mut first, mut bytes) = (Vec::new(), 0, 1);
+    let mut chunks = Vec::new();
+    let mut first = 0;
+    let mut bytes = 1;
     let mut read: BTreeSet<&Subject> = BTreeSet::new();
     for (index, line) in lines.iter().enumerate() {
-        let (size, named) = (
-            canonical(line).len() + 1,
-            line.certificates.iter().chain([&line.product]),
-        );
+        let size = canonical(line).len() + 1;
+        let named = line.certificates.iter().chain([&line.product]);
         bytes += size;
         read.extend(named.clone());
         if index > first && (bytes > MAX_PART_BYTES || read.len() >= ledger::limits::READS) {
@@ -85,7 +85,8 @@ pub(crate) fn split(payload: &Payload, author: &Party, id: &str) -> Result<Optio
         return Err(violation.with("least", 1).with("most", fitting));
     };
     let part = |(index, lines): (u8, &[FilingLine])| {
-        let (id, lines) = (id.to_owned(), lines.to_vec());
+        let id = id.to_owned();
+        let lines = lines.to_vec();
         Payload::DeclarationPart(DeclarationPart { id, index, lines })
     };
     let parts = DeclarationParts {
@@ -115,9 +116,10 @@ fn read_lines(parts: &Parts, lookup: &Lookup<'_>) -> Result<Vec<FilingLine>> {
         };
         lines.extend_from_slice(&part.lines);
     }
-    match Hash::of(&canonical(&lines)) == parts.digest {
-        true => Ok(lines),
-        false => Err(mismatch()),
+    if Hash::of(&canonical(&lines)) == parts.digest {
+        Ok(lines)
+    } else {
+        Err(mismatch())
     }
 }
 
@@ -132,8 +134,9 @@ pub(super) fn check_closing(meta: &RecordMeta<'_>, parts: &DeclarationParts, ctx
     let lookup = |subject: &Subject| ctx.entries.get(subject).map(|entry| Arc::clone(&entry.state));
     let lines = read_lines(&parts.lines, &lookup)?;
     check::list(&lines, 1, MAX_LINES, "declaration.lines")?;
-    match parts.lines.owner == *meta.party && certificates_of(&lines) == parts.certificates {
-        true => Ok(()),
-        false => Err(mismatch()),
+    if parts.lines.owner == *meta.party && certificates_of(&lines) == parts.certificates {
+        Ok(())
+    } else {
+        Err(mismatch())
     }
 }

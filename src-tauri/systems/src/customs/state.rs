@@ -261,9 +261,10 @@ impl FilingState {
     /// The time from which the authority could decide: both goods and declaration were there.
     #[must_use]
     pub fn decidable_since(&self) -> Time {
-        let arrived = match self.decisions.is_empty() {
-            true => &self.arrived,
-            false => &self.presented,
+        let arrived = if self.decisions.is_empty() {
+            &self.arrived
+        } else {
+            &self.presented
         };
         let arrived = arrived.as_ref().map_or(self.filed, |arrived| arrived.at);
         self.filed.max(arrived)
@@ -314,7 +315,8 @@ impl FilingState {
     fn apply_shipment_event(&mut self, meta: &RecordMeta<'_>, payload: &Payload) {
         match payload {
             Payload::Arrived(record) if record.shipment == self.shipment => {
-                let (at, record) = (record.at.time, meta.id);
+                let at = record.at.time;
+                let record = meta.id;
                 if !payload.is_reported() || self.arrived.as_ref().is_none_or(|known| known.at <= at) {
                     self.arrived = Some(Arrival { at, record });
                 }

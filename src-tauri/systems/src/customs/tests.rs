@@ -73,7 +73,8 @@ fn appeal_step(label: &'static str, decision: &str, rule: &'static str) -> Step 
 }
 
 fn appeal_answer_step(who: &'static str, appeal: &str, decision: &str, upheld: bool, rule: &'static str) -> Step {
-    let (appeal, decision) = (format!("#{appeal}"), format!("#{decision}"));
+    let appeal = format!("#{appeal}");
+    let decision = format!("#{decision}");
     let body = json!({"filing": FILING, "appeal": appeal, "decision": decision, "upheld": upheld, "reason": {"en": "Looked at again"}});
     Step("", who, "customs.appeal-answered", body, rule)
 }

@@ -257,7 +257,8 @@ fn diff_values(path: String, before: Option<&Value>, after: Option<&Value>, foun
     let names: BTreeSet<String> = [before, after].into_iter().flat_map(child_keys).collect();
     if names.is_empty() {
         let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-        let (before, after) = (before.map(text), after.map(text));
+        let before = before.map(text);
+        let after = after.map(text);
         found.push(FilingChangeView { path, before, after });
         return;
     }

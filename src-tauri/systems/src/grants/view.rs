@@ -43,7 +43,8 @@ pub struct GrantView {
 /// The view of a `grant:` subject from its records, oldest first.
 #[must_use]
 pub fn grants_view(subject: &Subject, history: &[CommittedRecord<'_>], now: Time) -> Option<GrantsView> {
-    let (owner, reader) = (subject.owner()?.to_string(), grant_reader(subject)?.to_string());
+    let owner = subject.owner()?.to_string();
+    let reader = grant_reader(subject)?.to_string();
     let mut grants: BTreeMap<&Subject, GrantView> = BTreeMap::new();
     for committed in history {
         match committed.payload {

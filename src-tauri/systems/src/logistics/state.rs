@@ -180,7 +180,8 @@ impl ShipmentState {
 
     /// Creates the initial state from the plan.
     pub(crate) fn from_plan(meta: &RecordMeta<'_>, record: &ShipmentPlanned) -> Option<Self> {
-        let (first, last) = (record.legs.first()?, record.legs.last()?);
+        let first = record.legs.first()?;
+        let last = record.legs.last()?;
         let mut planned = Self {
             amounts: Vec::new(),
             awaiting: Vec::new(),
@@ -344,7 +345,9 @@ impl ShipmentState {
             // Only a delivery follows, so this one is never undone.
             None => stage_after,
         };
-        let (before, party, record) = (Some(before), *meta.party, meta.id);
+        let before = Some(before);
+        let party = *meta.party;
+        let record = meta.id;
         self.events.insert(
             index,
             Movement {
@@ -510,7 +513,9 @@ impl ShipmentState {
             .iter()
             .take_while(|event| event.before.is_none() && event.time <= time)
             .count();
-        let (before, party, record) = (None, *meta.party, meta.id);
+        let before = None;
+        let party = *meta.party;
+        let record = meta.id;
         self.events.insert(
             index,
             Movement {
@@ -538,7 +543,8 @@ impl ShipmentState {
     fn apply_handover(&mut self, meta: &RecordMeta<'_>, payload: &Payload) {
         match payload {
             Payload::HandoverOffered(record) => {
-                let (at, packages) = (record.at.time, record.packages);
+                let at = record.at.time;
+                let packages = record.packages;
                 self.offer = Some(Offer {
                     at,
                     packages,
@@ -574,7 +580,8 @@ impl ShipmentState {
             return;
         };
         let event = &self.events[index];
-        let (is_last, handed_on) = (self.is_newest(event), self.is_handed_on(event));
+        let is_last = self.is_newest(event);
+        let handed_on = self.is_handed_on(event);
         if record.reason == CorrectionReason::DidNotOccur {
             if let Some(before) = event.before.filter(|_| is_last) {
                 self.stage = before;

@@ -370,11 +370,9 @@ pub(crate) fn handover_scenario() -> Scenario {
 
 fn keyless_partner_custody() -> Scenario {
     let y = || json!({"partner": "partner:@M:Y"});
-    let (m, c, b) = (
-        || json!({"party": "@M"}),
-        || json!({"party": "@C"}),
-        || json!({"party": "@B"}),
-    );
+    let m = || json!({"party": "@M"});
+    let c = || json!({"party": "@C"});
+    let b = || json!({"party": "@B"});
     let mut more = vec![
         step(
             "M",

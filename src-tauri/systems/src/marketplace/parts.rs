@@ -157,7 +157,9 @@ impl<'a> Splitter<'a> {
     fn add<T: PartEntry>(&mut self, entries: &[T]) -> Parts {
         let first = self.next_index();
         for section in entries.chunks(T::PER_PART) {
-            let (id, index, content) = (self.id.to_owned(), self.next_index(), T::to_content(section));
+            let id = self.id.to_owned();
+            let index = self.next_index();
+            let content = T::to_content(section);
             self.parts.push(OrderPart { id, index, content });
         }
         Parts {
@@ -185,7 +187,8 @@ fn close(
     let mut head = whole.clone();
     match &mut head {
         Payload::GoodsReceived(record) => {
-            let (accepted, found) = (record.accepts_goods(), record.total_delta());
+            let accepted = record.accepts_goods();
+            let found = record.total_delta();
             closing.counted = Some(Counted { accepted, found });
             closing.lines = Some(splitter.add(&take(&mut record.lines)));
             closing.instead = record.instead.as_mut().map(|lines| splitter.add(&take(lines)));

@@ -98,7 +98,8 @@ pub fn seal(opened: &Payload, author: &Party, rules: RuleSet, random: [u8; 16]) 
     let written = opened.access_set(author)?.subjects();
     // No validator sees a sealed identifier, but an earlier program would ignore the whole profile for it.
     rules.check_identifiers(opened)?;
-    let (mut payload, mut fields) = (opened.clone(), SealedFields::new());
+    let mut payload = opened.clone();
+    let mut fields = SealedFields::new();
     let mut number = None;
     if let Some(partner) = partner_mut(&mut payload) {
         let needs_id = matches!(opened, Payload::PartnerNamed(_)) && partner.profile.is_unlisted();

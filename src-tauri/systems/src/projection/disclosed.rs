@@ -143,11 +143,9 @@ impl DisclosedGoods {
     #[must_use]
     pub fn as_state(&self) -> Option<State> {
         let facts = self.facts.as_ref()?;
-        let (at, founded, place) = (
-            facts.at.as_ref()?.time,
-            Hash([0; 32]),
-            stored_place(facts.locode.as_ref()),
-        );
+        let at = facts.at.as_ref()?.time;
+        let founded = Hash([0; 32]);
+        let place = stored_place(facts.locode.as_ref());
         let links = [&facts.code, &facts.lot, &facts.product];
         let links = links.into_iter().flatten().cloned().collect();
         let mut standing = GoodsStatus::default();

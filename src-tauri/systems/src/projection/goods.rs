@@ -137,7 +137,8 @@ impl Projector<'_> {
     }
 
     fn walk_links(&mut self, goods: &Subject, follows_surplus: bool) -> Result<Vec<(Subject, AttestedMaterial)>> {
-        let (mut found, mut seen) = (Vec::new(), BTreeSet::from([goods.clone()]));
+        let mut found = Vec::new();
+        let mut seen = BTreeSet::from([goods.clone()]);
         let mut waiting = VecDeque::from([(goods.clone(), 0_u32)]);
         while let Some((subject, tier)) = waiting.pop_front() {
             let history = self.history(&subject)?;
@@ -303,9 +304,11 @@ impl Projector<'_> {
         history: &GoodsHistory,
         supplier: Option<&PartyRef>,
     ) -> Result<Vec<AttestedInspection>> {
-        let (mut found, mut sorts) = (Vec::new(), BTreeSet::new());
+        let mut found = Vec::new();
+        let mut sorts = BTreeSet::new();
         for one in history.records.iter().rev() {
-            let (id, party) = (one.record.id(), *one.record.party());
+            let id = one.record.id();
+            let party = *one.record.party();
             let Payload::Inspected(record) = &one.payload else {
                 continue;
             };

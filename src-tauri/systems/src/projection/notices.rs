@@ -45,9 +45,10 @@ fn correction_notice(
         Payload::GoodsCorrected(body) if body.origin.is_some() => "origin",
         _ => "production",
     };
-    let kind = match is_undone && history.founded() == Some(record) {
-        true => NoticeKind::Voiding,
-        false => NoticeKind::Correction,
+    let kind = if is_undone && history.founded() == Some(record) {
+        NoticeKind::Voiding
+    } else {
+        NoticeKind::Correction
     };
     Some(AttestedNotice {
         corrects: Some(corrects.to_owned()),

@@ -92,9 +92,12 @@ impl Projector<'_> {
             Payload::PackingReserved(reserved) => Some(&reserved.packages),
             _ => None,
         });
-        let is_shown = |goods: &Subject| match self.scope.deliveries.contains(shipment) {
-            true => goods == self.about,
-            false => self.scope.goods.contains(goods),
+        let is_shown = |goods: &Subject| {
+            if self.scope.deliveries.contains(shipment) {
+                goods == self.about
+            } else {
+                self.scope.goods.contains(goods)
+            }
         };
         let mut sums = BTreeMap::new();
         for content in packings.flatten().flat_map(Package::total_contents) {

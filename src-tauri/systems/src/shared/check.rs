@@ -152,7 +152,8 @@ fn zone_minutes(zone: &str) -> Option<i32> {
         return None;
     };
     let digit = |byte: &u8| byte.is_ascii_digit().then(|| i32::from(byte - b'0'));
-    let (hours, minutes) = (digit(h1)? * 10 + digit(h2)?, digit(m1)? * 10 + digit(m2)?);
+    let hours = digit(h1)? * 10 + digit(h2)?;
+    let minutes = digit(m1)? * 10 + digit(m2)?;
     let total = hours * 60 + minutes;
     let max = match sign {
         b'+' => 14 * 60,

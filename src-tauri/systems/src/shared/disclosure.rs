@@ -46,7 +46,8 @@ mod tests {
             World::with_parties(&["M", "C", "B"]),
             Scenario("an order", trade::agreed_steps()),
         );
-        let (one, both) = (BTreeSet::from([party("M")]), BTreeSet::from([party("M"), party("B")]));
+        let one = BTreeSet::from([party("M")]);
+        let both = BTreeSet::from([party("M"), party("B")]);
         let cancel = json!({"order": ORDER, "change": {"cancel": {}}});
         let ordered = json!({"number": "A2", "seller": "@M", "lines": trade::cover_lines(1), "delivery": trade::delivery_terms()});
         let entered = json!({"number": "A3", "buyer": {"partner": "partner:@M:Y"}, "seller": {"party": "@M"},

@@ -15,9 +15,10 @@ const MONEY_FIELDS: [&str; 3] = ["amount", "freight", "prices"];
 /// The scope of a private field: its record's system, unless it holds money.
 #[must_use]
 pub fn field_scope<'a>(kind: &'a Kind, name: &str) -> &'a str {
-    match MONEY_FIELDS.contains(&name) {
-        true => PRICES_SCOPE,
-        false => kind.system(),
+    if MONEY_FIELDS.contains(&name) {
+        PRICES_SCOPE
+    } else {
+        kind.system()
     }
 }
 

@@ -36,7 +36,9 @@ impl LocalText {
 
     /// Its distinct texts, in the order English, Chinese, German.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
-        let (en, zh, de) = (self.en.as_deref(), self.zh.as_deref(), self.de.as_deref());
+        let en = self.en.as_deref();
+        let zh = self.zh.as_deref();
+        let de = self.de.as_deref();
         let zh = zh.filter(|zh| en != Some(zh));
         let de = de.filter(|de| en != Some(de) && zh != Some(de));
         [en, zh, de].into_iter().flatten()
@@ -117,7 +119,8 @@ impl Quantity {
     /// A quantity from millionths, with the fewest decimal places.
     #[must_use]
     pub fn from_millionths(millionths: i64, unit: Unit) -> Self {
-        let (mut value, mut scale) = (millionths, 6);
+        let mut value = millionths;
+        let mut scale = 6;
         while scale > 0 && value % 10 == 0 {
             value /= 10;
             scale -= 1;

@@ -17,8 +17,10 @@ impl Bps {
     /// This share of an amount in minor units, rounded half to even (protocol section 19).
     #[must_use]
     pub fn of(self, amount: i64) -> i64 {
-        let (product, whole) = (i128::from(amount) * i128::from(self.0), 10_000);
-        let (part, rest) = (product.div_euclid(whole), product.rem_euclid(whole) * 2);
+        let product = i128::from(amount) * i128::from(self.0);
+        let whole = 10_000;
+        let part = product.div_euclid(whole);
+        let rest = product.rem_euclid(whole) * 2;
         let up = rest > whole || (rest == whole && part % 2 != 0);
         i64::try_from(part + i128::from(up)).unwrap_or(i64::MAX)
     }
@@ -32,7 +34,8 @@ pub(crate) fn check_share(share: Bps, min: u32, max: u32, field: &str) -> Result
 
 /// Checks that either all lines have a share, totalling 10,000, or none does.
 pub(crate) fn check_line_shares(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<()> {
-    let (mut sum, mut each) = (0, true);
+    let mut sum = 0;
+    let mut each = true;
     for (i, part) in parts.enumerate() {
         each &= part.is_some();
         if let Some(part) = part {

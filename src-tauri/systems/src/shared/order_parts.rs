@@ -121,7 +121,8 @@ pub(crate) fn share_of_value(amounts: &[i64], ordered: &[i64], weights: &[u32]) 
     let whole: i128 = weights.iter().map(|weight| i128::from(*weight)).sum();
     let lines = ordered.iter().zip(amounts).zip(weights);
     let shares = lines.map(|((ordered, amount), weight)| {
-        let (ordered, amount) = (i128::from(*ordered).max(1), i128::from(*amount));
+        let ordered = i128::from(*ordered).max(1);
+        let amount = i128::from(*amount);
         i128::from(*weight) * 10_000 * PRECISION * amount.min(ordered) / ordered
     });
     Bps(u32::try_from(shares.sum::<i128>() / whole.max(1) / PRECISION).unwrap_or_default())

@@ -108,10 +108,8 @@ mod tests {
     fn localises_known_codes_and_keeps_other_names() {
         let duisburg = localised_name(&stored_place("Duisburg Intermodal Terminal", Some("DEDUI")));
         assert_eq!(duisburg.texts().collect::<Vec<_>>(), ["Duisburg", "杜伊斯堡"]);
-        let (mill, unknown) = (
-            stored_place("吉林 mill", None),
-            stored_place("Somewhere", Some("XXXXX")),
-        );
+        let mill = stored_place("吉林 mill", None);
+        let unknown = stored_place("Somewhere", Some("XXXXX"));
         assert_eq!(localised_name(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
         assert_eq!(localised_name(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
         let vietnam = country_name("VN").unwrap();

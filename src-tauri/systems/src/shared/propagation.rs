@@ -18,7 +18,8 @@ pub(crate) fn transitive_subscribers<T: AsRef<[Subject]>>(
     about: &[Subject],
     subscribers_of: impl Fn(&Subject) -> Option<T>,
 ) -> Vec<Subject> {
-    let (mut subscribers, mut cursor) = (about.to_vec(), 0);
+    let mut subscribers = about.to_vec();
+    let mut cursor = 0;
     // A record names at most 64 subjects and is rejected beyond that, so stop searching.
     while let Some(next) = subscribers
         .get(cursor)

@@ -288,7 +288,8 @@ pub struct Discrepancy {
 /// The name of a party, partner or product.
 #[must_use]
 pub fn name_of(subject: &Subject, lookup: &Lookup<'_>) -> LocalText {
-    let (mut state, mut seen) = (lookup(subject), Vec::new());
+    let mut state = lookup(subject);
+    let mut seen = Vec::new();
     // A duplicate partner has its survivor's name. States of different ages may form a cycle.
     while let Some(into) = state.as_ref().and_then(|state| state.merged_into().cloned())
         && let Some(survivor) = lookup(&into).filter(|_| !seen.contains(&into))

@@ -104,9 +104,10 @@ pub fn goods_stock_subject(consignee: &Party, shipment: &Subject, goods: &Subjec
 /// # Errors
 /// None in practice: a key and two marks fit in a subject.
 pub fn counting_stock(consignee: &Party, shipment: &Subject, goods: &Subject, has_source: bool) -> Result<Subject> {
-    match has_source {
-        true => goods_stock_subject(consignee, shipment, goods),
-        false => stock_subject(consignee, shipment),
+    if has_source {
+        goods_stock_subject(consignee, shipment, goods)
+    } else {
+        stock_subject(consignee, shipment)
     }
 }
 
@@ -257,7 +258,8 @@ impl SubjectState for StockState {
             next.taken.retain(|(_, amount)| *amount != 0);
         }
         for one in uses(payload) {
-            let (goods, amount) = (one.goods, one.amount);
+            let goods = one.goods;
+            let amount = one.amount;
             let stock = |shipment: &Subject| counting_stock(meta.party, shipment, goods, one.has_source).ok();
             if one.received_in.and_then(stock).as_ref() != Some(subject) {
                 continue;

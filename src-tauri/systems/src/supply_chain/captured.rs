@@ -343,7 +343,8 @@ pub(crate) mod tests {
         let mut declared = observation_event(1, 2);
         declared["errorDeclaration"] =
             json!({ "declarationTime": "2026-01-06T08:00:00+08:00", "reason": "did_not_occur" });
-        let (original, declared) = (captured_body(&observation_event(1, 2)), captured_body(&declared));
+        let original = captured_body(&observation_event(1, 2));
+        let declared = captured_body(&declared);
         let retracting = |body: &Value, retracts: bool| with_field(body.clone(), "retracts", json!(retracts));
         let subject = format!(
             "event:@M:{}",

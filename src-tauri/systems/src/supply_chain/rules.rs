@@ -274,12 +274,10 @@ fn mass_micrograms(quantity: &Quantity, net: Option<NetMass>, up: bool) -> Optio
         return amount.checked_mul(i128::from(grams));
     }
     let net = net?;
-    let (product, of) = (
-        amount
-            .checked_mul(i128::from(net.grams))?
-            .checked_mul(i128::from(MILLION))?,
-        i128::from(net.of),
-    );
+    let product = amount
+        .checked_mul(i128::from(net.grams))?
+        .checked_mul(i128::from(MILLION))?;
+    let of = i128::from(net.of);
     let rounding = if up { of.checked_sub(1)? } else { 0 };
     product.checked_add(rounding)?.checked_div(of)
 }

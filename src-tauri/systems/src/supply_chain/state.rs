@@ -720,7 +720,8 @@ impl SerialState {
         if let Ok(Some(code)) = record.code() {
             insert_link(&mut links, code);
         }
-        let (at, place) = (record.at.time, StoredPlace::from_place(&record.place));
+        let at = record.at.time;
+        let place = StoredPlace::from_place(&record.place);
         Self {
             at,
             founded: meta.id,

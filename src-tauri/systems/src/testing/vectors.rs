@@ -207,7 +207,8 @@ fn frozen_sets_give_the_frozen_outcomes() {
 
 /// The kinds and rules of a set that none of its vectors has.
 fn without_vector(set: RuleSet) -> Vec<String> {
-    let (mut kinds, mut rules) = (set.kinds().clone(), set.rule_codes().clone());
+    let mut kinds = set.kinds().clone();
+    let mut rules = set.rule_codes().clone();
     for vector in vectors_of(set) {
         match &vector.outcome {
             Outcome::Accepted(_) => kinds.remove(vector.record().kind().as_str()),

@@ -14,7 +14,10 @@ fn corpus_dir() -> PathBuf {
 
 /// The rows of a CSV file without its header; quoting as in RFC 4180.
 fn parse_csv(text: &str) -> Vec<Vec<String>> {
-    let (mut rows, mut row, mut field, mut quoted) = (Vec::new(), Vec::new(), String::new(), false);
+    let mut rows = Vec::new();
+    let mut row = Vec::new();
+    let mut field = String::new();
+    let mut quoted = false;
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
         match c {
@@ -97,7 +100,8 @@ fn eu_vat_numbers_match_corpus() {
     let corpus = corpus_dir();
     let text = std::fs::read_to_string(corpus.join("identifiers/vat.csv")).unwrap();
     let outside = ["andorra", "brazil", "norway", "russia", "serbia", "switzerland"];
-    let (mut counts, mut wrong): (BTreeMap<String, usize>, Vec<String>) = (BTreeMap::new(), Vec::new());
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let mut wrong: Vec<String> = Vec::new();
     for row in parse_csv(&text) {
         if outside.contains(&row[0].as_str()) || BELGIAN_SINCE_2023.contains(&row[1].as_str()) {
             continue;
@@ -183,7 +187,8 @@ fn postal_numbers_match_corpus() {
             .map(|number| number.as_str().unwrap().to_owned())
             .collect()
     };
-    let (valid, invalid) = (list("valid"), list("invalid"));
+    let valid = list("valid");
+    let invalid = list("invalid");
     assert!(valid.iter().all(|number| S10::parse(number).is_ok()));
     assert!(invalid.iter().all(|number| S10::parse(number).is_err()));
     println!(

@@ -54,7 +54,8 @@ fn valid_documents_are_imported_and_survive_export() {
     for folder in ["Capture/Documents", "Capture/Events", "Query"] {
         valid.extend(list_files(&open.join(folder), &["json"]));
     }
-    let (mut imported, mut events) = (0, 0);
+    let mut imported = 0;
+    let mut events = 0;
     for path in &valid {
         if DEVIATIONS.iter().any(|(file, _)| path.ends_with(file)) {
             continue;
@@ -215,7 +216,9 @@ fn reports_every_error_in_a_document() {
 #[ignore = "needs SEALROAD_CORPUS"]
 fn published_hashes_are_reproduced() {
     let corpus = corpus_dir();
-    let (mut passed, mut total, mut wrong) = (0, 0, Vec::new());
+    let mut passed = 0;
+    let mut total = 0;
+    let mut wrong = Vec::new();
     for path in list_files(&corpus.join("event-hash/examples"), &["jsonld"]) {
         let expected = std::fs::read_to_string(path.with_extension("hashes")).unwrap();
         let expected: Vec<&str> = expected.split_whitespace().collect();

@@ -29,7 +29,9 @@ fn auc_permille(scores: &BTreeMap<&str, i64>, later: &[Rating<'_>]) -> u64 {
             *if rating.rating > 0 { good } else { bad } += 1;
         }
     }
-    let (mut bad_below, mut won, mut good_all) = (0, 0, 0);
+    let mut bad_below = 0;
+    let mut won = 0;
+    let mut good_all = 0;
     for (good, bad) in by_score.into_values() {
         won += good * (2 * bad_below + bad);
         bad_below += bad;
@@ -154,7 +156,8 @@ impl SybilRing {
             ));
         }
         for _ in 0..self.bribed {
-            let (friend, new) = (honest[draw(honest.len())].source.to_owned(), member(draw(self.members)));
+            let friend = honest[draw(honest.len())].source.to_owned();
+            let new = member(draw(self.members));
             let time = honest[draw(honest.len())].time;
             ratings.extend([(friend.clone(), new.clone(), time), (new, friend, time)]);
         }

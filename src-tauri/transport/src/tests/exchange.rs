@@ -128,10 +128,8 @@ fn both_sides_abort_oversized_response() {
 #[test]
 fn discovers_peers_and_finds_working_address() {
     let (server, _host) = start_server(Limits::default());
-    let (third, now) = (
-        start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default()),
-        Instant::now(),
-    );
+    let third = start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default());
+    let now = Instant::now();
     server
         .book()
         .invite(key(VALIDATOR), &[third.address().unwrap().into()], now)

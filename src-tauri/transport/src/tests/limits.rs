@@ -154,7 +154,8 @@ fn rate_limit_applies_per_peer_and_path() {
     (row.per_minute, row.burst) = (1, 3);
     let (server, _host) = start_server(limits);
     let ask = |net: &Transport, path| net.request_blocking(key(SERVER), path, "", Bytes::new());
-    let (net, other) = (start_client(MEMBER, &server), start_client(OTHER_MEMBER, &server));
+    let net = start_client(MEMBER, &server);
+    let other = start_client(OTHER_MEMBER, &server);
     assert!((0..3).all(|_| ask(&net, Path::Head).is_ok()));
     let Err(RequestError::Refused {
         status,

@@ -18,7 +18,8 @@ fn decode_numbers(body: &Bytes) -> Vec<usize> {
 #[test]
 fn queued_messages_are_batched_in_order() {
     let (server, host) = start_server(Limits::default());
-    let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
+    let received = host.capture_consensus();
+    let (entered, out) = host.close_gate();
     let net = start_client(VALIDATOR, &server);
     let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(0)).unwrap();
@@ -44,7 +45,8 @@ fn batches_respect_request_size_limit() {
     let mut limits = Limits::default();
     limits.routes[Path::Consensus as usize].max_request = 100;
     let (server, host) = start_server(limits.clone());
-    let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
+    let received = host.capture_consensus();
+    let (entered, out) = host.close_gate();
     let net = client_with(VALIDATOR, &server, limits);
     let link = net.open_link(key(SERVER), Path::Consensus);
     assert_eq!(link.send(Bytes::new()), Err(FrameError::Empty));
@@ -65,7 +67,8 @@ fn overflow_drops_oldest_messages() {
         ..Limits::default()
     };
     let (server, host) = start_server(Limits::default());
-    let (received, (entered, out)) = (host.capture_consensus(), host.close_gate());
+    let received = host.capture_consensus();
+    let (entered, out) = host.close_gate();
     let net = client_with(VALIDATOR, &server, limits);
     let link = net.open_link(key(SERVER), Path::Consensus);
     link.send(message(0)).unwrap();
@@ -126,9 +129,11 @@ fn link_resumes_when_peer_returns() {
 #[test]
 fn inbound_request_ends_link_backoff() {
     let (server, host) = start_server(Limits::default());
-    let (received, now) = (host.capture_consensus(), Instant::now());
+    let received = host.capture_consensus();
+    let now = Instant::now();
     let net = start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default());
-    let (there, here) = (server.address().unwrap().into(), net.address().unwrap().into());
+    let there = server.address().unwrap().into();
+    let here = net.address().unwrap().into();
     net.book().invite(key(SERVER), &[there], now).unwrap();
     server.book().invite(key(VALIDATOR), &[here], now).unwrap();
     let away = RequestFailure {

@@ -47,7 +47,8 @@ pub fn text(target: &str) -> Result<String> {
 fn crates(target: &str) -> Result<Vec<Component>> {
     let line = "cargo metadata --quiet --locked --format-version 1 --filter-platform";
     let metadata = Cmd::new(line, 20).arg(target).read_json()?;
-    let (packages, nodes) = (list(&metadata["packages"]), list(&metadata["resolve"]["nodes"]));
+    let packages = list(&metadata["packages"]);
+    let nodes = list(&metadata["resolve"]["nodes"]);
     let is_program = |package: &&Value| package["name"] == "sealroad" || package["name"] == "sealroad-desktop";
     let mut queue: Vec<&Value> = packages
         .iter()

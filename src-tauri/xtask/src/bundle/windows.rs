@@ -47,10 +47,8 @@ pub fn build() -> Result<PathBuf> {
         )
         .run()?;
 
-    let (built, files) = (
-        paths::repo(format!("{TARGET_DIR}/{target}/release")),
-        write_files(target)?,
-    );
+    let built = paths::repo(format!("{TARGET_DIR}/{target}/release"));
+    let files = write_files(target)?;
     // Only Microsoft's linker can link the loader statically.
     let loader = (target == GNU_TARGET).then_some("WebView2Loader.dll");
     for name in ["sealroad.exe", "sealroad-desktop.exe"].into_iter().chain(loader) {

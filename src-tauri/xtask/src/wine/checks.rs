@@ -77,7 +77,8 @@ impl Machines {
 
     /// Restores a backup that was written on one system on the other, and goes on working there.
     fn restore(&self, from: &System, data: &Path, to: &System) -> Result {
-        let (backup, restored) = (data.with_extension("备份"), data.with_extension("restored"));
+        let backup = data.with_extension("备份");
+        let restored = data.with_extension("restored");
         from.run("backup --data {} --out {}", &[data, &backup])?;
         to.run("restore {} --nothing-later --data {}", &[&backup, &restored])?;
         self.add_product(to, &restored, "P-2")?;
@@ -277,7 +278,8 @@ fn find_roaming_folder(on: &Machines) -> Result {
 }
 
 fn uninstall(on: &Machines) -> Result {
-    let (program, data) = (&on.windows.program, on.windows.profile().join(DATA));
+    let program = &on.windows.program;
+    let data = on.windows.profile().join(DATA);
     on.windows
         .start(program.with_file_name("uninstall.exe"), &["/S"])?
         .require_exit(0)?;

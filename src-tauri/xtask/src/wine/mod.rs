@@ -32,7 +32,8 @@ pub fn run(built: Option<[&str; 2]>) -> Result<bool> {
     ])?;
     let [installer, program] = built.map_or_else(build, |files| Ok(files.map(PathBuf::from)))?;
     let find = |file: PathBuf| file.canonicalize().map_err(paths::io_error(&file));
-    let (installer, program) = (find(installer)?, find(program)?);
+    let installer = find(installer)?;
+    let program = find(program)?;
     let scratch = paths::repo(SCRATCH_DIR);
     paths::empty_dir(&scratch)?;
     let machines = Machines {

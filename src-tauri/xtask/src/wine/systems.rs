@@ -59,7 +59,8 @@ impl System {
     pub fn windows(scratch: &Path, program: &str) -> Result<Self> {
         let mut system = Self::linux(scratch, Path::new(""));
         system.is_wine = true;
-        let (prefix, source) = (scratch.join("prefix"), scratch.join("random.c"));
+        let prefix = scratch.join("prefix");
+        let source = scratch.join("random.c");
         fs::create_dir_all(&prefix).map_err(paths::io_error(&prefix))?;
         // Otherwise Wine would start its services again for each command.
         let persistent = system.command("wineserver").arg("-p").status();
@@ -85,9 +86,10 @@ impl System {
 
     /// The system's own spelling of an absolute path.
     pub fn path(&self, path: &Path) -> String {
-        match self.is_wine {
-            true => format!("Z:{}", path.display()).replace('/', "\\"),
-            false => path.display().to_string(),
+        if self.is_wine {
+            format!("Z:{}", path.display()).replace('/', "\\")
+        } else {
+            path.display().to_string()
         }
     }
 
@@ -162,9 +164,10 @@ impl System {
             ready = parse(&read(&process.stdout)).unwrap_or_default();
             Ok(!ready.is_null() || process.exit_code()?.is_some())
         })?;
-        match ready.is_null() {
-            true => Err(process.failure("ended")),
-            false => Ok(Server { process, ready }),
+        if ready.is_null() {
+            Err(process.failure("ended"))
+        } else {
+            Ok(Server { process, ready })
         }
     }
 }
@@ -214,11 +217,10 @@ impl Drop for Process {
 impl Server {
     /// Makes a call that must succeed.
     pub fn call(&self, request: &Value) -> Result<Value> {
-        let (url, token) = (
-            paths::json_string(&self.ready, "url")?,
-            paths::json_string(&self.ready, "token")?,
-        );
-        let (host, body) = (url.trim_start_matches("http://"), request.to_string());
+        let url = paths::json_string(&self.ready, "url")?;
+        let token = paths::json_string(&self.ready, "token")?;
+        let host = url.trim_start_matches("http://");
+        let body = request.to_string();
         let head = format!("POST /call HTTP/1.1\r\nHost: {host}\r\nx-sealroad-token: {token}\r\nConnection: close");
         let message = format!("{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len());
         let mut response = String::new();

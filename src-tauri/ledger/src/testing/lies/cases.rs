@@ -238,7 +238,8 @@ pub(super) fn block_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
 
 pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
     let at = |subject: &Subject| valid.subject_index(subject);
-    let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
+    let shipment = at(&valid.sample.shipment);
+    let lot = at(&valid.sample.lot);
     let (departed, _) = valid.find_record("logistics.departed.1");
     let (origin, _) = valid.find_record("supply-chain.origin.1");
     let value = format!("/subjects/{shipment}/value");
@@ -304,7 +305,8 @@ pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
 /// Subject lists that are not the closure of the evidence's subject, and altered states.
 pub(super) fn closure_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
     let at = |subject: &Subject| valid.subject_index(subject);
-    let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
+    let shipment = at(&valid.sample.shipment);
+    let lot = at(&valid.sample.lot);
     let (origin, _) = valid.find_record("supply-chain.origin.1");
     let shown = |subject: &Subject| {
         let subjects = vec![valid.sample.ledger.shown_subject(subject)];

@@ -293,7 +293,8 @@ fn set_chain_cases(file: &SetChangeFixture) -> Vec<Lie> {
 
 fn certificate_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let certified = |height, signers: &[&str]| json!(certificate_of(file.ledger().header(height), 0, signers));
-    let (first, second) = ("/sets/0/commit", "/sets/1/commit");
+    let first = "/sets/0/commit";
+    let second = "/sets/1/commit";
     vec![
         forgery(
             "a change certified by the genesis set, two changes on",

@@ -77,7 +77,8 @@ pub(super) fn vote_vectors() -> Value {
         key: vote_key("port"),
         network,
     };
-    let (one, other) = (Hash::of(b"one block"), Hash::of(b"another block"));
+    let one = Hash::of(b"one block");
+    let other = Hash::of(b"another block");
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     let vote = |kind, block| {
         let vote = port.vote(kind, 7, 2, block);
@@ -135,7 +136,8 @@ fn double_votes(port: &Voter, one: Hash, other: Hash) -> Vec<DoubleVoteCase> {
         key: vote_key(name),
         network,
     };
-    let (elsewhere, chamber) = (voter("port", other), voter("chamber", port.network));
+    let elsewhere = voter("port", other);
+    let chamber = voter("chamber", port.network);
     let proposals = |name, right, error| {
         let left = port.proposal(2, one, None);
         (name, DoubleVote::of_proposals(left, right), error)
@@ -275,7 +277,8 @@ impl LightCases<'_> {
 
     fn add_valid_cases(&mut self) {
         let none = &Value::Null;
-        let (newest, five) = (self.newest_header_step(7), self.checkpoint(5, SETS[2]));
+        let newest = self.newest_header_step(7);
+        let five = self.checkpoint(5, SETS[2]);
         self.add_case("the anchor alone", (none, 0), Value::Null, None, 0);
         self.add_case("the first header", (none, 0), self.newest_header_step(1), None, 1);
         self.add_case("a change", (none, 0), self.set_change_step(2), None, 2);

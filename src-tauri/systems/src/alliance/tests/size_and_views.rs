@@ -83,7 +83,8 @@ fn world_with_full_state(count: usize) -> World {
         .collect();
     for label in accepted {
         // Not more than two thirds for it and less than a third against it, so that it stays open.
-        let (mut yes, mut no) = (0, 0);
+        let mut yes = 0;
+        let mut no = 0;
         for n in 0..count {
             let weight = (0..MAX_VALIDATORS).filter(|validator| validator % count == n).count();
             let approve = (yes + weight) * 3 <= MAX_VALIDATORS * 2;

@@ -7,7 +7,8 @@ use crate::shared::context::{Context, RecordMeta, Result, Violation, owned_by, r
 
 pub(super) fn check_offer(meta: &RecordMeta<'_>, record: &AmendmentOffered, ctx: &Context<'_>) -> Result<()> {
     let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
-    let (by, terms) = (author_side(meta, contract)?, record.digest());
+    let by = author_side(meta, contract)?;
+    let terms = record.digest();
     check_terms(contract, record, ctx)?;
     let record = meta.id;
     check_fits(&ContractState {

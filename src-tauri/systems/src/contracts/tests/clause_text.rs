@@ -16,7 +16,8 @@ fn templates_are_valid_and_render_as_expected() {
     let world = World::with_parties(&["T"]);
     let by = "2026-03-20T23:59:59.000Z".parse().unwrap();
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let (mut rendered, mut titles) = (String::new(), Vec::new());
+    let mut rendered = String::new();
+    let mut titles = Vec::new();
     for template in templates(World::start_time(), by, party("T")) {
         titles.push(translations(wording::clause_title(&template.clause.when)));
         let clause = serde_json::to_value(&template.clause).unwrap();

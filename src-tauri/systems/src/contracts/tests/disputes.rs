@@ -144,8 +144,9 @@ fn referred_second_claim() -> Vec<Step> {
 }
 
 pub(super) fn scenarios() -> Vec<Scenario> {
-    let (mut neutral, mut late, mut declined) =
-        (trade::agreed_steps(), referred_second_claim(), referred_second_claim());
+    let mut neutral = trade::agreed_steps();
+    let mut late = referred_second_claim();
+    let mut declined = referred_second_claim();
     let named = |party: &str| json!({"party": party, "role": "mediator", "days": 30});
     neutral.extend([
         offer(named("@M"), "contracts.third-party-side"),
@@ -218,7 +219,8 @@ fn stage_of(world: &World) -> DisputeStage {
 fn award_changes_credit_files_as_a_settlement_does() {
     let open = reasons(&new_world(disputed("arbitrator")));
     for share in [0, 100] {
-        let (awarded, settled) = (new_world(arbitration(share)), new_world(mediation(share)));
+        let awarded = new_world(arbitration(share));
+        let settled = new_world(mediation(share));
         assert_eq!(reasons(&awarded), reasons(&settled));
         assert_ne!(reasons(&awarded), open);
         let stages = [&awarded, &settled].map(stage_of);
@@ -263,7 +265,8 @@ fn contested(with_arbitrator: bool) -> World {
 #[test]
 fn contest_shows_in_the_score_and_only_others_can_strike_the_entry() {
     use ContestStage::{Contested, Dismissed};
-    let (open, refused) = (Some(Some(Contested)), "contracts.answer");
+    let open = Some(Some(Contested));
+    let refused = "contracts.answer";
     for (with_arbitrator, who, answer, rule, points, stage) in [
         (false, "M", "concede", refused, 208, open),
         (true, "M", "uphold", refused, 208, open),

@@ -50,7 +50,8 @@ impl ContractHarness {
             .world
             .payload(kind, body)
             .unwrap_or_else(|violation| panic!("{kind}: {violation:?}"));
-        let (id, party) = (Hash::of(label.as_bytes()), party(who));
+        let id = Hash::of(label.as_bytes());
+        let party = party(who);
         let meta = RecordMeta {
             commits: &[],
             id,

@@ -306,7 +306,8 @@ fn parts_have_no_effect_and_their_closing_record_must_match() {
             .map_err(|wrong| wrong.rule)
     };
     for falsify in falsehoods {
-        let (mut payload, mut closing) = (first.clone(), closing_of(&first).unwrap().clone());
+        let mut payload = first.clone();
+        let mut closing = closing_of(&first).unwrap().clone();
         falsify(&mut closing);
         set_closing(&mut payload, Some(closing));
         assert_eq!(submit(payload), Err("shared.parts"));
@@ -429,7 +430,8 @@ fn all_maxima_hold_on_one_order_with_a_contract() {
 
     // The calculation names whole ids, although the state shortens them.
     let subject = world.subject(CONTRACT);
-    let (entry, records) = (&world.entries[&subject], history(&world, &subject));
+    let entry = &world.entries[&subject];
+    let records = history(&world, &subject);
     let lookup = |subject: &Subject| state_of(&world, subject);
     let shown = contract_view(&subject, entry, &records, world.time(), &lookup).unwrap();
     let arrival: ledger::Hash = world.labels["arrived"].parse().unwrap();

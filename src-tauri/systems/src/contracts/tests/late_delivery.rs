@@ -465,7 +465,8 @@ fn carrier_report_must_fit_buyer_receipt_date() {
             .iter()
             .chain(&events)
             .for_each(|events| harness.apply(events));
-        let (contract, term) = (&harness.contract, &harness.contract.terms[0]);
+        let contract = &harness.contract;
+        let term = &harness.contract.terms[0];
         assert_eq!(
             evaluate_clause(term, contract, parse_short_date("31"), TrustLevel::Independent)
                 .share

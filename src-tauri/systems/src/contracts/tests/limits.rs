@@ -150,7 +150,8 @@ fn contract_with_holds(count: u32, rules: RuleSet) -> ContractHarness {
     let mut harness = ContractHarness::with_clause(&harness::late_delivery_clause(0, true));
     harness.world.alliance.rules = rules;
     for number in 0..count {
-        let (day, hour) = (1 + number / 2, number % 2 * 12);
+        let day = 1 + number / 2;
+        let hour = number % 2 * 12;
         let [from, until] = [hour, hour + 6].map(|hour| format!("{day:02}T{hour:02}:00:00.000"));
         let decisions = hold_events(&format!("F{number}"), false, (&from, &until));
         decisions.iter().for_each(|decision| harness.apply(decision));

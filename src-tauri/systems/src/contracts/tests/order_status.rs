@@ -17,11 +17,9 @@ pub(super) fn receipt_step(shipment: &str, quantity: i64) -> Step {
 /// the 26th.
 fn recounted_parcel() -> Vec<Step> {
     let second = "shipment:@B:IN2";
-    let (mut half, mut none, mut all) = (
-        receipt_step("shipment:@B:IN", 10),
-        receipt_step(second, 0),
-        receipt_step(second, 20),
-    );
+    let mut half = receipt_step("shipment:@B:IN", 10);
+    let mut none = receipt_step(second, 0);
+    let mut all = receipt_step(second, 20);
     (half.3["at"], none.3["at"]) = (day(19), day(19));
     all.3["instead"] = half.3["lines"].clone();
     vec![plan_step("B", "IN"), plan_step("B", "IN2"), half, none, all]

@@ -8,10 +8,8 @@ use serde_json::{Value, json};
 #[test]
 fn missing_and_rejected_goods_are_owed_by_value() {
     let owes = json!({"in-proportion": {"times": 12_000, "cap": 3_000}});
-    let (short, rejected) = (
-        json!({"when": {"short": {}}, "owes": owes}),
-        json!({"when": {"rejected": {}}, "owes": owes}),
-    );
+    let short = json!({"when": {"short": {}}, "owes": owes});
+    let rejected = json!({"when": {"rejected": {}}, "owes": owes});
     let counted = |came, back| {
         concat_events(vec![
             arrival_events("20"),

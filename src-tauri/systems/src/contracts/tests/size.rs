@@ -175,7 +175,8 @@ fn largest_dense_contract_fits_state_limit() {
 
 #[test]
 fn largest_amended_and_referred_contract_fits_state_limit() {
-    let (now, record) = (World::start_time(), Hash::of(b""));
+    let now = World::start_time();
+    let record = Hash::of(b"");
     let inspected = json!({"when": {"failed": {"inspector": party("T")}}, "owes": {"once": {"share": 10_000}}});
     let mut max_bytes = 0;
     for clause in [late_delivery_clause(60, false), inspected] {

@@ -30,7 +30,8 @@ pub(super) fn amendment_views(
     history: &[CommittedRecord<'_>],
     lookup: &Lookup<'_>,
 ) -> (Vec<ContractAmendmentView>, Option<ContractAmendmentView>) {
-    let (by, place) = (state.by, &state.place);
+    let by = state.by;
+    let place = &state.place;
     let view = |one: &CommittedRecord<'_>, terms: &AmendmentOffered| ContractAmendmentView {
         record: one.record.id().to_string(),
         by: one.record.party().to_string(),

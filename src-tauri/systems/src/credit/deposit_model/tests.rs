@@ -27,9 +27,11 @@ impl Lcg {
 /// The payoffs of always performing and of one breach with this deposit, summed period by period.
 fn summed_payoffs(trade: &Trade, deposit: i64) -> (f64, f64) {
     let share = |millionths: i64| millionths as f64 / WHOLE as f64;
-    let (worth, cost) = (trade.worth as f64, trade.cost as f64);
+    let worth = trade.worth as f64;
+    let cost = trade.cost as f64;
     let factor = share(trade.survival) / (1.0 + share(trade.discount));
-    let (mut later, mut period) = (0.0, (worth - cost) / 2.0 * factor);
+    let mut later = 0.0;
+    let mut period = (worth - cost) / 2.0 * factor;
     while period.abs() > worth * 1e-13 {
         later += period;
         period *= factor;
@@ -63,7 +65,8 @@ fn worked_example_needs_a_deposit() {
 #[test]
 fn closed_form_matches_direct_sums_on_random_cases() {
     let mut rng = Lcg(1);
-    let (mut wrong, mut silent) = (0, 0);
+    let mut wrong = 0;
+    let mut silent = 0;
     for case in 0..NOTE_CASE_COUNTS[0] {
         let worth = rng.in_range(2, 1_000_000);
         let chance = |rng: &mut Lcg| {
@@ -96,7 +99,8 @@ fn closed_form_matches_direct_sums_on_random_cases() {
             detection: WHOLE,
             ..trade
         };
-        let (worth, cost) = (i128::from(trade.worth) * i128::from(WHOLE), i128::from(trade.cost));
+        let worth = i128::from(trade.worth) * i128::from(WHOLE);
+        let cost = i128::from(trade.cost);
         let discount = i128::from(trade.discount);
         let predicts_keep = discount * cost < worth;
         let predicts_break = (discount - i128::from(WHOLE)) * cost > worth;

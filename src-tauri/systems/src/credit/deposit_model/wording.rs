@@ -28,7 +28,8 @@ fn format_percent(millionths: i64) -> [String; 2] {
 /// Explains whether a deposit is needed. `at_risk` is future trade, in millionths of one trade's value. The UI shows
 /// the deposit itself separately.
 pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
-    let ([half, half_de], [later, later_de]) = (format_percent(WHOLE / 2), format_percent(at_risk.max(0)));
+    let [half, half_de] = format_percent(WHOLE / 2);
+    let [later, later_de] = format_percent(at_risk.max(0));
     if keeps {
         return local_text(
             format!(

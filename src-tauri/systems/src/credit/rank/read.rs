@@ -24,8 +24,10 @@ pub fn parse_ratings(text: &str) -> Result<Vec<Rating<'_>>, BadLine> {
 
 fn parse_rating(line: &str) -> Option<Rating<'_>> {
     let mut fields = line.split(',').map(|field| field.trim().trim_matches('"'));
-    let (source, target) = (fields.next()?, fields.next()?);
-    let (rating, time) = (parse_millionths(fields.next()?)?, parse_millionths(fields.next()?)?);
+    let source = fields.next()?;
+    let target = fields.next()?;
+    let rating = parse_millionths(fields.next()?)?;
+    let time = parse_millionths(fields.next()?)?;
     let whole = fields.next().is_none() && !source.is_empty() && !target.is_empty();
     (whole && rating.abs() <= 10_000_000).then_some(Rating {
         source,

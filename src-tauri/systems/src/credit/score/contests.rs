@@ -152,7 +152,8 @@ impl Contests {
 
     /// A mark as an entry that can be contested.
     pub(super) fn entry(&self, about: &Subject, mark: DealMark) -> Option<AdverseEntry> {
-        let (fault, contest) = (fault_of(mark.mark)?, self.of(about, &mark));
+        let fault = fault_of(mark.mark)?;
+        let contest = self.of(about, &mark);
         let mut records = mark.records;
         records.sort_unstable();
         records.dedup();

@@ -214,7 +214,9 @@ impl Deal {
         if let Payload::Departed(record) = committed.payload
             && *committed.record.party() != self.buyer
         {
-            let (at, mode, shipment) = (record.at.time, record.mode, record.shipment.clone());
+            let at = record.at.time;
+            let mode = record.mode;
+            let shipment = record.shipment.clone();
             self.departures
                 .insert(committed.record.id(), Departure { at, mode, shipment });
         }

@@ -83,7 +83,8 @@ impl DisjointPaths<'_> {
                 vec![(firm, true)]
             };
         }
-        let (scored_party, next) = (self.scored_party, self.successor.get(&firm));
+        let scored_party = self.scored_party;
+        let next = self.successor.get(&firm);
         let partners = self
             .partners
             .entry(firm)

@@ -235,10 +235,8 @@ impl Profile {
             deals.filter(|deal| !deal.is_cancelled())
         };
         let many = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
-        let (in_time, late) = (
-            count(&[Mark::InTime, Mark::PaidInTime]),
-            count(&[Mark::Late, Mark::PaidLate, Mark::Overdue, Mark::Defaulted]),
-        );
+        let in_time = count(&[Mark::InTime, Mark::PaidInTime]);
+        let late = count(&[Mark::Late, Mark::PaidLate, Mark::Overdue, Mark::Defaulted]);
         let share = (u64::from(in_time) * 10_000).checked_div(u64::from(in_time) + u64::from(late));
         CreditFacts {
             orders: many(deals().count()),

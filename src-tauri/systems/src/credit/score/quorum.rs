@@ -129,9 +129,12 @@ fn independent_buyers(
     let corroborated_without = |left_out: Option<&Party>| {
         let graph = TradeGraph {
             is_operator: &|party| operators.contains(party) && Some(party) != left_out,
-            partners: &|party| match Some(party) == left_out {
-                true => Vec::new(),
-                false => partners(party),
+            partners: &|party| {
+                if Some(party) == left_out {
+                    Vec::new()
+                } else {
+                    partners(party)
+                }
             },
         };
         corroborated_partners(seller, buyers.iter(), &graph)

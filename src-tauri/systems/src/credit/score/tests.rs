@@ -42,10 +42,8 @@ fn points_add_up_and_reasons_have_three_languages() {
 fn profile_resumes_from_snapshot() {
     let mut market = Market::with_known(&["B"]);
     let order = market.complete_trade("B", "M", 10);
-    let (snapshot, until) = (
-        serde_json::to_string(&market.profile("M")).unwrap(),
-        market.records.len(),
-    );
+    let snapshot = serde_json::to_string(&market.profile("M")).unwrap();
+    let until = market.records.len();
     market.request_return(&order, 60, "defect", Some(true));
     let mut resumed: super::Profile = serde_json::from_str(&snapshot).unwrap();
     market.update_profile(&mut resumed, until);

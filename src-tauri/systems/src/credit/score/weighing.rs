@@ -108,6 +108,7 @@ fn dispute_weight(weighted: &[WeightedMark], counted: &BTreeSet<Party>) -> i64 {
             *known = (*known).max(*weight);
         }
     }
-    let (all, most) = (heaviest.values().sum::<i64>(), heaviest.values().max());
+    let all = heaviest.values().sum::<i64>();
+    let most = heaviest.values().max();
     all - most.copied().unwrap_or_default()
 }

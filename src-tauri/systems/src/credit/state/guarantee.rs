@@ -128,7 +128,8 @@ impl GuaranteeState {
     }
 
     fn apply_call(&mut self, record: Hash, called: &GuaranteeCalled) {
-        let (clause, share) = (called.clause, called.share);
+        let clause = called.clause;
+        let share = called.share;
         let upto = Bps(self.covered_up_to(clause, called.met).0.saturating_add(share.0));
         let before = self.calls.iter().position(|call| call.clause == clause);
         let before = before.map(|place| self.calls.remove(place));

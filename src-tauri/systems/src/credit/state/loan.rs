@@ -103,7 +103,8 @@ impl LoanState {
     #[must_use]
     pub fn allows(&self, subject: &Subject, party: &Party, step: LoanStep) -> bool {
         use LoanStage::{Agreed, Proposed, Repaid, Running};
-        let (is_owner, stage) = (owned_by(subject, party), self.stage);
+        let is_owner = owned_by(subject, party);
+        let stage = self.stage;
         let keeps_alone = self.is_one_sided() && is_owner;
         let lends = is_party(&self.lender, party) || keeps_alone;
         let borrows = is_party(&self.borrower, party) && !self.is_one_sided();
@@ -209,9 +210,10 @@ impl SubjectState for LoanState {
             links,
             repaid: Bps(0),
             reported: Bps(0),
-            stage: match record.is_one_sided() {
-                true => LoanStage::Agreed,
-                false => LoanStage::Proposed,
+            stage: if record.is_one_sided() {
+                LoanStage::Agreed
+            } else {
+                LoanStage::Proposed
             },
             tells: Vec::new(),
             until: record.until,

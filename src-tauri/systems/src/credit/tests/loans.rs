@@ -178,7 +178,8 @@ pub(super) fn report_of(world: &World, name: &str) -> CreditReport {
         is_operator: &|_| true,
         partners: &|_| Vec::new(),
     };
-    let (height, time) = (1, world.time());
+    let height = 1;
+    let time = world.time();
     CreditReport::new(&profile_of(world, name), &graph, AsOf { height, time }, Model::Two)
 }
 
@@ -193,7 +194,8 @@ fn twenty_firms_gain_nothing_by_lending_among_themselves() {
             (1, json!({"step": "repayment-confirmed", "share": 10_000})),
             (7, json!({"step": "settled"})),
         ] {
-            let (borrower, mut body) = (names[(at + distance) % names.len()], proposal());
+            let borrower = names[(at + distance) % names.len()];
+            let mut body = proposal();
             body["number"] = json!(borrower);
             body["lender"] = json!({"party": party(lender)});
             body["borrower"] = json!({"party": party(borrower)});

@@ -38,7 +38,8 @@ fn standing(world: &World) -> Value {
 
 /// Records a mistake and voids it, which takes the consent of `other`. Then records it for good.
 fn assert_undone(world: World, Step(label, who, kind, body, _): Step, other: &str) -> World {
-    let (before, system) = (standing(&world), kind.split('.').next().unwrap());
+    let before = standing(&world);
+    let system = kind.split('.').next().unwrap();
     let mistake = Step("mistake", who, kind, body.clone(), "");
     let world = run(world, vec![mistake, void(who, system, "mistake", &[], CONSENT)]);
     assert_ne!(standing(&world), before, "{kind}");
@@ -207,7 +208,8 @@ fn no_void_lets_an_invoice_be_financed_twice() {
         "M",
     );
     let world = assert_undone(world, credit_step("M", "finance-drawn", dated(), ""), "E");
-    let (before, invoice) = (standing(&world), world.state(INVOICE).clone());
+    let before = standing(&world);
+    let invoice = world.state(INVOICE).clone();
     let steps = vec![
         void(
             "M",

@@ -255,7 +255,8 @@ fn long_subject(type_name: &str, n: usize) -> Subject {
 
 #[test]
 fn largest_filing_state_fits_size_limit() {
-    let (hash, time) = (Hash::of(b""), World::start_time());
+    let hash = Hash::of(b"");
+    let time = World::start_time();
     let decision = DecisionEntry {
         answered: false,
         appeal: Some(hash),
@@ -294,7 +295,8 @@ fn largest_filing_state_fits_size_limit() {
 
 #[test]
 fn largest_shipment_state_with_filings_fits_size_limit() {
-    let (hash, time) = (Hash::of(b""), World::start_time());
+    let hash = Hash::of(b"");
+    let time = World::start_time();
     let partner = |n| PartyRef::Partner(long_subject("partner", n));
     let spot = StoredPlace {
         gln: Some("4012345000009".to_owned()),

@@ -27,9 +27,10 @@ impl<'a> Series<'a> {
     fn of(package: &'a Package) -> Option<Self> {
         let prefix = package.mark.trim_end_matches(|c: char| c.is_ascii_digit());
         let digits = package.mark.get(prefix.len()..)?;
-        let (digits, most) = match prefix.is_empty() && digits.len() == SSCC_DIGITS + 1 {
-            true => (digits.get(..SSCC_DIGITS)?, SSCC_DIGITS),
-            false => (digits, MAX_DIGITS),
+        let (digits, most) = if prefix.is_empty() && digits.len() == SSCC_DIGITS + 1 {
+            (digits.get(..SSCC_DIGITS)?, SSCC_DIGITS)
+        } else {
+            (digits, MAX_DIGITS)
         };
         let first: u64 = digits.parse().ok()?;
         let last = first.checked_add(u64::from(package.count().saturating_sub(1)))?;
@@ -52,7 +53,8 @@ impl<'a> Series<'a> {
 
     /// A mark that both have. `9` and `09` differ, but both series reach `10`.
     fn common_mark(&self, other: &Self) -> Option<String> {
-        let (first, last) = (self.first.max(other.first), self.last.min(other.last));
+        let first = self.first.max(other.first);
+        let last = self.last.min(other.last);
         if first > last || self.prefix != other.prefix {
             return None;
         }

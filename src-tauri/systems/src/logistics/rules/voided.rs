@@ -39,7 +39,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
         Payload::Packed(packed) => case.check_packing(packed),
         Payload::Departed(_) | Payload::Arrived(_) => {
             case.require_no_offer()?;
-            check_cited(void.cites.as_deref(), shipment, ctx)?;
+            check_cited(void.record, void.cites.as_deref(), shipment, ctx)?;
             case.require_consents([&shipment.holder])
         }
         Payload::Delivered(delivered) => case.check_delivery(delivered),
@@ -129,7 +129,8 @@ impl Case<'_> {
     }
 
     fn check_delivery(&self, delivered: &Delivered) -> Result<()> {
-        let (shipment, restored) = (self.shipment, Restored::of(self.void));
+        let shipment = self.shipment;
+        let restored = Restored::of(self.void);
         require_stage(shipment, &[Stage::Delivered])?;
         let loses_used_goods = !shipment.received && stock::has_taken(self.meta.party, &delivered.shipment, self.ctx)?;
         let is_used = shipment.refunded.is_some() || loses_used_goods;
@@ -166,7 +167,8 @@ impl Case<'_> {
     }
 
     fn check_acceptance(&self, accepted: &HandoverAccepted) -> Result<()> {
-        let (shipment, restored) = (self.shipment, Restored::of(self.void));
+        let shipment = self.shipment;
+        let restored = Restored::of(self.void);
         require_custody(self.meta, self.subject, shipment)?;
         self.require_no_offer()?;
         let rests = matches!(shipment.stage, Stage::Packed | Stage::AtPlace) && shipment.last <= Some(accepted.at.time);

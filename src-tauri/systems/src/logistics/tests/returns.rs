@@ -8,7 +8,8 @@ use serde_json::json;
 
 #[test]
 fn a_firm_packs_its_keyless_customers_return_from_rule_set_2_on() {
-    let (customer, seller) = (json!({"partner": "partner:@M:Y"}), json!({"party": "@M"}));
+    let customer = json!({"partner": "partner:@M:Y"});
+    let seller = json!({"party": "@M"});
     let sold = with_field(plan_body("S"), "consignee", customer.clone());
     let back = with_field(with_field(plan_body("R"), "consignor", customer), "consignee", seller);
     let item = json!([{"subject": "item:@M:COVER.1", "quantity": amount(1, "H87")}]);

@@ -77,7 +77,8 @@ impl Received {
         self.lines.iter().map(move |line| {
             let mut before = self.instead.iter().flatten();
             let before = before.find(|before| before.product == line.product).map(counted);
-            let ((received, rejected), (was_received, was_rejected)) = (counted(line), before.unwrap_or_default());
+            let (received, rejected) = counted(line);
+            let (was_received, was_rejected) = before.unwrap_or_default();
             (&line.product, received - was_received, rejected - was_rejected)
         })
     }

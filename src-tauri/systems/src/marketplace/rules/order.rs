@@ -104,7 +104,8 @@ fn check_lines(lines: &[Line], closing: Option<&Closing>, field: &str, ctx: &Con
 fn check_units(lines: &[Line], first: usize, field: &str, ctx: &Context<'_>) -> Result<()> {
     for (i, line) in (first..).zip(lines) {
         let field = format!("{field}.{i}.quantity");
-        let (unit, facts) = (line.quantity.unit, ctx.require_state(&line.product, &field)?.product());
+        let unit = line.quantity.unit;
+        let facts = ctx.require_state(&line.product, &field)?.product();
         let same = |of: Unit| of == unit || (of.grams().is_some() && unit.grams().is_some());
         let same = facts.is_some_and(|facts| same(facts.unit));
         require(same, "marketplace.unit-differs", &field)?;
@@ -334,11 +335,13 @@ fn check_shipment_planned(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: 
         require_participant(meta, order, &field)?;
         require_stage(order, FULFILMENT_STAGES)?;
         let limit = seller_shipment_limit(ctx.alliance.rules);
-        let slots = match acts_for(meta.party, &order.seller, order) {
-            true => limit,
-            false => MAX_BUYER_SHIPMENTS,
+        let slots = if acts_for(meta.party, &order.seller, order) {
+            limit
+        } else {
+            MAX_BUYER_SHIPMENTS
         };
-        let (shipments, buys) = (order.shipments.iter(), is_party(&order.buyer, meta.party));
+        let shipments = order.shipments.iter();
+        let buys = is_party(&order.buyer, meta.party);
         let own_shipments = shipments.filter(|tracked| order.is_planned_by_buyer(&tracked.shipment) == buys);
         let free = own_shipments.count() < slots && order.shipments.len() < limit + MAX_BUYER_SHIPMENTS;
         if !free && record.consignee != order.seller {

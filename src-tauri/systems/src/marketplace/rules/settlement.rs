@@ -114,7 +114,8 @@ fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: 
 }
 
 fn check_paid(meta: &RecordMeta<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<()> {
-    let (invoice, rules) = (invoice_owed_by_author(meta, invoice, ctx)?, ctx.alliance.rules);
+    let invoice = invoice_owed_by_author(meta, invoice, ctx)?;
+    let rules = ctx.alliance.rules;
     let fits = rules == RuleSet::One || invoice.paid.len() < payment_limit(rules);
     require(fits, "marketplace.payments-full", "invoice")
 }

@@ -148,7 +148,8 @@ impl OrderState {
             return;
         }
         for tracked in &mut self.shipments {
-            let (by_buyer, mark) = (tracked.shipment.is_planned_by(&self.buyer), tracked.shipment.mark());
+            let by_buyer = tracked.shipment.is_planned_by(&self.buyer);
+            let mark = tracked.shipment.mark();
             tracked.shipment = ShipmentId::Mark { by_buyer, mark };
             tracked.record = tracked.record.map(shorten::<RECORD_BYTES>);
         }
@@ -322,11 +323,10 @@ impl OrderState {
         match &*void.original {
             Payload::ShipmentPlanned(plan) => self.drop_shipment(meta, plan),
             Payload::Departed(Departed { shipment, .. }) | Payload::Arrived(Arrived { shipment, .. }) => {
-                self.undo_arrival(shipment, void.record);
-                self.restore_arrival(shipment, void.cites.iter().flatten());
+                self.undo_arrival(shipment, void);
             }
             Payload::Delivered(delivered) => {
-                self.undo_arrival(&delivered.shipment, void.record);
+                self.undo_arrival(&delivered.shipment, void);
                 self.undo_delivery(&delivered.shipment);
             }
             Payload::GoodsReceived(receipt) => self.undo_receipt(meta, void, receipt),
@@ -354,13 +354,14 @@ impl OrderState {
         shipments.any(|tracked| ids.contains(&tracked.record) && tracked.arrived > Some(self.delivery.by))
     }
 
-    fn undo_arrival(&mut self, shipment: &Subject, record: Hash) {
-        let ids = [Some(record), Some(shorten::<RECORD_BYTES>(record))];
+    fn undo_arrival(&mut self, shipment: &Subject, void: &Void) {
+        let ids = [Some(void.record), Some(shorten::<RECORD_BYTES>(void.record))];
         if let Some(tracked) = self
             .shipment_mut(shipment)
             .filter(|tracked| ids.contains(&tracked.record))
         {
             (tracked.arrived, tracked.record) = (None, None);
+            self.restore_arrival(shipment, void.cites.iter().flatten());
         }
     }
 

@@ -120,7 +120,8 @@ impl InvoiceState {
             Payload::CreditVoided(void) => {
                 let drawn = crate::shared::overwritten::before(&void.overwritten, "drawn") == Some(1);
                 if let Payload::FinanceRepaid(record) = &*void.original {
-                    let (finance, lender) = (record.finance.clone(), *meta.party);
+                    let finance = record.finance.clone();
+                    let lender = *meta.party;
                     next.pledged = Some(Pledge { drawn, finance, lender });
                 } else if let Some(pledge) = &mut next.pledged {
                     pledge.drawn = drawn;

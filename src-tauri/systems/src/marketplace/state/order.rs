@@ -191,7 +191,8 @@ impl OrderState {
 
     /// A binding order that one side entered for both.
     fn entered(meta: &RecordMeta<'_>, record: &OrderEntered) -> Self {
-        let (buyer, seller) = (record.buyer.clone(), record.seller.clone());
+        let buyer = record.buyer.clone();
+        let seller = record.seller.clone();
         let we_buy = buyer == PartyRef::Party(*meta.party);
         let who = if we_buy { seller.clone() } else { buyer.clone() };
         let mut order = Self::new(buyer, seller, &record.lines, &record.delivery, OrderStage::Agreed);
@@ -466,9 +467,10 @@ impl SubjectState for OrderState {
             return Some((none, 0));
         };
         let late = last.millis() - self.delivery.by.millis();
-        Some(match late > 0 {
-            true => ("there-late", (late - 1) / DAY_MILLIS + 1),
-            false => ("there", 0),
+        Some(if late > 0 {
+            ("there-late", (late - 1) / DAY_MILLIS + 1)
+        } else {
+            ("there", 0)
         })
     }
 

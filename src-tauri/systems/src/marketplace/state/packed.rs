@@ -50,9 +50,10 @@ fn unpack(bytes: &[u8]) -> Option<Vec<OrderShipment>> {
 }
 
 pub(super) fn serialize<S: Serializer>(shipments: &[OrderShipment], to: S) -> Result<S::Ok, S::Error> {
-    match shipments.len() > MAX_LISTED_SHIPMENTS {
-        true => to_base64(&pack(shipments)).serialize(to),
-        false => shipments.serialize(to),
+    if shipments.len() > MAX_LISTED_SHIPMENTS {
+        to_base64(&pack(shipments)).serialize(to)
+    } else {
+        shipments.serialize(to)
     }
 }
 

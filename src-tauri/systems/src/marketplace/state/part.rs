@@ -60,9 +60,10 @@ pub(crate) fn read_list<T: PartEntry>(parts: &Parts, lookup: &Lookup<'_>) -> Res
         };
         entries.extend_from_slice(T::in_content(&part.content).ok_or_else(mismatch)?);
     }
-    match list_digest(&entries) == parts.digest {
-        true => Ok(entries),
-        false => Err(mismatch()),
+    if list_digest(&entries) == parts.digest {
+        Ok(entries)
+    } else {
+        Err(mismatch())
     }
 }
 

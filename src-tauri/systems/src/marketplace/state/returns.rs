@@ -74,9 +74,10 @@ impl OrderState {
         let lines = self.return_lines(record);
         self.hold_quantities(&lines);
         let in_time = self.withdrawal_until().is_some_and(|until| at.time <= until);
-        let stage = match record.reason == ReturnReason::Withdrawal && in_time {
-            true => ReturnStage::Agreed,
-            false => ReturnStage::Asked,
+        let stage = if record.reason == ReturnReason::Withdrawal && in_time {
+            ReturnStage::Agreed
+        } else {
+            ReturnStage::Asked
         };
         // Rule set 1 evicts the first refunded return. Only the buyer fills the slots, so it can only harm itself.
         let refunded = self.returns.iter().position(|known| known.stage.is_refunded());
@@ -104,12 +105,11 @@ impl OrderState {
         let Some(index) = self.return_index(&record.request) else {
             return;
         };
-        match record.agreed {
-            true => self.returns[index].stage = ReturnStage::Agreed,
-            false => {
-                let removed = self.returns.remove(index);
-                self.release_quantities(&removed.lines);
-            }
+        if record.agreed {
+            self.returns[index].stage = ReturnStage::Agreed;
+        } else {
+            let removed = self.returns.remove(index);
+            self.release_quantities(&removed.lines);
         }
     }
 
@@ -133,9 +133,10 @@ impl OrderState {
         let Some(index) = self.return_index(&record.request) else {
             return;
         };
-        match record.came {
-            true => drop(self.returns.remove(index)),
-            false => self.returns[index].stage = ReturnStage::Unpaid,
+        if record.came {
+            drop(self.returns.remove(index))
+        } else {
+            self.returns[index].stage = ReturnStage::Unpaid;
         }
     }
 

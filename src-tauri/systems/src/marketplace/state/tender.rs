@@ -52,7 +52,8 @@ impl SubjectState for TenderState {
             _ => return None,
         };
         let lines = record.lines.as_deref().unwrap_or_default();
-        let (first, group) = (lines.first(), record.seller_and_product());
+        let first = lines.first();
+        let group = record.seller_and_product();
         Some(Self {
             closed: false,
             goods: first.map(|line| line.name.clone()),

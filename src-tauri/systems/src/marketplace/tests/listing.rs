@@ -215,10 +215,8 @@ fn review_scenario() -> Scenario {
         review_step("B", 5, "marketplace.review-bought"),
     ]);
     // The buyer counts goods that were never shipped.
-    let (mut plan, line) = (
-        trade::plan_and_pack().remove(0).3,
-        json!({"product": "product:@M:COVER", "received": amount(1, "H87")}),
-    );
+    let mut plan = trade::plan_and_pack().remove(0).3;
+    let line = json!({"product": "product:@M:COVER", "received": amount(1, "H87")});
     plan["number"] = json!("IN");
     let counted = json!({"order": ORDER, "shipment": "shipment:@B:IN", "lines": [line], "at": day(5)});
     steps.extend([

@@ -143,7 +143,8 @@ fn quotation_expires() -> Scenario {
 fn order_expires() -> Scenario {
     let until = json!("2026-03-03T12:00:00.000Z");
     let mut steps = override_step(trade::agreed_steps(), "ordered", "until", until.clone());
-    let (accepted, ordered) = (steps.pop().unwrap(), steps.last().unwrap().3.clone());
+    let accepted = steps.pop().unwrap();
+    let ordered = steps.last().unwrap().3.clone();
     let again = with_field(ordered, "number", json!("A2"));
     let more = vec![
         advance_days(3),
@@ -247,7 +248,8 @@ fn answer_body(offer: &str, agreed: Option<Value>) -> Value {
 }
 
 fn agreed_changes() -> Scenario {
-    let (fewer, more) = (json!({"lines": cover_lines(10)}), json!({"lines": cover_lines(30)}));
+    let fewer = json!({"lines": cover_lines(10)});
+    let more = json!({"lines": cover_lines(30)});
     let offered = with_field(change_body(fewer.clone()), "~", private_prices(20_000));
     let more = vec![
         step(
@@ -357,7 +359,8 @@ fn retroactive_change() -> Scenario {
         );
         step("", "B", "change-offered", lines, rule)
     };
-    let (fetched, later) = (to("FOB", "DEDUI", "01-25"), to("DAP", "DEHAM", "04-10"));
+    let fetched = to("FOB", "DEDUI", "01-25");
+    let later = to("DAP", "DEHAM", "04-10");
     let mut steps = trade::packed_steps();
     steps.extend(trade::transport_steps(19));
     steps.push(step("", "B", "received", receipt_body(SHIPMENT, 22, 0), ""));
@@ -431,7 +434,8 @@ pub(super) fn delivered_at_gate() -> Vec<Step> {
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         Step(label, who, kind, body, "")
     };
-    let (rail, one) = (json!({"mode": "rail"}), json!({"packages": 1}));
+    let rail = json!({"mode": "rail"});
+    let one = json!({"packages": 1});
     let to_c = json!({"to": {"party": "@C"}, "packages": 1});
     let taken = json!({"shipment": SHIPMENT, "offer": "#to-c", "at": day(10), "packages": 1});
     steps.extend([

@@ -126,7 +126,8 @@ fn rows_show_status_and_counterparty() {
         row(&subject, &world.entries[&subject], last, &lookup)
     };
     let read = |subject: &str, by: &str| line(subject).for_reader(&party(by));
-    let (order, invoice) = (line(ORDER), read(INVOICE, "M"));
+    let order = line(ORDER);
+    let invoice = read(INVOICE, "M");
     assert_eq!(
         (order.status.as_str(), order.name.en.as_deref()),
         ("received", Some("Cover"))

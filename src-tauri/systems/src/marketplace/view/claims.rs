@@ -91,7 +91,8 @@ fn evaluate_claim(
     };
     match lookup(evidence).as_deref() {
         Some(State::Certificate(certificate)) => {
-            let (validity, lots) = (certificate.validity(time), covered_lots(listing, certificate, lookup));
+            let validity = certificate.validity(time);
+            let lots = covered_lots(listing, certificate, lookup);
             evaluate_certificate(claim, certificate, validity, lots, subject_owner(evidence))
         }
         Some(state) => evaluate_lot(
@@ -227,7 +228,8 @@ fn evaluate_inspections(inspections: &[Inspection], interested: &[String]) -> Cl
             .filter(|(party, results)| **results == outcome && interested.contains(party) == own);
         results.map(|(party, _)| party.clone()).collect()
     };
-    let (passed, own) = (who(Outcome::Passed, false), who(Outcome::Passed, true));
+    let passed = who(Outcome::Passed, false);
+    let own = who(Outcome::Passed, true);
     let against = who(Outcome::Failed, false);
     let (status, by) = match (passed.is_empty(), against.is_empty(), own.is_empty()) {
         (false, _, _) => (ClaimStatus::Backed, passed),

@@ -166,7 +166,8 @@ pub fn listing_view(
 pub fn review_views(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
     let replies = committed.iter().filter_map(|committed| match committed.payload {
         Payload::ReviewAnswered(record) => {
-            let (text, at) = (record.text.clone(), committed.time.to_string());
+            let text = record.text.clone();
+            let at = committed.time.to_string();
             Some((&record.review, ReplyView { text, at }))
         }
         _ => None,

@@ -174,7 +174,8 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
     let State::Order(order) = entry.state.as_ref() else {
         return None;
     };
-    let (by, complete) = (order.delivery.by, order.is_complete());
+    let by = order.delivery.by;
+    let complete = order.is_complete();
     let shipments = tracked_shipments(order, committed)
         .into_iter()
         .map(|(subject, tracked)| OrderShipmentView {

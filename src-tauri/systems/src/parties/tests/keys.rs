@@ -408,7 +408,9 @@ fn ledger_verifier_agrees_on_mandates() {
         for kind in ["parties.updated.1", "parties.root-replaced.1", "logistics.departed.1"] {
             let kind: Kind = kind.parse().unwrap();
             for height in 1..6 {
-                let (us, signer, now) = (party("M"), secret_key(name).public(), World::start_time());
+                let us = party("M");
+                let signer = secret_key(name).public();
+                let now = World::start_time();
                 assert_eq!(
                     state_of_m(&world).may_sign(&us, &signer, &kind, height, now),
                     ledger::mandate::holds(&state, &signer, &us, &kind, height, now),
@@ -423,10 +425,8 @@ fn ledger_verifier_agrees_on_mandates() {
 fn records_are_suspect_from_theft_date() {
     let stolen = json!({"key": "@R", "reason": "stolen", "suspected_since": "2026-02-20T00:00:00.000Z"});
     let world = world_after(vec![Step("", "M", "parties.root-replaced", stolen, "")]);
-    let (before, since): (Time, Time) = (
-        "2026-02-19T23:59:59.999Z".parse().unwrap(),
-        "2026-02-20T00:00:00.000Z".parse().unwrap(),
-    );
+    let before: Time = "2026-02-19T23:59:59.999Z".parse().unwrap();
+    let since: Time = "2026-02-20T00:00:00.000Z".parse().unwrap();
     let suspected = |name: &str, height, time| state_of_m(&world).is_suspect(&secret_key(name).public(), height, time);
     assert!(!suspected("M", 2, before));
     assert!(suspected("M", 2, since));

@@ -77,7 +77,8 @@ fn check_listed(text: &str, list: &str) -> Result<(), CodeError> {
 
 /// Binary search in a list of ascending, equal-length codes separated by single spaces.
 fn list_contains(list: &str, text: &str) -> bool {
-    let (list, text) = (list.as_bytes(), text.as_bytes());
+    let list = list.as_bytes();
+    let text = text.as_bytes();
     let Some(width) = list
         .iter()
         .position(|byte| *byte == b' ')
@@ -86,7 +87,8 @@ fn list_contains(list: &str, text: &str) -> bool {
         return false;
     };
     let code = |place: usize| list.get(place * (width + 1)..place * (width + 1) + width);
-    let (mut from, mut to) = (0, (list.len() + 1) / (width + 1));
+    let mut from = 0;
+    let mut to = (list.len() + 1) / (width + 1);
     while from < to {
         let middle = usize::midpoint(from, to);
         match code(middle).cmp(&Some(text)) {

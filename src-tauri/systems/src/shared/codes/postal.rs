@@ -91,7 +91,8 @@ impl S10 {
 
     /// The class of mail by the service letters.
     pub fn class(&self) -> MailClass {
-        let (first, second) = (self.0.as_bytes()[0], self.0.as_bytes()[1]);
+        let first = self.0.as_bytes()[0];
+        let second = self.0.as_bytes()[1];
         match (first, second) {
             (b'E', _) => MailClass::Ems,
             (b'C', _) => MailClass::Parcel,

@@ -118,7 +118,8 @@ pub(super) fn has_czech_remainder_ten(text: &str) -> bool {
 
 /// Whether digits 3 to 6 are a month, raised by one of `added`, and a day.
 fn has_birth_date(text: &str, added: &[u64]) -> bool {
-    let (month, day) = (parse_number(&text[2..4]), parse_number(&text[4..6]));
+    let month = parse_number(&text[2..4]);
+    let day = parse_number(&text[4..6]);
     added.iter().any(|more| (more + 1..=more + 12).contains(&month)) && (1..=31).contains(&day)
 }
 
@@ -145,7 +146,8 @@ fn spanish_letter(digits: &str) -> u8 {
 
 pub(super) fn spain(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let (first, check) = (bytes[0], bytes[8]);
+    let first = bytes[0];
+    let check = bytes[8];
     let sum = (10 - weighted_digit_sum(&text[1..], &[2, 1, 2, 1, 2, 1, 2]) % 10) % 10;
     match (first, check) {
         (b'0'..=b'9', _) => check == spanish_letter(&text[..8]),

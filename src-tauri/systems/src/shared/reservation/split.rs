@@ -119,7 +119,8 @@ impl Splitter<'_> {
         if chunks.len() > MAX_RESERVATIONS {
             return Err(Violation::new("logistics.shipment-full", "packages"));
         }
-        let (mut records, mut reservations) = (Vec::new(), Vec::new());
+        let mut records = Vec::new();
+        let mut reservations = Vec::new();
         for (first, packages) in chunks {
             let mut part = self.reservation(first, whole.at.time, packages, &[]);
             part.shipment = Some(whole.shipment.clone());
@@ -148,7 +149,8 @@ impl Splitter<'_> {
             require(!is_input, "supply-chain.own-input", "outputs")?;
         }
         let chunks = self.chunks(&whole.inputs, |input| stock::uses_of(&[], slice::from_ref(input)));
-        let (mut records, mut reservations) = (Vec::new(), Vec::new());
+        let mut records = Vec::new();
+        let mut reservations = Vec::new();
         for (first, inputs) in chunks {
             let mut part = self.reservation(first, whole.at.time, &[], inputs);
             part.milligrams = reserved_milligrams(inputs, |lot| net_mass(&*(self.lookup)(lot)?));
@@ -204,7 +206,9 @@ impl Splitter<'_> {
     ) -> Vec<(usize, &'l [T])> {
         // Each of these costs at most one write and one read.
         let mut named: BTreeSet<(&Subject, Option<&Subject>)> = BTreeSet::new();
-        let (mut chunks, mut first, mut bytes) = (Vec::new(), 0, 0);
+        let mut chunks = Vec::new();
+        let mut first = 0;
+        let mut bytes = 0;
         for (index, line) in lines.iter().enumerate() {
             let mut own = BTreeSet::new();
             for one in uses(line) {

@@ -150,7 +150,9 @@ pub fn expand<E>(
     state: &State,
     mut lookup: impl FnMut(&Subject) -> Result<Option<Arc<State>>, E>,
 ) -> Result<Expanded, E> {
-    let (mut open, mut links, mut found) = (state.links(), BTreeSet::new(), Expanded::default());
+    let mut open = state.links();
+    let mut links = BTreeSet::new();
+    let mut found = Expanded::default();
     while let Some(link) = open.pop() {
         if !is_reservation(&link) {
             links.insert(link);

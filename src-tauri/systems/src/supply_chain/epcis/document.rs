@@ -125,7 +125,9 @@ pub fn parse_lenient(bytes: &[u8], max_bytes: usize) -> Result<LenientParse, Vec
             return Err(errors);
         }
     };
-    let (mut events, mut indices, mut faults) = (Vec::with_capacity(list.len()), Vec::new(), Vec::new());
+    let mut events = Vec::with_capacity(list.len());
+    let mut indices = Vec::new();
+    let mut faults = Vec::new();
     for (index, json) in list.into_iter().enumerate() {
         match Event::new(json, Some(index)) {
             Ok(event) => {

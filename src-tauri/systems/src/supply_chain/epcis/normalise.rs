@@ -27,8 +27,12 @@ impl Instant {
         if !marks.iter().all(|(at, allowed)| is_at(*at, allowed)) {
             return None;
         }
-        let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
-        let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
+        let year = number(0, 4)?;
+        let month = number(5, 7)?;
+        let day = number(8, 10)?;
+        let hour = number(11, 13)?;
+        let minute = number(14, 16)?;
+        let second = number(17, 19)?;
         if !(1..=12).contains(&month)
             || day < 1
             || day > days_in_month(year, month)
@@ -58,8 +62,10 @@ impl Instant {
         let days = self.millis.div_euclid(86_400_000);
         let rest = self.millis.rem_euclid(86_400_000);
         let (year, month, day) = civil_from_days(days);
-        let (hour, minute) = (rest / 3_600_000, rest / 60_000 % 60);
-        let (second, milli) = (rest / 1_000 % 60, rest % 1_000);
+        let hour = rest / 3_600_000;
+        let minute = rest / 60_000 % 60;
+        let second = rest / 1_000 % 60;
+        let milli = rest % 1_000;
         format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{milli:03}Z")
     }
 }
@@ -78,7 +84,8 @@ pub fn zone_minutes(text: &str) -> Option<i64> {
     let (hours, minutes) = digits.split_once(':')?;
     let two =
         |part: &str| (part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_digit())).then(|| part.parse().ok());
-    let (hours, minutes): (i64, i64) = (two(hours)??, two(minutes)??);
+    let hours: i64 = two(hours)??;
+    let minutes: i64 = two(minutes)??;
     let total = hours * 60 + minutes;
     if minutes > 59 || total > 14 * 60 {
         return None;
@@ -146,7 +153,8 @@ pub fn canonical_decimal(text: &str) -> Option<String> {
         format!("{digits:0<width$}", width = usize::try_from(point).ok()?)
     };
     let (whole, fraction) = padded.split_at(usize::try_from(point.max(1)).ok()?);
-    let (whole, fraction) = (whole.trim_start_matches('0'), fraction.trim_end_matches('0'));
+    let whole = whole.trim_start_matches('0');
+    let fraction = fraction.trim_end_matches('0');
     let whole = if whole.is_empty() { "0" } else { whole };
     let value = if fraction.is_empty() {
         whole.to_owned()

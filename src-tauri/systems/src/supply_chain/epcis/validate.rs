@@ -257,7 +257,8 @@ impl EventValidator {
             Json::Object(_) => text.push_str("{…}"),
             other => other.write(&mut text),
         }
-        let (event_index, path) = (self.index, self.path.clone());
+        let event_index = self.index;
+        let path = self.path.clone();
         self.errors.push(EpcisError {
             event_index,
             path,
@@ -275,7 +276,8 @@ impl EventValidator {
     }
 
     fn report_missing(&mut self, expected: Expected) {
-        let (event_index, path) = (self.index, self.path.clone());
+        let event_index = self.index;
+        let path = self.path.clone();
         self.errors.push(EpcisError {
             event_index,
             path,

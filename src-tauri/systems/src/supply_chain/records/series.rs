@@ -63,7 +63,8 @@ impl SerialRange {
     /// The serial number at a position, from 0.
     #[must_use]
     pub fn serial(&self, position: u32) -> String {
-        let (number, width) = (self.first.saturating_add(position.into()), usize::from(self.digits));
+        let number = self.first.saturating_add(position.into());
+        let width = usize::from(self.digits);
         format!("{}{number:0width$}", self.prefix)
     }
 

@@ -30,7 +30,8 @@ impl Deal {
             .filter_map(|(record, event)| self.excused_interval(record, event, came));
         let mut holds: Vec<[Time; 2]> = holds.collect();
         holds.sort_unstable();
-        let (mut sum, mut until) = (0, Time::MIN);
+        let mut sum = 0;
+        let mut until = Time::MIN;
         for [from, to] in holds {
             sum += (to.millis() - from.max(until).millis()).max(0);
             until = until.max(to);

@@ -88,7 +88,8 @@ impl Disputes {
             |event: &DealEvent| event.voice == Reporter::Side(Side::Buyer) && event.word == DealEventKind::InVain;
         let known = !deal.entered || deal.said.values().any(cancelled_by_buyer);
         if overdue && known && arrivals.is_empty() {
-            let (time, records) = (Some(deal.by), vec![deal.record]);
+            let time = Some(deal.by);
+            let records = vec![deal.record];
             self.open.merge(SupportingRecords { time, records });
         }
         let blamed = arrivals
@@ -117,7 +118,8 @@ impl Disputes {
     fn add_claims(&mut self, claims: BTreeMap<u8, ClauseClaims>, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
         let us = Reporter::Side(side);
         for claim in claims.into_values() {
-            let (we_owe, disputed) = (claim.creditor != Some(us), claim.disputed.time.is_some());
+            let we_owe = claim.creditor != Some(us);
+            let disputed = claim.disputed.time.is_some();
             match claim.agreed {
                 Some(true) if we_owe => self.remedied.merge(claim.claimed),
                 None if claim.met && !disputed && we_owe => self.remedied.merge(claim.claimed),
@@ -136,7 +138,8 @@ impl Disputes {
             let DealEventKind::Return { withdrawn } = request_event.word else {
                 continue;
             };
-            let (request, agreed) = (*record, false);
+            let request = *record;
+            let agreed = false;
             let event = |reporter_side, kind: DealEventKind| {
                 let mut event = deal.said.values();
                 event.any(|event| event.voice == Reporter::Side(reporter_side) && event.word == kind)

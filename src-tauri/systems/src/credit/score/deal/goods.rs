@@ -45,11 +45,9 @@ impl Arrival {
 impl Deal {
     /// The marks for the seller's promises: delivery, punctuality and repayment of lenders.
     pub(super) fn delivery_marks(&self) -> Vec<DealMark> {
-        let (mut taken, mut in_time, mut late) = (
-            self.accepted_receipts(),
-            SupportingRecords::default(),
-            SupportingRecords::default(),
-        );
+        let mut taken = self.accepted_receipts();
+        let mut in_time = SupportingRecords::default();
+        let mut late = SupportingRecords::default();
         let mut sure = taken.time.is_some();
         for arrival in self.arrivals().into_values() {
             match arrival.is_on_time(self.extended_deadline(arrival.earliest())) {

@@ -130,7 +130,8 @@ impl InvoiceHistory {
             };
             // The buyer acknowledged the debt. It stays overdue until paid, so the mark does not age.
             let overdue = self.acknowledged.time.is_some() && now > deadline;
-            let (time, records) = (overdue.then_some(now), self.acknowledged.records);
+            let time = overdue.then_some(now);
+            let records = self.acknowledged.records;
             return SupportingRecords { time, records }
                 .into_mark(Mark::Overdue, with)
                 .into_iter()
@@ -141,7 +142,8 @@ impl InvoiceHistory {
             (_, sent) if sent > self.due => Some(Mark::PaidLate),
             _ => None,
         };
-        let (time, mut records) = (self.settled.time.filter(|_| self.confirmed_by_both), self.paid.records);
+        let time = self.settled.time.filter(|_| self.confirmed_by_both);
+        let mut records = self.paid.records;
         records.extend(self.settled.records);
         let marks = [Some(Mark::Paid), in_time].into_iter().flatten();
         let proof = || SupportingRecords {

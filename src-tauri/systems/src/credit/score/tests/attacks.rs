@@ -73,7 +73,8 @@ fn new_identity_never_scores_higher() {
             market.report_arrival(&order, "M", 60);
         }
     }
-    let (old, new) = (market.score("M", Seller, 70), market.score("M2", Seller, 70));
+    let old = market.score("M", Seller, 70);
+    let new = market.score("M2", Seller, 70);
     assert!(old.score >= new.score && old.faults == 12 && new.faults == 0, "{old:?}");
 }
 

@@ -120,7 +120,8 @@ impl Market {
     ) -> Order {
         let number = format!("{}", self.records.len());
         let subject = Subject::owned("order", &party(buyer), &number).unwrap();
-        let (buyer, seller) = (buyer.to_owned(), seller.to_owned());
+        let buyer = buyer.to_owned();
+        let seller = seller.to_owned();
         let order = Order { subject, buyer, seller };
         let lines = json!([{"product": format!("product:{}:P", party(&order.seller)), "quantity": {"value": 1, "scale": 0, "unit": "H87"}}]);
         let delivery = json!({"incoterm": incoterm, "place": place(to), "by": day(on + 20)});
@@ -455,7 +456,8 @@ impl Market {
     }
 
     pub(super) fn score_under(&self, model: Model, name: &str, side: Side, on: i64) -> Score {
-        let (height, time) = (self.height(), day(on));
+        let height = self.height();
+        let time = day(on);
         self.graph_fixture()
             .with_graph(|graph| score(&self.profile(name), side, graph, AsOf { height, time }, model))
     }
