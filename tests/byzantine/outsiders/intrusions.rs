@@ -1,6 +1,6 @@
 //! A competitor signs records about subjects that it has guessed, in the hope of becoming one of their readers.
 //!
-//! The confirmation of such a record shows that its guess was right (`docs/limits.md`). It must bring nothing more.
+//! The confirmation of such a record shows that its guess was right (`SECURITY.md`). It must bring nothing more.
 
 use super::routes::Asker;
 use super::trade::{CONTAINER, Trade, in_days, now};
