@@ -151,6 +151,14 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
     }
     let mut changes = Vec::from_iter(consumers::settle(&known));
     changes.extend(consumers::update(&pending, &known, &sale, person.as_ref())?);
+    if let Some(recipient) = person.as_ref().or(known.consumer.as_ref()) {
+        changes.extend(consumers::readdress_further(
+            &pending,
+            &known,
+            recipient,
+            &sale.country,
+        )?);
+    }
     consumers::sign_aligned(workspace, vec![(order.clone(), changes)])?;
     sheet(workspace, order)
 }

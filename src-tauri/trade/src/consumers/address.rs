@@ -2,10 +2,26 @@
 
 use super::types::{Consumer, ConsumerAddress, ConsumerOrder, ShopSale};
 use base::error::Result;
+use formats::spelling::{spelling_key, tokenize};
+use std::collections::BTreeSet;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
+impl ConsumerAddress {
+    /// Whether both reach the same person at the same place. Exports differ in how they write one address.
+    pub fn is_like(&self, other: &Self) -> bool {
+        let place = |one: &Self| [&one.street.concat(), &one.postcode, &one.country].map(|part| spelling_key(part));
+        let name = |one: &Self| BTreeSet::from_iter(tokenize(&one.name));
+        place(self) == place(other) && name(self) == name(other)
+    }
+}
+
 impl Consumer {
+    /// Where a parcel should go today.
+    fn latest_address(&self, country: &str) -> ConsumerAddress {
+        self.new_address.clone().unwrap_or_else(|| self.address_in(country))
+    }
+
     pub fn address_in(&self, country: &str) -> ConsumerAddress {
         ConsumerAddress {
             name: self.name.clone(),
@@ -34,6 +50,11 @@ impl Consumer {
 }
 
 impl ConsumerOrder {
+    /// Where a parcel should go today; `None` once erased.
+    pub fn latest_address(&self) -> Option<ConsumerAddress> {
+        Some(self.consumer.as_ref()?.latest_address(&self.sale.country))
+    }
+
     pub fn new_address(&self) -> Option<&ConsumerAddress> {
         self.consumer.as_ref()?.new_address.as_ref()
     }
@@ -50,4 +71,46 @@ pub fn readdress(pending: &PendingView<'_>, order: &ConsumerOrder, address: &Con
         .as_ref()
         .map(|person| person.with_address(address.clone()));
     super::update(pending, order, &sale, person.as_ref())
+}
+
+/// The records by which parts and replacements follow a change of their order's recipient, unless they were given their
+/// own. One that has left keeps the new address beside the old. Align the order afterwards.
+pub fn readdress_further(
+    pending: &PendingView<'_>,
+    known: &ConsumerOrder,
+    person: &Consumer,
+    country: &str,
+) -> Result<Vec<Change>> {
+    let Some(before) = known.consumer.as_ref().filter(|_| known.sale.follows.is_none()) else {
+        return Ok(Vec::new());
+    };
+    let address = person.latest_address(country);
+    let mut changes = Vec::new();
+    for subject in known.related() {
+        let further = super::require(pending, subject)?;
+        let Some(mut recipient) = further.consumer.clone() else {
+            continue;
+        };
+        for (own, old, new) in [
+            (&mut recipient.email, &before.email, &person.email),
+            (&mut recipient.phone, &before.phone, &person.phone),
+            (&mut recipient.note, &before.note, &person.note),
+        ] {
+            if *own == *old {
+                own.clone_from(new);
+            }
+        }
+        let mut sale = further.sale.clone();
+        if further.latest_address() == known.latest_address() {
+            if further.shipment.is_some() {
+                let has_moved = !address.is_like(&recipient.address_in(&sale.country));
+                recipient.new_address = has_moved.then(|| address.clone());
+            } else {
+                sale.country.clone_from(&address.country);
+                recipient = recipient.with_address(address.clone());
+            }
+        }
+        changes.extend(super::update(pending, &further, &sale, Some(&recipient))?);
+    }
+    Ok(changes)
 }

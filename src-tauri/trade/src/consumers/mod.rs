@@ -17,7 +17,7 @@ pub mod types;
 
 use workspace::records::details::Declaration;
 
-pub use address::readdress;
+pub use address::{readdress, readdress_further};
 pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, settle, sign_aligned, update};
 pub use query::{
     by_number, by_number_in, by_token, by_tracking, country_place, is_shop_subject, order_subject, read, read_found,

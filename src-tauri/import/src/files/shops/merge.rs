@@ -8,7 +8,6 @@ use super::summary::{address_text, goods_text, status_text};
 use crate::files::types::ImportChange;
 use base::error::Result;
 use formats::cell_value::ImportValue;
-use formats::spelling::spelling_key;
 use serde::de::DeserializeOwned;
 use trade::consumers::types::{Consumer, ConsumerAddress, ConsumerOrder, ParcelNumbers, ShopSale};
 use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
@@ -37,11 +36,6 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
         new_address: old.new_address.clone(),
         ..new.clone()
     }
-}
-
-/// Exports differ in how they write one address.
-fn place_key(address: &ConsumerAddress) -> [String; 3] {
-    [&address.street.concat(), &address.postcode, &address.country].map(|part| spelling_key(part))
 }
 
 /// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
@@ -113,7 +107,12 @@ impl<'a> Merge<'a> {
         self.sale.ioss = self.sale.ioss.take().or(file.sale.ioss.clone());
         let mut changes = consumers::update(self.pending, self.known, &self.sale, consumer.as_ref())?;
         if let Some(person) = &consumer {
-            changes.extend(self.readdress_further(person)?);
+            changes.extend(consumers::readdress_further(
+                self.pending,
+                self.known,
+                person,
+                &self.sale.country,
+            )?);
         }
         changes.extend(numbers.map(|numbers| consumers::set_numbers(self.known, &numbers)));
         Ok(changes)
@@ -256,7 +255,7 @@ impl<'a> Merge<'a> {
         };
         let new = completed(&head.consumer, old);
         let address = new.address_in(country);
-        let has_moved = place_key(&address) != place_key(&old.address_in(&known.sale.country));
+        let has_moved = !address.is_like(&old.address_in(&known.sale.country));
         if let (Some(reported), false) = (&old.new_address, has_moved) {
             // Either the file is an older one, or the buyer has gone back to the first address.
             let texts = [
@@ -315,29 +314,6 @@ impl<'a> Merge<'a> {
             new_address: Some(address),
             ..old.clone()
         }))
-    }
-
-    /// Parts and replacements that have not left follow a change of address, unless they were given their own.
-    fn readdress_further(&self, person: &Consumer) -> Result<Vec<Change>> {
-        let address_of = |person: &Consumer, sale: &ShopSale| {
-            person
-                .new_address
-                .clone()
-                .unwrap_or_else(|| person.address_in(&sale.country))
-        };
-        let stored = |order: &ConsumerOrder| order.consumer.as_ref().map(|person| address_of(person, &order.sale));
-        let mut changes = Vec::new();
-        for subject in self.known.related() {
-            let further = consumers::require(self.pending, subject)?;
-            if further.shipment.is_none() && stored(&further) == stored(self.known) {
-                changes.extend(consumers::readdress(
-                    self.pending,
-                    &further,
-                    &address_of(person, &self.sale),
-                )?);
-            }
-        }
-        Ok(changes)
     }
 
     fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
