@@ -8,6 +8,7 @@ mod declare;
 mod elsewhere;
 mod exports;
 pub(crate) mod fixtures;
+mod further;
 mod orders;
 mod page;
 mod papers;

@@ -4,7 +4,7 @@ use super::types::ParcelRole;
 use base::error::Result;
 use ledger::Subject;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ParcelStage, ShopLine};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine};
 use workspace::query::pending::PendingView;
 
 /// The order as the shop knows it.
@@ -35,6 +35,28 @@ pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     } else {
         (order.sale.follows.is_some() || order.parcel_lines() != order.valued_lines()).then_some(ParcelRole::Part)
     }
+}
+
+/// The message key of why a part or replacement may no longer be wanted as it is.
+pub(super) fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'static str>> {
+    let Some(follows) = &order.sale.follows else {
+        return Ok(None);
+    };
+    let Some(source) = consumers::read(pending, &follows.source)? else {
+        return Ok(Some("parcel-batch.part-outdated"));
+    };
+    if follows.is_replacement {
+        let events = crate::tracking::events(pending, &source)?;
+        let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
+        let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
+        let has_turned_up = delivery.is_some_and(|event| was_lost || event.at > order.entered_at);
+        return Ok(has_turned_up.then_some("parcel-batch.replaced-arrived"));
+    }
+    if source.stage == ParcelStage::ShippedElsewhere {
+        return Ok(Some("parcel-batch.part-sent-elsewhere"));
+    }
+    let is_outdated = !source.covers_parts() || source.latest_address() != order.latest_address();
+    Ok(is_outdated.then_some("parcel-batch.part-outdated"))
 }
 
 /// The other parcels that the sold goods travel in.

@@ -85,15 +85,6 @@ fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
     .flatten()
 }
 
-/// The shop's later changes reach only the order that a part was split off.
-fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
-    let Some(follows) = order.sale.follows.as_ref().filter(|follows| !follows.is_replacement) else {
-        return Ok(false);
-    };
-    let source = trade::consumers::read(pending, &follows.source)?;
-    Ok(source.is_none_or(|source| !source.covers_parts() || source.consumer != order.consumer))
-}
-
 fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
     formats::table::join_names(subjects.into_iter().map(number_of))
 }
@@ -197,10 +188,8 @@ impl Plan {
         }
         // First without the products that get a lot, so that none is made for an order that stays behind.
         for order in orders {
-            if is_outdated(&pending, &order)? {
-                plan.report
-                    .warnings
-                    .push(problem(&order, run.text("parcel-batch.part-outdated", &[])));
+            if let Some(key) = super::related::doubt(&pending, &order)? {
+                plan.report.warnings.push(problem(&order, run.text(key, &[])));
             }
             plan.allocate(run, order, &origins);
         }

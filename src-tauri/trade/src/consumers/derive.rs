@@ -69,11 +69,12 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     relate(PARCEL_WORDS, &search::indexed_text(&order), 0);
     if let Some(at) = order.shipped_at {
         relate(PARCEL_SHIPPED_ON, &days::day_of(at).to_string(), rank);
-        let is_open = order.stage == ParcelStage::Shipped && !order.is_replaced() && !sale.is_called_off();
+        let paid = order.paid_sale();
+        let is_open = order.stage == ParcelStage::Shipped && !order.is_replaced() && !paid.is_called_off();
         if is_open && order.new_address().is_some() && !derivation.is_past(at.plus_millis(RETURNABLE_MILLIS)) {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-new-address", None, None, &[]));
         }
-        let is_unwanted = order.stage == ParcelStage::Shipped && sale.is_called_off() && sale.refunded_here == 0;
+        let is_unwanted = order.stage == ParcelStage::Shipped && paid.is_called_off() && paid.refunded_here == 0;
         if is_unwanted && !derivation.is_past(at.plus_millis(STOPPABLE_MILLIS)) {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-cancelled", None, None, &[]));
         }

@@ -110,6 +110,14 @@ impl ConsumerOrder {
         self.taken(true).next().is_some()
     }
 
+    /// Whether we have shipped a part, while the order's own parcel is still here.
+    pub fn has_part_gone_ahead(&self) -> bool {
+        use ParcelStage::{Delivered, Returned, Shipped};
+        let has_left =
+            |one: &FurtherParcel| !one.follows.is_replacement && matches!(one.stage, Shipped | Delivered | Returned);
+        self.shipment.is_none() && self.further.iter().any(has_left)
+    }
+
     /// The orders of the sale's other parcels.
     pub fn related(&self) -> impl Iterator<Item = &Subject> {
         let first = self.sale.follows.iter().map(|follows| &follows.first);

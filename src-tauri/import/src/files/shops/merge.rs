@@ -144,14 +144,20 @@ impl<'a> Merge<'a> {
         let (old, new) = (Status::of(stored), Status::of(&file.sale));
         if new != old {
             self.is_older = new < old && (old, new) != (Status::Paid, Status::Held);
-            let conflict = self.is_older || self.has_had(SALE_FIELD, |sale| Status::of(sale) == new)?;
+            // Many shops call an order shipped as soon as it has one tracking number.
+            let may_mean_part = new == Status::Shipped && !self.is_older && self.known.has_part_gone_ahead();
+            if may_mean_part {
+                self.reader.rows.warn("", "", "import.shop.part-shipped");
+            }
+            let conflict =
+                self.is_older || may_mean_part || self.has_had(SALE_FIELD, |sale| Status::of(sale) == new)?;
             if self.takes(
                 "status",
                 [old, new].map(|status| status_text(status, language)),
                 conflict,
             ) {
                 new.apply(&mut self.sale);
-                if new == Status::Cancelled && self.known.shipment.is_some() {
+                if new == Status::Cancelled && (self.known.shipment.is_some() || self.known.has_part_gone_ahead()) {
                     self.reader.rows.warn("", "", "import.shop.cancelled-late");
                 }
             }

@@ -172,7 +172,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
       </ActionBar>
       <ParcelFigures order={order} />
       <DetailTop>
-        {order.shipment && order.sale.is_cancelled && (
+        {order.shipment && (order.first_sale ?? order.sale).is_cancelled && (
           <Banner tone="late" title={t("home.entries.parcel-cancelled", { number: order.sale.number })} />
         )}
         <NewAddress order={row.subject} />
