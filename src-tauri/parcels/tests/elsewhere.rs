@@ -289,3 +289,28 @@ fn a_lot_is_named_together_with_the_surplus_of_its_count() {
     settle(app, &json!([order(app, "#2")]), "named", &["MADE"]);
     assert_eq!(lamps(app), json!([100, 0, null]));
 }
+
+#[test]
+fn goods_that_were_ordered_before_their_lot_leave_it_on_the_day_of_shipping() {
+    let firm = ShopFixture::new();
+    let day = |ago: i64| day_of(firm.workspace().clock.now().plus_millis(-ago * DAY_MILLIS)).to_string();
+    let import = |status: &str| {
+        let head = format!("#1,paid,{status},{},EUR,72,0,12,72", day(60));
+        let row = format!(
+            "{head},3,Lamp,24,LAMP,,a@example.org,Ada Roth,Weg 1,Ulm,89073,DE,{}",
+            day(2)
+        );
+        import_with(
+            &firm.app,
+            format!("{HEADER},Fulfilled at\n{row}"),
+            json!({ "as": "orders" }),
+        );
+    };
+    import("partial");
+    assert_eq!(lamps(&firm.app), json!([100, 0, null]));
+    import("fulfilled");
+    assert_eq!(lamps(&firm.app), json!([100, 3, 3]));
+    assert_eq!(firm.call(json!({ "call": "unknown-lots" }))["rows"][0]["day"], day(2));
+    settle(&firm.app, &json!([order(&firm.app, "#1")]), "named", &["LAMP-1"]);
+    assert_eq!(lamps(&firm.app), json!([97, 0, null]));
+}

@@ -164,6 +164,7 @@ pub fn update(
     let sale = ShopSale {
         page_token: known.sale.page_token.clone(),
         refunded_here: known.sale.refunded_here,
+        shipped_on: sale.shipped_on.clone().filter(|_| sale.is_shipped_elsewhere),
         // What an earlier version has left out stays in doubt.
         sent_ahead: if explained(&known.sale) == known.sale.sent_ahead {
             explained(sale)

@@ -94,6 +94,10 @@ pub struct ShopSale {
     pub is_on_hold: Option<bool>,
     /// The shop had shipped it before we had a parcel, so it is no work.
     pub is_shipped_elsewhere: bool,
+    /// The day on which it was shipped elsewhere, if the export states it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub shipped_on: Option<String>,
     /// All that the shop's newest export calls refunded.
     pub refunded_in_shop: i64,
     /// The parts of that sum whose day or article the export states.

@@ -122,6 +122,15 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         .collect())
 }
 
+/// When goods were sent elsewhere: on the day that the export states, or else on that of the order.
+fn left_at(order: &ConsumerOrder) -> Result<Time> {
+    let ordered = days::end_of(days::parse_day(&order.sale.ordered_on, "ordered")?)?.min(order.entered_at);
+    let Some(day) = &order.sale.shipped_on else {
+        return Ok(ordered);
+    };
+    Ok(days::start_of(days::parse_day(day, "shipped")?)?.time.max(ordered))
+}
+
 /// What a consumer has got in no parcel of ours, and from no named lot.
 pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<UnknownGoods>> {
     let mut by_product = BTreeMap::<Subject, UnknownGoods>::new();
@@ -130,8 +139,7 @@ pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
         let Some(product) = count.product.filter(|_| sent > 0) else {
             continue;
         };
-        // Exports do not say when it left.
-        let at = days::end_of(days::parse_day(&order.sale.ordered_on, "ordered")?)?.min(order.entered_at);
+        let at = left_at(order)?;
         let goods = by_product.entry(product.clone()).or_insert_with(|| UnknownGoods {
             subject: order.order.clone(),
             orders: vec![order.order.clone()],

@@ -2,6 +2,7 @@
 
 use super::sheet::{OrderRows, SheetRow, question, sense};
 use crate::files::rows::Remark;
+use chrono::NaiveDate;
 use formats::answers::{Question, question_id};
 use formats::table::Cell;
 use formats::values::{self, CodeWarning};
@@ -159,6 +160,13 @@ impl OrderRows<'_> {
         day.map(|day| day.to_string())
     }
 
+    /// The day on which the shop has shipped the order, if the export states it clearly.
+    pub(super) fn shipping_day(&self) -> Option<NaiveDate> {
+        let cell = self.cell("shipped_at")?;
+        let date = dates::parse_cell(&cell).filter(|date| date.has_year)?;
+        date.day(&self.export.date_orders)
+    }
+
     fn status_sense(&self, word: &str) -> Option<&'static str> {
         let parse = |answer: &str| STATUS_SENSES.into_iter().find(|sense| *sense == answer);
         let asked = Question {
@@ -202,10 +210,11 @@ impl OrderRows<'_> {
             .text("fulfilled_by")
             .is_some_and(|text| sense(&text) == Some("platform"));
         let is_unpaid = !has("paid_at") && self.export.has("paid_at");
-        let was_never_sent = is_unpaid || (!has("shipped_at") && self.export.has("shipped_at"));
+        let goes_by_date = self.export.has("shipped_at") && !self.export.layout.has_trait("by-status");
+        let was_never_sent = is_unpaid || (goes_by_date && !has("shipped_at"));
         let status = if says("cancelled") || has("cancelled_at") || (says("closed") && was_never_sent) {
             Status::Cancelled
-        } else if says("shipped") || says("closed") || has("shipped_at") || is_by_platform {
+        } else if says("shipped") || says("closed") || (goes_by_date && has("shipped_at")) || is_by_platform {
             Status::Shipped
         } else if says("held") && !says("unpaid") && (says("paid") || has("paid_at")) {
             Status::Held

@@ -157,6 +157,9 @@ impl<'a> Merge<'a> {
                 conflict,
             ) {
                 new.apply(&mut self.sale);
+                if new == Status::Shipped {
+                    self.sale.shipped_on.clone_from(&file.sale.shipped_on);
+                }
                 if new == Status::Cancelled && (self.known.shipment.is_some() || self.known.has_part_gone_ahead()) {
                     self.reader.rows.warn("", "", "import.shop.cancelled-late");
                 }

@@ -79,6 +79,10 @@ impl SaleReader<'_> {
             ..ShopSale::default()
         };
         status.apply(&mut sale);
+        if status == Status::Shipped {
+            // The shop's time zone may be ahead of ours.
+            sale.shipped_on = rows.shipping_day().map(|day| day.min(self.context.today).to_string());
+        }
         let refunded = self.refunded(&sale);
         sale.refunded_in_shop = refunded.unwrap_or_default();
         let earlier = self.known.map_or(0, |known| known.sale.refunded_in_shop);
