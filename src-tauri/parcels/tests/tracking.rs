@@ -321,4 +321,11 @@ fn a_recalled_parcel_is_the_first_task_until_it_arrives_or_turns_back() {
     let mut groups = home["groups"].as_array().unwrap().iter();
     let first = groups.find(|group| group["ranks"][0] == 0).unwrap();
     assert_eq!(first["key"], "now parcels-recalled");
+
+    let untraced = shop.order("#5", &[("LAMP", 1)]);
+    shop.call(json!({ "call": "parcels-mark", "orders": [untraced], "mark": "shipped-elsewhere" }));
+    shop.call(json!({ "call": "parcels-set-status", "orders": [untraced], "status": "in-transit" }));
+    assert_eq!(to_stop(), json!([orders[2], untraced]));
+    super::elsewhere::settle(&shop.app, &json!([untraced]), "named", &["LAMP-1"]);
+    assert_eq!(to_stop(), json!([orders[2], untraced]));
 }

@@ -6,19 +6,25 @@
 use super::DAY_MILLIS;
 use base::convert::parse_subject;
 use base::error::Result;
+use goods::supply_chain::articles::our_product;
 use goods::supply_chain::blocking::recalled_at;
-use ledger::Subject;
+use goods::supply_chain::recall_cases;
+use goods::supply_chain::recall_types::RecallStatus;
+use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::State;
+use trade::consumers::elsewhere;
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
+use trade::dispatches::unknown;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 
 /// The status by which the list of parcels is filtered for them.
 pub(crate) const STATUS: &str = "recalled";
-/// Under each lot and item of a parcel that is on its way to the consumer.
+/// Under each lot and item of a parcel that is on its way to the consumer, or under the product if its lot is unknown.
 pub(crate) const GOODS_UNDER_WAY: Role = Role::new("parcel-goods-under-way", &["order"]);
 /// After this long without news, a parcel has arrived or is lost.
 const UNDER_WAY_DAYS: i64 = 30;
@@ -26,31 +32,71 @@ const UNDER_WAY_DAYS: i64 = 30;
 pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: Option<&ParcelEvent>) -> Result<()> {
     use ParcelStatus::{Delivered, Lost, Returned, Returning};
     let has_ended = last.is_some_and(|event| matches!(event.status, Delivered | Returning | Returned | Lost));
-    if has_ended || order.stage != ParcelStage::Shipped {
+    if has_ended {
         return Ok(());
     }
-    for parcel in &order.parcels {
-        let heard_at = last.map_or(parcel.at, |event| event.at.max(parcel.at));
-        if derivation.is_past(heard_at.plus_millis(UNDER_WAY_DAYS * DAY_MILLIS)) {
-            continue;
-        }
-        let state = derivation.pending.signed_state(&parcel.shipment)?;
-        if let Some(State::Shipment(shipment)) = state.as_deref() {
-            for content in shipment.contents() {
-                derivation.relate(GOODS_UNDER_WAY, content.as_str());
+    let is_recent = |heard_at: Time| !derivation.is_past(heard_at.plus_millis(UNDER_WAY_DAYS * DAY_MILLIS));
+    let mut shipments = Vec::<Subject>::new();
+    let mut carried = BTreeSet::<Subject>::new();
+    if order.stage == ParcelStage::Shipped {
+        for parcel in &order.parcels {
+            if !is_recent(last.map_or(parcel.at, |event| event.at.max(parcel.at))) {
+                continue;
+            }
+            shipments.push(parcel.shipment.clone());
+            if parcel.is_lot_unknown {
+                carried.extend(order.parcel_lines().into_iter().filter_map(|line| line.product));
             }
         }
+    } else if order.stage == ParcelStage::ShippedElsewhere && last.is_some_and(|event| is_recent(event.at)) {
+        shipments.extend(elsewhere::read(derivation.pending, &order.order)?.shipments.into_keys());
+        carried.extend(
+            unknown::of_order(derivation.pending, order)?
+                .into_iter()
+                .map(|one| one.product),
+        );
+    }
+    for subject in &shipments {
+        let state = derivation.pending.signed_state(subject)?;
+        if let Some(State::Shipment(shipment)) = state.as_deref() {
+            carried.extend(shipment.contents().cloned());
+        }
+    }
+    for subject in &carried {
+        derivation.relate(GOODS_UNDER_WAY, subject.as_str());
     }
     Ok(())
 }
 
-/// The targets of [`GOODS_UNDER_WAY`] that are recalled.
+/// Our products of which an open recall names any goods.
+fn products_in_recall(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+    let pending = PendingView::new(workspace);
+    let cases = recall_cases::all(workspace)?;
+    let open = cases.iter().filter(|case| case.status() == RecallStatus::Open);
+    let mut products = BTreeSet::new();
+    for text in open.flat_map(|case| &case.details.scope.subjects) {
+        let named = parse_subject(text)?;
+        let links = pending
+            .try_state(&named)?
+            .map(|state| state.links())
+            .unwrap_or_default();
+        for product in links.iter().chain([&named]).filter(|one| one.type_name() == "product") {
+            products.insert(our_product(&pending, product)?);
+        }
+    }
+    Ok(products)
+}
+
+/// The targets of [`GOODS_UNDER_WAY`] that are recalled, or may be.
 pub(crate) fn targets(workspace: &Workspace) -> Result<Vec<String>> {
     let mut under_way = Vec::new();
     for (target, _) in GOODS_UNDER_WAY.targets(workspace, "")? {
         under_way.push(parse_subject(&target)?);
     }
-    let recalled = recalled_at(workspace, under_way.iter(), workspace.clock.now())?;
+    let mut recalled = recalled_at(workspace, under_way.iter(), workspace.clock.now())?;
+    if under_way.iter().any(|one| one.type_name() == "product") {
+        recalled.extend(products_in_recall(workspace)?);
+    }
     Ok(recalled.iter().map(Subject::to_string).collect())
 }
 
