@@ -224,6 +224,13 @@ fn static_site_is_written_as_far_as_it_has_changed() {
     std::fs::remove_dir_all(site.0.join("t")).unwrap();
     assert_eq!(write(), [2, 1]);
     assert!(site.0.join(path).exists() && site.0.join("t/index.html").exists());
+
+    let alias = "a".repeat(32);
+    let private = [(consumers::PAGE_ALIAS_FIELD.to_owned(), json!(alias))];
+    firm.sign(vec![consumers::annotate(&order, private.into())]);
+    assert_eq!(write(), [1, 1]);
+    let redirect = std::fs::read_to_string(site.0.join(format!("t/{alias}.html"))).unwrap();
+    assert!(redirect.contains(&format!("url={}.html", firm.read(&order).sale.page_token)));
 }
 
 #[test]

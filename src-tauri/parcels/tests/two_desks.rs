@@ -172,6 +172,7 @@ fn desks_that_ship_at_once_ship_each_parcel_once() {
 #[test]
 fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
     let mut desks = desks(|_| ());
+    let mut printed = Value::Null;
     work_apart(
         &mut desks,
         |first| {
@@ -181,6 +182,8 @@ fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
         |second| {
             import_orders(second.app(), &export(2..=5).replace("#4,paid", "#4,pending"), 1);
             assert_eq!(ship(second, 2..=3), 2);
+            second.call(json!({ "call": "parcels-site-save", "base_url": "luma.example" }));
+            printed = second.call(json!({ "call": "parcel-page", "order": order(second.app(), "3") }))["url"].take();
         },
     );
     let [first, second] = &desks;
@@ -200,6 +203,10 @@ fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
     assert_eq!(lamps(first.app()), json!([103, 1, 1]));
     settle(first.app(), &twice, "stayed", &[]);
     assert_eq!(home_entry(first, "shipped-twice"), None);
+
+    let scan = json!({ "call": "search", "text": printed, "limit": 1 });
+    let third = json!(order(first.app(), "3"));
+    first.wait_until(&scan, "the slip of the copy", |found| found["exact"] == third);
 }
 
 fn packing(desk: &Machine, number: &str) -> Value {

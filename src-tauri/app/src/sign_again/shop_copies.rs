@@ -4,16 +4,22 @@
 use super::original::Original;
 use super::{Options, sign_round};
 use base::error::Result;
+use goods::labels::address::base_url;
 use ledger::{Hash, Subject};
+use serde_json::json;
 use std::collections::BTreeSet;
 use systems::Payload;
 use trade::consumers::types::{Consumer, ParcelNumbers, Shop, ShopSale};
-use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
+use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, PAGE_ALIAS_FIELD, SALE_FIELD};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::details::Details as _;
+use workspace::records::details::{Change, Details as _};
 use workspace::records::private::read_private_field;
+use workspace::signing::review::sign_changes;
+
+/// Records that are signed together.
+const BATCH_SIZE: usize = 200;
 
 /// Whether the order on the ledger says, or has said, all that its copy does.
 fn is_equal(pending: &PendingView<'_>, copy: &Hash, order: &Subject) -> Result<bool> {
@@ -60,6 +66,28 @@ fn is_redundant(pending: &PendingView<'_>, original: &Original, copied: &BTreeSe
     ))
 }
 
+/// Makes the QR codes on the copies' packing slips lead to the pages of their orders.
+fn keep_page_addresses(workspace: &Workspace, originals: &[Original]) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::<Change>::new();
+    for original in originals {
+        if let Some(order) = original.copy_of.as_ref().filter(|one| one.type_name() == "order")
+            && base_url(workspace)?.is_some()
+            && let Some(copy) = read_private_field::<ShopSale>(workspace, &original.id(), SALE_FIELD)?
+            && let Some(known) = consumers::read(&pending, order)?
+            && known.sale.page_token != copy.page_token
+            && !known.page_aliases.contains(&copy.page_token)
+        {
+            let alias = [(PAGE_ALIAS_FIELD.to_owned(), json!(copy.page_token))];
+            changes.push(consumers::annotate(order, alias.into()));
+        }
+    }
+    for batch in changes.chunks(BATCH_SIZE) {
+        sign_changes(workspace, batch.to_vec())?;
+    }
+    Ok(())
+}
+
 /// Returns false while something that it needs has not arrived.
 pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bool> {
     let is_awaited = |one: &Original| {
@@ -96,6 +124,7 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
         )?;
         if_here(consumers::align(workspace, &Vec::from_iter(changed)))?;
     }
+    is_done &= if_here(keep_page_addresses(workspace, originals))?.is_some();
     // The copies go last, since the others are found through them.
     for original in redundant.iter().rev().filter(|_| is_done) {
         original.discard(workspace)?;

@@ -143,6 +143,14 @@ pub(super) fn html(data: &Value) -> String {
     )
 }
 
+/// A file that only leads to the page with this token, so an erasure need not delete it.
+pub(super) fn redirect(token: &str) -> String {
+    format!(
+        r#"<!doctype html><meta charset="utf-8"><meta name="robots" content="noindex">
+<meta http-equiv="refresh" content="0;url={token}.html"><title>📦</title><a href="{token}.html">📦</a>"#
+    )
+}
+
 pub(super) fn script() -> Result<String> {
     let script = assets::page("parcel.js").ok_or(ErrorCode::PassportNoPage)?;
     Ok(String::from_utf8_lossy(&script).into_owned())

@@ -66,7 +66,8 @@ pub(super) fn forget(workspace: &Workspace) -> Result<()> {
 
 /// The shipment stands for the lots.
 pub(super) fn version(order: &ConsumerOrder, parcel: &Value) -> Value {
-    json!(Hash::of(json!([order.shipment, parcel]).to_string().as_bytes()))
+    let text = json!([order.shipment, parcel]).to_string() + &order.page_aliases.concat();
+    json!(Hash::of(text.as_bytes()))
 }
 
 /// What the part of a lot shows.
@@ -165,6 +166,9 @@ pub(super) fn add_page(
     let parcel = content::parcel(pending, order)?;
     let lots = content::lots(pending, order)?;
     let data = content::data(pending.workspace, order, &parcel, &lots);
+    for alias in order.page_aliases.iter().filter(|alias| is_token(alias)) {
+        files.add(&path(alias), &content::redirect(&order.sale.page_token))?;
+    }
     files.add(&path(&order.sale.page_token), &content::html(&data))?;
     Ok((version(order, &parcel), lots))
 }

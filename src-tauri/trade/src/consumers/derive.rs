@@ -62,7 +62,9 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     relate(PARCEL_STAGE, "all", rank);
     relate(PARCEL_STAGE, order.stage.name(), rank);
     relate(PARCEL_SHOP, order.shop.as_str(), rank);
-    relate(PARCEL_PAGE, &sale.page_token, 0);
+    for token in order.page_aliases.iter().chain([&sale.page_token]) {
+        relate(PARCEL_PAGE, token, 0);
+    }
     for number in numbers.tracking.iter().chain(&numbers.last_mile_tracking) {
         relate(PARCEL_TRACKING, &tracking_key(number), -rank);
     }

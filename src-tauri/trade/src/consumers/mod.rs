@@ -31,6 +31,8 @@ pub const DETAILS: &[Declaration] = &[Declaration::of::<types::Shop>()];
 pub const SALE_FIELD: &str = "sale";
 /// Each version names the order of a further parcel.
 pub const FURTHER_FIELD: &str = "parcel_further";
+/// Each version is the page token of a copy of the order, which another computer may have printed.
+pub const PAGE_ALIAS_FIELD: &str = "parcel_page_alias";
 pub const CONSUMER_FIELD: &str = "consumer";
 pub const NUMBERS_FIELD: &str = "parcel_numbers";
 pub const EVENTS_FIELD: &str = "parcel_events";

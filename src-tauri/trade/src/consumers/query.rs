@@ -4,7 +4,7 @@ use super::concurrent::merged;
 use super::counts::histories;
 use super::roles::{PARCEL_PAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, SentParcel, Shop, ShopLine, ShopSale};
-use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
+use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, PAGE_ALIAS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
 use crate::dispatches;
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
@@ -173,6 +173,11 @@ impl<'a> Versions<'a> {
         Ok(sales)
     }
 
+    /// Those that were not erased, newest first.
+    fn held<T: DeserializeOwned>(&self, name: &'static str) -> Result<Vec<T>> {
+        self.of::<T>(name).filter_map(Result::transpose).collect()
+    }
+
     /// Newest first; `None` for one that was erased.
     pub(super) fn of<T: DeserializeOwned>(&self, name: &'static str) -> impl Iterator<Item = Result<Option<T>>> {
         let records = self.notes.iter().rev().chain([self.entered]);
@@ -210,11 +215,7 @@ pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject,
         return Ok(Vec::new());
     };
     let versions = Versions::read(pending, order, &found)?;
-    versions
-        .iter()
-        .flat_map(|all| all.of(name))
-        .filter_map(Result::transpose)
-        .collect()
+    versions.map_or_else(|| Ok(Vec::new()), |all| all.held(name))
 }
 
 /// A consumer's order; `None` if the subject is anything else, or void.
@@ -263,10 +264,7 @@ pub(super) fn read_alone(
     let is_edited = versions.notes.iter().any(|note| has_field(note, SALE_FIELD));
     let mut earlier = Vec::<ShopSale>::new();
     if is_edited {
-        earlier = versions
-            .of(SALE_FIELD)
-            .filter_map(Result::transpose)
-            .collect::<Result<_>>()?;
+        earlier = versions.held(SALE_FIELD)?;
     }
     let mut histories = histories(&sale, &earlier);
     for back in returns.iter().flatten().flat_map(|one| &one.lines) {
@@ -300,6 +298,7 @@ pub(super) fn read_alone(
         parcels,
         histories,
         entered_at: days::signed_at(&versions.entered.stored),
+        page_aliases: versions.held(PAGE_ALIAS_FIELD)?,
     };
     Ok(Some((order, has_others)))
 }

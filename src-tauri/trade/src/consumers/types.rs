@@ -351,6 +351,10 @@ pub struct ConsumerOrder {
     #[serde(skip)]
     #[ts(skip)]
     pub entered_at: Time,
+    /// Further tokens that lead to its page.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub page_aliases: Vec<String>,
 }
 
 /// An order that an action on a selection has passed over.
