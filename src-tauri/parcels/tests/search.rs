@@ -65,6 +65,10 @@ fn parcel_is_found_by_recipient_and_code_until_it_is_erased() {
         assert!(found["unknown"].is_null() && found["label"].is_null(), "{found}");
     }
 
+    firm.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#1", "tracking": "09445440123456" }] }));
+    assert_eq!(search(&firm, "%008907309445440123456101276")["exact"], json!(orders[1]));
+    assert_eq!(search(&firm, "%008907309445440123457101276")["rows"], json!([]));
+
     assert_eq!(select(&firm, &json!({ "shipped_only": true })), json!([order]));
     firm.call(json!({ "call": "parcels-customs-mark", "orders": [order], "border": "import", "elsewhere": true }));
     let statuses = firm.call(json!({ "call": "parcels-customs-status", "orders": orders }));
