@@ -76,7 +76,14 @@ fn parcel_is_found_by_recipient_and_code_until_it_is_erased() {
     assert!(statuses[0]["declared"]["import"].is_object());
     assert_eq!(statuses[1]["open"], json!([]));
 
+    for (name, text) in [("Complaint", "Müller, Jörg"), ("Wholesale", "Müller")] {
+        let query = json!({ "table": "orders", "text": text, "chip": "all", "sort": "at", "descending": true });
+        firm.call(json!({ "call": "save-view", "view": { "name": name, "query": query } }));
+    }
     firm.call(json!({ "call": "parcels-erase", "orders": [order] }));
+    let views = firm.call(json!({ "call": "saved-views", "table": "orders" }));
+    assert_eq!(views.as_array().unwrap().len(), 1);
+    assert_eq!(views[0]["name"], "Wholesale");
     for text in ["jörg", "joerg", "jörg.müller@example.org", "yt7700123456", LAST_MILE] {
         assert_eq!(select(&firm, &json!({ "text": text })), json!([]), "{text}");
         assert_eq!(search(&firm, text)["rows"], json!([]), "{text}");

@@ -112,6 +112,7 @@ pub(super) fn personal_values(
                 CONSUMER_MEMBERS
                     .iter()
                     .for_each(|name| values.add(&private.value[*name]));
+                values.add_consumer_name(private.value["name"].as_str().unwrap_or_default());
             }
         }
     }

@@ -10,6 +10,8 @@ use workspace::open_ledger::Workspace;
 const IMPERSONAL_MEMBERS: [&str; 6] = ["country", "number", "position", "roles", "scheme", "visibility"];
 /// Shorter values, in bytes, would match by chance. Two Chinese characters are a name.
 const MIN_TERM_BYTES: usize = 4;
+/// The key of the only saved views that can search for consumers.
+const ORDER_VIEWS: &str = "orders";
 
 /// The values by which a person is recognised.
 #[derive(Default)]
@@ -18,6 +20,8 @@ pub(super) struct PersonalValues {
     pub(super) texts: Vec<String>,
     /// As they are searched for.
     terms: Vec<String>,
+    /// The words of each consumer's name. They would find namesakes too, so they count only in saved views.
+    consumer_names: Vec<Vec<String>>,
 }
 
 /// The words of a text between spaces, without case, accents or punctuation.
@@ -50,6 +54,38 @@ impl PersonalValues {
             }
             _ => {}
         }
+    }
+
+    /// Adds a consumer's full name. A single word may be that of a firm or product.
+    pub(super) fn add_consumer_name(&mut self, name: &str) {
+        let words = tokenize(name);
+        if words.len() > 1 || (name.len() >= MIN_TERM_BYTES && name.chars().all(is_han)) {
+            self.consumer_names.push(words);
+        }
+    }
+
+    /// Deletes the saved views that search for one of the consumers, or are named after one.
+    fn delete_consumer_views(&self, workspace: &Workspace) -> Result<()> {
+        if self.consumer_names.is_empty() {
+            return Ok(());
+        }
+        let Some(Value::Array(mut views)) = workspace.local_store.get(saved_views::NAMESPACE, ORDER_VIEWS)? else {
+            return Ok(());
+        };
+        let has_name = |text: &Value| {
+            let words = tokenize(text.as_str().unwrap_or_default());
+            self.consumer_names
+                .iter()
+                .any(|name| name.iter().all(|word| words.contains(word)))
+        };
+        let count = views.len();
+        views.retain(|view| !has_name(&view["name"]) && !has_name(&view["query"]["text"]));
+        if views.len() < count {
+            workspace
+                .local_store
+                .put(saved_views::NAMESPACE, ORDER_VIEWS, &Value::Array(views))?;
+        }
+        Ok(())
     }
 
     /// Whether a text mentions the person.
@@ -96,6 +132,7 @@ impl PersonalValues {
 
     /// Removes the person from those entries.
     pub(super) fn redact_local_entries(&self, workspace: &Workspace) -> Result<()> {
+        self.delete_consumer_views(workspace)?;
         let mut found = self.local_entries(workspace)?;
         found.iter_mut().for_each(|(_, _, value)| self.redact(value));
         for entries in found.chunk_by(|one, next| one.0 == next.0) {
