@@ -209,6 +209,25 @@ fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
     first.wait_until(&scan, "the slip of the copy", |found| found["exact"] == third);
 }
 
+#[test]
+fn a_return_that_both_have_booked_can_be_taken_back_once() {
+    let mut desks = desks(|first| import_orders(first.app(), &export(1..=1), 1));
+    ship(&desks[0], 1..=1);
+    wait_for_stock(&desks[1], 104);
+    let book = |desk: &Machine| {
+        desk.call(json!({ "call": "parcel-return", "order": "1", "entry": {}, "booked": 0 }));
+    };
+    work_apart(&mut desks, book, book);
+    let first = &desks[0];
+    let preview = json!({ "call": "parcel-return-preview", "order": "1", "entry": {} });
+    let both = first.wait_until(&preview, "both returns", |reply| reply["booked"][1].is_array());
+    assert!(home_entry(first, "parcel-returned-twice").is_some());
+    first.call(json!({ "call": "parcel-return-correct", "order": "1", "record": both["booked"][1][0] }));
+    assert_eq!(first.call(preview)["refunded"], 2_400);
+    assert_eq!(home_entry(first, "parcel-returned-twice"), None);
+    wait_for_stock(first, 105);
+}
+
 fn packing(desk: &Machine, number: &str) -> Value {
     let mut input =
         desk.call(json!({ "call": "packing-draft", "subject": desk.subject("order", "SO-1") }))["input"].take();

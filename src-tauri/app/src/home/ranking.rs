@@ -67,6 +67,7 @@ const URGENT: &[&str] = &[
     "parcel-cancelled",
     "parcel-new-address",
     "shipped-twice",
+    "parcel-returned-twice",
     "claim-received",
     // Goods stand still, or must not go on.
     "concern-refusal",

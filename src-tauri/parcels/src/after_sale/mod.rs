@@ -39,7 +39,8 @@ impl BusinessSystem for AfterSale {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         erasure::derive(derivation)?;
-        persons::derive(derivation)
+        persons::derive(derivation)?;
+        returns::derive(derivation)
     }
 
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {

@@ -16,14 +16,18 @@ use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::money::minor_digits;
 use systems::shared::void::Void;
+use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine, ShopLineCount};
 use trade::consumers::{RETURN_FIELD, elsewhere};
 use trade::dispatches::unknown;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
 use workspace::records::details::{self, Details, Merge};
-use workspace::records::private::read_private_field;
+use workspace::records::private::{find_record, read_private_field};
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
@@ -47,6 +51,25 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
     }
     found.order_by_key(|(_, one)| one.at);
     Ok(found)
+}
+
+/// Puts an order on Home if the ledger has refused the goods of one of its several returns. Two computers have then
+/// booked a return at the same time, and both refunds count.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    if !derivation.workspace.is_alliance() || !is_consumer_order(derivation) {
+        return Ok(());
+    }
+    if !derived_order(derivation)?.is_some_and(|order| order.histories.iter().any(|line| line.returned > 0)) {
+        return Ok(());
+    }
+    let returns = booked(derivation.pending, derivation.subject)?;
+    for id in returns.iter().flat_map(|(_, one)| &one.records) {
+        if returns.len() > 1 && find_record(derivation.workspace, id)?.is_none() {
+            derivation.add_task(HomeColumn::Now, home_entry("parcel-returned-twice", None, None, &[]));
+            break;
+        }
+    }
+    Ok(())
 }
 
 /// The lines of which `sent` gives any pieces, each with its product and what is not back yet. Their lots are left out.
@@ -437,14 +460,17 @@ pub(super) fn take_back_goods(workspace: &Workspace, steps: &mut Correction, ori
     };
     let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
     let all = booked(&PendingView::new(workspace), &note.about)?;
-    if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
+    // If a colleague booked the same return first, the ledger has rejected the records of these goods.
+    let mut accepted = Vec::new();
+    for id in wrong.records.iter().rev() {
+        accepted.extend(find_record(workspace, id)?.map(|_| id));
+    }
+    let is_duplicate = accepted.is_empty() && !wrong.records.is_empty();
+    let has_later = all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty());
+    if !wrong.lines.is_empty() && has_later && !is_duplicate {
         return Err(ErrorCode::AfterSaleStands.into());
     }
-    let taken = wrong
-        .records
-        .iter()
-        .rev()
-        .try_for_each(|id| steps.take_back(workspace, id));
+    let taken = accepted.into_iter().try_for_each(|id| steps.take_back(workspace, id));
     taken.map_err(|error| match error.values.get("blocker_number") {
         Some(number) if error.code.as_str() == "logistics.void-used" => {
             ErrorCode::AfterSaleResold.with("value", number)
