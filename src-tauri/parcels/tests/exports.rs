@@ -102,6 +102,8 @@ fn pieces_count_where_they_went() {
     import(&firm, "november-order");
     let entry = json!({ "lines": [{ "line": 0, "quantity": 1 }], "day": "2025-12-05" });
     firm.call(json!({ "call": "parcel-return", "order": ship(&firm, "#20"), "entry": entry, "booked": 0 }));
+    let returns = firm.call(json!({ "call": "parcel-return-preview", "order": "#20", "entry": {} }));
+    assert_eq!(returns["earlier_year"], 2025);
     let sales = |month| refunds::sales(&firm, month, Some(month));
     assert_eq!(sales("2025-11")["PROJ-2"], 15_882);
     assert_eq!(sales("2025-11")["MUG-W"], 832);

@@ -1,7 +1,7 @@
 //! `sealroad parcels return`, `erase` and `retention`.
 
 use crate::client::Client;
-use crate::output::outln;
+use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};
 use clap::Args;
@@ -164,6 +164,12 @@ pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8>
     if args.undo || args.correct {
         let (record, _) = known.booked.last().ok_or(ErrorCode::AfterSaleChanged)?;
         client.call(json!({ "call": "parcel-return-correct", "order": order, "record": record, "refund": refund }))?;
+        if let Some(year) = known.earlier_year {
+            errln!(
+                "{}",
+                context.translate("after-sale.earlier-year", &[("year", &year.to_string())])
+            );
+        }
     } else if known.lines.is_empty() && !args.no_goods {
         return Err(ErrorCode::AfterSaleNotShipped.with("value", order));
     } else {

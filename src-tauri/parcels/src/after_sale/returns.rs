@@ -7,6 +7,7 @@ use super::{find_order, recalls, restock};
 use crate::{batch, page, tracking};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
+use chrono::Datelike as _;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize;
@@ -59,7 +60,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if !derivation.workspace.is_alliance() || !is_consumer_order(derivation) {
         return Ok(());
     }
-    if !derived_order(derivation)?.is_some_and(|order| order.histories.iter().any(|line| line.returned > 0)) {
+    if derived_order(derivation)?.is_none_or(|order| order.histories.iter().all(|line| line.returned == 0)) {
         return Ok(());
     }
     let returns = booked(derivation.pending, derivation.subject)?;
@@ -294,6 +295,17 @@ fn refund_day(workspace: &Workspace, order: &ConsumerOrder, entered: Option<&str
     Ok(Some(day.to_string()))
 }
 
+fn earlier_year(workspace: &Workspace, booked: &[(Hash, ParcelReturn)]) -> Result<Option<i32>> {
+    let Some((_, last)) = booked.last() else {
+        return Ok(None);
+    };
+    let day = match &last.day {
+        Some(entered) => days::parse_day(entered, "day")?,
+        None => days::day_of(last.at),
+    };
+    Ok(Some(day.year()).filter(|year| *year < days::today(workspace).year()))
+}
+
 /// Shipping elsewhere took nothing off the books, so such goods are added only on request.
 fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
     let mut recalled = open
@@ -387,6 +399,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             records: Vec::new(),
         },
         is_elsewhere: order.shipment.is_none() && !unknown::of_order(pending, order)?.is_empty(),
+        earlier_year: earlier_year(pending.workspace, &booked)?,
         lines: open,
         booked,
         delivery: delivery.clamp(0, most),

@@ -98,6 +98,10 @@ pub struct ParcelReturns {
     pub next: ParcelReturn,
     /// The delivery costs, duties and fees that are due with `next`.
     pub delivery: i64,
+    /// The year of the last booked return, if it is over: a correction changes its net sales.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub earlier_year: Option<i32>,
 }
 
 /// The consumers who have the goods of a recall.
