@@ -24,7 +24,7 @@ pub(crate) struct ShipArgs {
     /// Record a new lot for what the stock does not cover.
     #[arg(long)]
     make_lots: bool,
-    /// Leave out goods that have expired, may be recalled, or have left with their lot unknown.
+    /// Leave out goods that have expired, may be recalled, or have left with their lot unknown, and partly refunded orders.
     #[arg(long)]
     skip_doubtful: bool,
     /// Lay out the packing slips for labels of 100 × 150 mm instead of A4.
@@ -254,7 +254,8 @@ pub(super) fn ship(context: &CliContext, args: &ShipArgs) -> Result<u8> {
         client.call_as(json!({ "call": "parcels-select", "filter": { "status": "unprinted" } }))?;
     folder.map(make_folder).transpose()?;
     let mut reply = client.call(json!({ "call": call, "orders": orders, "make_lots": args.make_lots,
-        "skip_doubtful": args.skip_doubtful, "deduct_unknown": args.skip_doubtful }))?;
+        "skip_doubtful": args.skip_doubtful, "deduct_unknown": args.skip_doubtful,
+        "ask_refunds": args.skip_doubtful }))?;
     let shipped = count(&reply, "shipped");
     if let Some(folder) = folder.filter(|_| shipped > 0) {
         write_documents(context, &client, &mut reply, args.thermal.then_some("thermal"), folder)
