@@ -132,6 +132,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
     billing::query::mark_cancelled(&pending, &mut row);
+    trade::sales::deadline::show_deadline(&pending, &mut row);
     deduct_withheld(&pending, &subject, &mut row)?;
     let position = Positions::new(&pending)?.update(&mut row)?;
     show_working_status(&pending, &mut row, names.values_mut())?;

@@ -26,6 +26,7 @@ use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use trade::consumers::{self, is_shop_subject};
 use trade::payables::purchases_by_invoice;
+use trade::sales::deadline::show_deadline;
 use ts_rs::TS;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -298,6 +299,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     rows.truncate(limit as usize);
     let pending = PendingView::new(workspace);
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    rows.iter_mut().for_each(|row| show_deadline(&pending, row));
     working_status::rows::show_in_all(&pending, &mut rows)?;
     let mut recalls = recalls::collect_recalls(workspace, &resolved.known)?;
     recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);

@@ -28,6 +28,7 @@ use shipping::freight::facts::Freight;
 use shipping::logistics::facts as shipment_facts;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
+use trade::sales::deadline::show_deadline;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::{ListFormat, ListQuery, Rows, Table, TradeFacts};
@@ -171,6 +172,7 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
         mark_answered(&pending, &mut row)?;
         let freight = Freight::of_row(&pending, &mut row)?;
         mark_cancelled(&pending, &mut row);
+        show_deadline(&pending, &mut row);
         consumer_orders::show_stage(&pending, &mut row);
         let facts = derived.as_ref().map(|derived| TradeFacts {
             freight: freight.map(|freight| Box::new(freight.facts)),

@@ -17,7 +17,7 @@ const MAX_VAT_RATES: usize = 1_000;
 /// Millionths by product.
 pub type Goods = BTreeMap<String, i64>;
 
-pub(super) fn millionths(quantity: &Quantity) -> i64 {
+pub(crate) fn millionths(quantity: &Quantity) -> i64 {
     quantity.millionths().unwrap_or_default()
 }
 

@@ -1,7 +1,7 @@
 //! Makes invoices, credit notes, payments and bank accounts (protocol section 32).
 
 mod accounts;
-mod billed;
+pub(crate) mod billed;
 pub mod calls;
 mod corrections;
 mod credit_note;

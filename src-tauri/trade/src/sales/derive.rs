@@ -1,7 +1,7 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
 
 use super::outstanding::{PURCHASES, SALES};
-use super::{customer_articles, facts};
+use super::{customer_articles, deadline, facts};
 use crate::billing::query::book::sides_of;
 use crate::consumers::roles::ORDER_KIND;
 use base::convert::parse_subject;
@@ -51,7 +51,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         derivation.relate(OWN_SALE, "");
     }
     let reference = facts.reference.clone();
-    derivation.set_facts(facts, facts::due_day(row));
+    derivation.set_facts(facts, deadline::derive(derivation, view)?);
     Ok(reference)
 }
 

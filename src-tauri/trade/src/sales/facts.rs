@@ -1,9 +1,9 @@
 //! Reads what the list of orders shows beside a row: date, amount, delay and the customer's reference.
 
+use super::deadline::due_day;
 use super::query::{prices_and_terms, terms_record};
 use crate::consumers;
 use base::error::{ErrorCode, Result};
-use chrono::NaiveDate;
 use ledger::Subject;
 use systems::Payload;
 use systems::shared::money::Money;
@@ -34,14 +34,6 @@ pub(crate) fn read(pending: &PendingView<'_>, order: &Subject, row: &Row) -> Res
     }
 }
 
-/// The day after which an order whose goods are outstanding is late.
-pub(crate) fn due_day(row: &Row) -> Option<NaiveDate> {
-    row.due
-        .as_deref()
-        .filter(|_| row.status == "agreed")
-        .map(days::day_of_text)
-}
-
 /// Whether goods were rejected and are not yet replaced. The ledger counts them as received.
 pub(crate) fn lacks_rejected_goods(view: &OrderView) -> bool {
     view.lines.iter().any(|line| {
@@ -68,10 +60,15 @@ pub(crate) fn of_view(
         &priced.unwrap_or(placed.stored.record.id()),
         view.lines.len(),
     )?;
-    let days_late = due_day(row).and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
+    // A damaged shipment must not cost the order its amount and date.
+    let deadline = due_day(workspace, row, view);
+    let due = deadline.as_ref().ok().copied().flatten();
+    let days_late = due.and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
     Ok(TradeFacts {
         with_rejections: (row.status == "received" && lacks_rejected_goods(view)).then_some(true),
-        unreadable: (view.prices.is_some() && prices.is_none()).then(|| ErrorCode::DetailsNotHere.into()),
+        unreadable: (view.prices.is_some() && prices.is_none())
+            .then(|| ErrorCode::DetailsNotHere.into())
+            .or(deadline.err()),
         date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
         amount: prices.filter(|_| !view.void).map(|prices| Money {
             amount: prices.total(),

@@ -5,6 +5,7 @@ pub mod change;
 pub mod corrections;
 pub mod customer_articles;
 mod customers;
+pub mod deadline;
 pub(crate) mod derive;
 pub mod facts;
 mod met;

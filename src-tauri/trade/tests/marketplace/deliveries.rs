@@ -115,6 +115,21 @@ fn shared_goods_count_once_and_an_undone_arrival_reopens_the_order() {
     assert_eq!(list_table(factory.firm.app(), "orders", "late")["total"], 2);
 }
 
+#[test]
+fn a_part_delivery_is_late_and_the_complete_order_of_its_shipment_is_not() {
+    let mut factory = Factory::solo(1);
+    let [short, complete] = ["A", "B"].map(|number| sell(&factory, number, 6));
+    let review = ship(&factory, &[&short, &complete], |rows| rows[0]["quantity"] = json!("4"));
+    arrive(&factory, &review["shipment"]);
+    assert_eq!(list_table(factory.firm.app(), "orders", "late")["total"], 0);
+    factory.firm.start_on_day(8);
+    let late = list_table(factory.firm.app(), "orders", "late");
+    assert_eq!(late["total"], 1);
+    let page = factory.firm.call(json!({ "call": "open", "subject": short }));
+    assert_eq!(late["rows"][0]["due"], page["view"]["by"]);
+    assert_eq!(page["row"]["due"], page["view"]["by"]);
+}
+
 fn delivered_order() -> (Factory, String) {
     let factory = Factory::solo(1);
     let order = sell(&factory, "A", 10);

@@ -14,7 +14,7 @@ function useDeliveryDate(view: OrderView, isOpen: boolean): KeyFigure {
     label: t("fields.by"),
     value: <LocalTime time={view.by} place={view.delivery?.place} />,
     note: days !== 0 && t(days < 0 ? "orders.late-by" : "orders.in-days", { count: Math.abs(days) }),
-    tone: isOpen && view.late ? "late" : undefined,
+    tone: isOpen && (view.late || days < 0) ? "late" : undefined,
   };
 }
 
@@ -52,7 +52,7 @@ export function OrderFigures({ detail, view }: { detail: Detail; view: OrderView
   const { t, f } = useLocale();
   const { balance, book, uninvoiced } = usePurchaseBook(view);
   const isAgreed = view.stage === "agreed";
-  const isOpen = isAgreed && !view.complete && !view.closed && detail.row.status !== "delivered";
+  const isOpen = detail.row.status === "agreed" && detail.row.due !== null;
   const deliveryDate = useDeliveryDate(view, isOpen);
   const goodsLeft = useGoodsLeft(view);
   const outstanding = useOutstanding(view);

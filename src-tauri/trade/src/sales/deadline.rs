@@ -1,0 +1,85 @@
+//! Says whether an order's delivery date still runs, and so whether the order can be late.
+//!
+//! The ledger knows quantities only from goods receipts. Until these, it takes any arrival for the whole delivery, so
+//! the contents of the shipments decide here.
+
+use crate::billing::billed::millionths;
+use crate::consumers::is_shop_subject;
+use crate::consumers::roles::ORDER_KIND;
+use crate::packing::query::shipped_of;
+use crate::purchases::expected::goods_of;
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::NaiveDate;
+use systems::shared::goods::PartyRef;
+use systems::view::{OrderView, Row};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
+use workspace::reads::if_here;
+
+/// For each shipment without a goods receipt, the millionths that it holds of each line.
+fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i64>>> {
+    let order = parse_subject(&view.subject)?;
+    let mut cargo = Vec::new();
+    for (tracked, part) in view.shipments.iter().zip(shipped_of(workspace, view)?.shipments) {
+        if tracked.counted {
+            continue;
+        }
+        let mut held: Vec<i64> = part.quantities.iter().map(millionths).collect();
+        // A supplier's file advises goods without packing them.
+        if matches!(view.seller, PartyRef::Partner(_)) {
+            let mut advised = goods_of(workspace, &part.shipment)?;
+            advised.retain(|goods| goods.order.as_ref() == Some(&order));
+            for (sum, line) in held.iter_mut().zip(&view.lines) {
+                let own = advised.iter().filter(|goods| goods.product.as_str() == line.product);
+                let amounts = own.map(|goods| goods.sent.millionths_in(line.ordered.unit));
+                *sum = amounts.fold(0, i64::saturating_add);
+            }
+        }
+        cargo.push(held);
+    }
+    Ok(cargo)
+}
+
+/// Whether all shipments together bring less than was ordered. One with unknown contents may bring all the rest.
+fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
+    let cargo = uncounted_cargo(workspace, view)?;
+    let is_known = cargo.iter().all(|held| held.iter().any(|amount| *amount > 0));
+    let lacks_goods = view.lines.iter().enumerate().any(|(at, line)| {
+        let amounts = cargo.iter().filter_map(|held| held.get(at).copied());
+        amounts.fold(millionths(&line.received), i64::saturating_add) < millionths(&line.ordered)
+    });
+    Ok(is_known && lacks_goods)
+}
+
+/// The day after which the order is late; `None` if no goods are outstanding.
+pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
+    let is_running = row.status == "agreed" && (row.due.is_some() || if_here(is_short(workspace, view))? == Some(true));
+    Ok(is_running.then(|| days::day_of_text(&view.by)))
+}
+
+/// Returns [`due_day`], and lists the order as late where the tables cannot.
+pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView) -> Result<Option<NaiveDate>> {
+    let due = due_day(derivation.workspace, derivation.row, view)?;
+    if due.is_some() && derivation.row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by)) {
+        derivation.relate_ranked(ORDER_KIND, "+late", 0, None);
+    }
+    Ok(due)
+}
+
+/// Gives the row of a part-delivered order its delivery date. If the order cannot be read, its facts say so.
+pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
+    if row.r#type == "order"
+        && row.status == "agreed"
+        && row.due.is_none()
+        && let Ok(order) = parse_subject(&row.subject)
+        && is_shop_subject(pending, &order) == Ok(false)
+        && let Ok(Some(View::Order(view))) = pending.view_with_outbox(&order)
+        && let Ok(Some(_)) = due_day(pending.workspace, row, &view)
+    {
+        row.due = Some(view.by);
+    }
+}
