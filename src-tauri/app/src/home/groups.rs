@@ -5,6 +5,7 @@ use super::ranking::{self, Rank};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use base::sort::IndirectSort;
+use ledger::Time;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use ts_rs::TS;
@@ -35,6 +36,9 @@ struct Group {
     stored: u32,
     entries: Vec<HomeEntry>,
 }
+
+/// A group's rank, and the entries of the sections and the stored tasks that it shows.
+type Page = (Rank, Vec<HomeEntry>, Vec<HomeEntry>);
 
 fn groups_of(column: HomeColumn, stored: Vec<(String, u32)>, entries: Vec<HomeEntry>) -> Vec<Group> {
     let new_group = |(name, stored)| Group {
@@ -139,13 +143,19 @@ pub(super) fn arrange(
             offset,
             shown,
             ranks: Vec::new(),
+            urgencies: Vec::new(),
             urgency: rank.urgency,
         });
         pages.push((rank, entries, stored));
     }
     add_rows(workspace, pages.iter_mut().flat_map(|(.., stored)| stored))?;
-    let now = workspace.clock.now();
-    let mut places: Vec<(Rank, usize)> = Vec::new();
+    place(home, groups, pages, &main_currency, workspace.clock.now());
+    Ok(())
+}
+
+/// Puts each page into its column, and gives its entries their urgencies and their places in the one list.
+fn place(home: &mut Home, mut groups: Vec<HomeGroup>, pages: Vec<Page>, main_currency: &str, now: Time) {
+    let mut places: Vec<(Rank, usize, usize)> = Vec::new();
     for (index, (mut rank, entries, mut stored)) in pages.into_iter().enumerate() {
         let group = &mut groups[index];
         // The offsets of a group with several pages count every delivery.
@@ -154,20 +164,25 @@ pub(super) fn arrange(
             group.shown = saturating_u32((entries.len() + stored.len()) as u64);
             group.total = group.shown;
         }
-        for entry in entries.into_iter().chain(stored) {
-            // A group with further pages stays together. The entries of others mix within their urgency.
-            let own = ranking::rank(group.column, &entry, &main_currency, now);
-            if group.shown == group.total && own.urgency == rank.urgency {
-                rank = rank.max(own);
+        for (position, entry) in entries.into_iter().chain(stored).enumerate() {
+            // A group with further pages stays together. The entries of others mix, and keep their order within an urgency.
+            let own = ranking::rank(group.column, &entry, main_currency, now);
+            if group.shown == group.total {
+                rank = if own.urgency == rank.urgency {
+                    rank.max(own)
+                } else {
+                    own
+                };
             }
-            places.push((rank, index));
+            group.urgencies.push(own.urgency);
+            places.push((rank, index, position));
             home.column(group.column).push(entry);
         }
+        group.ranks = vec![0; group.urgencies.len()];
     }
     places.sort_unstable();
-    for (place, (_, index)) in (0_u32..).zip(places) {
-        groups[index].ranks.push(place);
+    for (place, (_, index, position)) in (0_u32..).zip(places) {
+        groups[index].ranks[position] = place;
     }
     home.groups = Some(groups);
-    Ok(())
 }

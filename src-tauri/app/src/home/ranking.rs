@@ -4,6 +4,7 @@ use base::error::Result;
 use ledger::Time;
 use node::model::{SalesBasis, SalesFilter, month_number};
 use std::cmp::Reverse;
+use systems::KindId;
 use workspace::hooks::home_types::{HomeEntry, Urgency};
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
@@ -152,12 +153,23 @@ fn deadline(entry: &HomeEntry, now: Time) -> Time {
     }
 }
 
+/// Whether we have missed a deadline, or a supplier has missed the delivery date.
+fn is_overdue(entry: &HomeEntry, now: Time) -> bool {
+    let awaits_goods = entry
+        .values
+        .get("kind")
+        .is_some_and(|kind| kind == KindId::ShipmentPlanned.name());
+    let has_deadline = DEADLINES.contains(&entry.code.as_str()) || (entry.code == "answer-awaited" && awaits_goods);
+    let stated = entry.time.as_ref().and_then(|time| time.parse::<Time>().ok());
+    has_deadline && stated.is_some_and(|time| time < now)
+}
+
 fn is_old_recall(entry: &HomeEntry, now: Time) -> bool {
     let since = entry.time.as_ref().and_then(|time| time.parse::<Time>().ok());
     RECALL_NEWS.contains(&entry.code.as_str()) && since.is_some_and(|time| time.plus_millis(RECALL_NEWS_MILLIS) < now)
 }
 
-/// The rank of the group that begins with this entry.
+/// The rank of an entry, and of the group that begins with it.
 pub(super) fn rank(column: HomeColumn, first: &HomeEntry, main_currency: &str, now: Time) -> Rank {
     let listed = CODES
         .iter()
@@ -166,6 +178,7 @@ pub(super) fn rank(column: HomeColumn, first: &HomeEntry, main_currency: &str, n
         .find(|(_, (_, code))| first.code == *code);
     let urgency = match (column, listed) {
         _ if is_old_recall(first, now) => Urgency::Watch,
+        _ if is_overdue(first, now) => Urgency::Late,
         // What others owe us becomes our task once it is late.
         (_, Some((_, (urgency, _)))) if column != HomeColumn::Waiting || urgency < Urgency::Due => urgency,
         (HomeColumn::Now, _) => Urgency::Due,
@@ -212,6 +225,8 @@ mod tests {
             (Now, costing("loan-in-arrears", 9_000_000, "CNY")),
             (Watch, slip(12)),
             (Watch, slip(3)),
+            (Now, dated("answer-owed", "2026-02-27")),
+            (Now, dated("order-to-ship", "2026-02-01")),
             (Now, dated("supplier-invoice", "2026-03-02")),
             (Now, dated("answer-owed", "2026-03-06")),
             (Now, dated("draft", "2026-01-01")),

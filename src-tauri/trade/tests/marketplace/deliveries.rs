@@ -130,6 +130,18 @@ fn a_part_delivery_is_late_and_the_complete_order_of_its_shipment_is_not() {
     assert_eq!(page["row"]["due"], page["view"]["by"]);
 }
 
+#[test]
+fn home_calls_only_the_overdue_order_delayed() {
+    let mut factory = Factory::solo(1);
+    sell(&factory, "A", 6);
+    factory.firm.start_on_day(8);
+    sell(&factory, "B", 6);
+    let home = factory.firm.call(json!({ "call": "home" }));
+    let mut groups = home["groups"].as_array().unwrap().iter();
+    let to_ship = groups.find(|group| group["key"] == "now answer-owed logistics.shipment-planned");
+    assert_eq!(to_ship.unwrap()["urgencies"], json!(["late", "due"]));
+}
+
 fn delivered_order() -> (Factory, String) {
     let factory = Factory::solo(1);
     let order = sell(&factory, "A", 10);

@@ -67,7 +67,9 @@ pub struct HomeGroup {
     pub shown: u32,
     /// The place of each of them in the one list of all columns, from 0.
     pub ranks: Vec<u32>,
-    /// That of its first entry.
+    /// The urgency of each of them.
+    pub urgencies: Vec<Urgency>,
+    /// That of its most urgent entry.
     pub urgency: Urgency,
 }
 

@@ -40,7 +40,16 @@ function summariseSlips(group: Group): Group {
 function groupsOf(home: Home, column: HomeColumn): Group[] {
   const rest = [...home[column]];
   const total = rest.length;
-  const whole: HomeGroup = { key: column, column, offset: 0, total, shown: total, ranks: [], urgency: "due" };
+  const whole: HomeGroup = {
+    key: column,
+    column,
+    offset: 0,
+    total,
+    shown: total,
+    ranks: [],
+    urgencies: [],
+    urgency: "due",
+  };
   return (home.groups ?? [whole])
     .filter((group) => group.column === column)
     .map((group) => summariseCases({ ...group, entries: rest.splice(0, group.shown) }));
@@ -85,7 +94,7 @@ export function TaskList({ home, ...expansion }: Expansion & { home: Home }) {
         <PlainList>
           {tasks.map(({ group, entry, n }) => (
             <Fragment key={`${group.key} ${n}`}>
-              <EntryItem entry={entry} urgency={group.urgency} />
+              <EntryItem entry={entry} urgency={group.urgencies[n] ?? group.urgency} />
               {n === group.entries.length - 1 && <GroupFooter group={group} {...expansion} />}
             </Fragment>
           ))}

@@ -37,6 +37,7 @@ it("leads to the worklist instead of listing many cases, but keeps an appeal", a
     offset: 0,
     shown: 1,
     ranks: [n],
+    urgencies: [],
     urgency: "due",
   }));
   renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null, groups }) });
@@ -90,7 +91,16 @@ it("counts a whole group and reaches its last entry", async () => {
         return { code: "late", row: lotRow(offset + n), time: null, values: {}, names: {}, draft: null };
       });
       const groups = [
-        { key: "watch late", column: "watch", total: 52, offset, shown: watch.length, ranks: [], urgency: "late" },
+        {
+          key: "watch late",
+          column: "watch",
+          total: 52,
+          offset,
+          shown: watch.length,
+          ranks: [],
+          urgencies: [],
+          urgency: "late",
+        },
       ];
       return { now: [], waiting: [], watch, thread: null, groups };
     },
@@ -135,8 +145,8 @@ it("keeps the first steps while there is no work, and tells two drafts apart", a
 it("lists the tasks of all columns by their rank", async () => {
   const entry = (code: string) => ({ code, row: lotRow(0), values: {}, names: {} });
   const groups = [
-    { column: "waiting", ranks: [1], urgency: "waiting" },
-    { column: "watch", ranks: [0], urgency: "late" },
+    { column: "waiting", ranks: [1], urgencies: [], urgency: "waiting" },
+    { column: "watch", ranks: [0], urgencies: [], urgency: "late" },
   ].map((group) => ({ ...group, key: group.column, total: 1, offset: 0, shown: 1 }));
   renderApp(READY_SESSION, "#/", {
     home: () => ({ now: [], waiting: [entry("tender-open")], watch: [entry("late")], groups }),
