@@ -32,7 +32,7 @@ const FIRST_CODES: [&str; 18] = [
 ];
 
 /// Codes that the releases did not have, and that must not displace their entries.
-const LAST_CODES: [&str; 2] = ["parcels-recalled", "order-to-ship"];
+const LAST_CODES: &[&str] = &["parcels-recalled", "order-to-ship", "cancelled-order-packed"];
 
 /// Sorts the groups of a column by their names.
 pub(super) fn group_key(name: &str) -> (bool, usize, Reverse<Option<String>>) {

@@ -66,6 +66,7 @@ const URGENT: &[&str] = &[
     "last-free-day",
     "discharge-unknown",
     "parcel-cancelled",
+    "cancelled-order-packed",
     "parcel-new-address",
     "shipped-twice",
     "parcel-returned-twice",
@@ -159,7 +160,12 @@ fn is_overdue(entry: &HomeEntry, now: Time) -> bool {
         .values
         .get("kind")
         .is_some_and(|kind| kind == KindId::ShipmentPlanned.name());
-    let has_deadline = DEADLINES.contains(&entry.code.as_str()) || (entry.code == "answer-awaited" && awaits_goods);
+    let has_deadline = match entry.code.as_str() {
+        "answer-awaited" => awaits_goods,
+        // Detention follows the port's own day, and a group is priced after its end.
+        "empty-to-return" | "group-to-price" => false,
+        code => DEADLINES.contains(&code),
+    };
     let stated = entry.time.as_ref().and_then(|time| time.parse::<Time>().ok());
     has_deadline && stated.is_some_and(|time| time < now)
 }

@@ -1,6 +1,6 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
 
-use super::outstanding::{PURCHASES, SALES};
+use super::outstanding::{PURCHASES, SALES, remind_of_cancelled_goods};
 use super::{customer_articles, deadline, facts};
 use crate::billing::query::book::sides_of;
 use crate::consumers::roles::ORDER_KIND;
@@ -46,6 +46,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     let facts = facts::of_view(workspace, view, &found.records, row)?;
     if sells {
         customer_articles::derive(derivation, view, &found.records)?;
+        derivation.or_mark(remind_of_cancelled_goods(derivation, view))?;
     }
     if sells && derivation.is_ours() {
         derivation.relate(OWN_SALE, "");

@@ -18,7 +18,7 @@ use systems::marketplace::state::OrderStage;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::Money;
 use systems::view::{OrderView, Row};
-use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -101,6 +101,18 @@ fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView) {
             entry_with_party("order-to-ship", row, Some(view.by.clone()), buyer),
         );
     }
+}
+
+/// Cancelling an order does not unpack its goods, which may still leave and are missing from the stock.
+pub(crate) fn remind_of_cancelled_goods(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
+    if view.stage == OrderStage::Cancelled {
+        let shipped = shipped_of(derivation.workspace, view)?;
+        let packed = awaiting_departure(derivation.workspace, view, &shipped)?;
+        if packed.iter().any(|amount| *amount > 0) {
+            derivation.add_task(HomeColumn::Now, home_entry("cancelled-order-packed", None, None, &[]));
+        }
+    }
+    Ok(())
 }
 
 impl Outstanding {
