@@ -5,6 +5,7 @@ mod invoices;
 mod series;
 
 use crate::home::home_page;
+use crate::testing::list_table;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
@@ -229,6 +230,18 @@ fn balance_against_documents_is_not_due_or_late_before_the_departure() {
     let sheet = trade::billing::query::read_invoice(&pending, &invoice).unwrap();
     let counted_from = due::due_by_departure(&pending, &sheet).unwrap();
     assert_eq!(counted_from.unwrap().to_string(), day(20));
+}
+
+#[test]
+fn the_list_calls_an_invoice_against_documents_overdue_only_after_the_departure() {
+    let (mut firm, customer, order) = factory();
+    let planned = ship(&firm, (&order, &customer), "S", [1_000, 2], Some(20));
+    let due = days::day_of(in_days(&firm, 2)).to_string();
+    sign(&firm, bill(json!({ "about": planned, "due": due })));
+    for (day, overdue) in [(5, 0_u32), (25, 1)] {
+        firm.start_on_day(day);
+        assert_eq!(list_table(firm.app(), "invoices", "late")["total"], overdue);
+    }
 }
 
 #[test]

@@ -52,6 +52,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   "own-key": ["signed", IconKey],
   "no-key": ["unverified", IconCircleDashed],
   exception: ["late", IconAlertTriangle],
+  "part-paid": ["agreed", IconCash],
   "with-rejections": ["late", IconAlertTriangle],
   shortage: ["refused", IconAlertTriangle],
   damage: ["refused", IconAlertTriangle],
@@ -233,17 +234,20 @@ const EXPIRING_STATUSES: Record<string, readonly string[]> = {
 /** A row's status now. The stored status dates from the subject's last record and may have expired since. */
 function currentStatus(row: RowWithFacts): string {
   if (row.trade?.with_rejections) return "with-rejections";
+  if (row.trade?.is_part_paid) return "part-paid";
   const isPastDue = row.due !== null && new Date(row.due).getTime() < currentTime().getTime();
   return isPastDue && EXPIRING_STATUSES[row.type]?.includes(row.status) ? "expired" : row.status;
 }
 
 /** Whether a row is late against its agreed date, expected to be late, or neither. */
-export function latenessOf(row: Row): "late" | "will-be-late" | null {
+export function latenessOf(row: RowWithFacts): "late" | "will-be-late" | null {
   const working = row.transport?.working;
   if (working) return working.lateness && (working.lateness.is_past ? "late" : "will-be-late");
   // Without an agreed date, a shipment's ETA is its deadline.
   const date = row.due ?? (row.type === "shipment" ? row.expected : null);
   if (date === null || !CAN_BE_LATE[row.type]?.(row.status)) return null;
+  // The books know of payments and of a later departure, which the signed date does not.
+  if (row.type === "invoice" && row.trade?.balance) return row.trade.days_late ? "late" : null;
   const due = new Date(date).getTime();
   if (due < currentTime().getTime()) return "late";
   return row.expected !== null && new Date(row.expected).getTime() > due ? "will-be-late" : null;

@@ -28,6 +28,7 @@ use shipping::freight::facts::Freight;
 use shipping::logistics::facts as shipment_facts;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
+use trade::billing::roles::INVOICE_INDEX;
 use trade::sales::deadline::show_deadline;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
@@ -82,6 +83,14 @@ fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Resu
     let mut page = stock::rows(pending.workspace, query, our_stock)?;
     names::show_carton_numbers(pending, &mut page.rows)?;
     Ok(page)
+}
+
+/// Only the read model tells which invoices are overdue. Other pages do not wait for it.
+fn invoices(workspace: &Workspace, mut query: RowQuery, all_chips: bool) -> Result<RowPage> {
+    if query.chip == "late" || (all_chips && !read_model::is_far_behind(workspace, &["invoice"])?) {
+        query.documents.sealed = Some(INVOICE_INDEX);
+    }
+    read_model::rows(workspace, &query)
 }
 
 /// A page of lots for a picker, with one row for the deliveries of each.
@@ -153,6 +162,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     }
     match list.table {
         Table::Orders => consumer_orders::rows(workspace, query, all_chips),
+        Table::Invoices => invoices(workspace, query, all_chips),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
         Table::Filings => customs::cases::list::rows(workspace, query),
         Table::Lots => lots(pending, query, list.our_stock == Some(true)),

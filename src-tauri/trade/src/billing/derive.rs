@@ -7,8 +7,8 @@ use super::query::known_accounts;
 use super::query::order::order_balance;
 use super::query::returned::order_returns;
 use super::roles::{
-    IN_CREDIT, INCOMPLETE_SALE, INVOICED_TO, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY, PAYABLE_BY,
-    RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
+    IN_CREDIT, INCOMPLETE_SALE, INVOICE_CHIP, INVOICED_TO, MONEY_HOLDERS, NOT_OVERDUE, OVERDUE_FROM, OVERDUE_UNREAD,
+    PAID_BY, PAYABLE_BY, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
 };
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{repacked, repeated};
@@ -105,6 +105,7 @@ fn facts_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<TradeFact
         container: shipment.as_ref().and_then(|shipment| shipment.code.clone()),
         bill_of_lading: shipment.and_then(|shipment| shipment.bill_of_lading),
         date: Some(sheet.day.clone()),
+        is_part_paid: sheet.is_part_paid.filter(|_| !is_paid_unconfirmed),
         ..TradeFacts::default()
     })
 }
@@ -241,7 +242,10 @@ impl Sale<'_> {
             derivation.relate_ranked(OVERDUE_FROM, buyer, sheet.late_after.num_days_from_ce().into(), None);
             if sheet.is_incomplete.is_none() {
                 let open = money(balance.open, currency);
-                let entry = self.reminder("invoice-overdue", Some(view.due.clone()), &open);
+                let is_moved = sheet.late_after > days::day_of_text(&view.due);
+                let moved = days::end_of(sheet.late_after).ok().filter(|_| is_moved);
+                let since = moved.map_or_else(|| view.due.clone(), |time| time.to_string());
+                let entry = self.reminder("invoice-overdue", Some(since), &open);
                 derivation.add_task(HomeColumn::Now, entry.with_cost(&open));
             }
         }
@@ -373,10 +377,11 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
         derivation.set_cancelled();
     }
     let is_unpaid = sheet.balance.as_ref().is_some_and(|balance| balance.open > 0);
-    derivation.set_facts(
-        facts_of(derivation.pending, &sheet)?,
-        is_unpaid.then_some(sheet.late_after),
-    );
+    let facts = facts_of(derivation.pending, &sheet)?;
+    if view.overdue && facts.balance.is_some() && facts.days_late.is_none() {
+        derivation.relate_ranked(INVOICE_CHIP, NOT_OVERDUE, 0, None);
+    }
+    derivation.set_facts(facts, is_unpaid.then_some(sheet.late_after));
     Ok(())
 }
 

@@ -438,6 +438,10 @@ pub struct InvoiceSheet {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_incomplete: Option<bool>,
+    /// Set if a part of it is paid, the rest is open, and no dispute or unconfirmed payment says more.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_part_paid: Option<bool>,
     /// What its records add to its open amount.
     #[serde(skip)]
     #[ts(skip)]

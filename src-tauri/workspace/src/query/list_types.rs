@@ -123,6 +123,9 @@ pub struct TradeFacts {
     /// True for an order whose status is `received` although rejected goods leave it short.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub with_rejections: Option<bool>,
+    /// True for an open invoice of which a part is paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_part_paid: Option<bool>,
     /// The day on which a shipment departed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub departed: Option<String>,

@@ -19,12 +19,13 @@ export const PAYABLES_PAGE_SIZE = 25;
 export const payableUrl = ({ number, subject }: Pick<Payable, "number" | "subject">) =>
   subject.startsWith("invoice:") ? subjectUrl(subject) : routeUrl(["orders", "supplier-invoice"], { subject, number });
 
-function stateOf({ is_incomplete, is_cancelled, open, due }: Payable): string {
+function stateOf({ is_incomplete, is_cancelled, open, paid, due }: Payable): string {
   if (is_incomplete) return "unreadable";
   if (open < 0) return "in-credit";
   if (is_cancelled) return "cancelled";
   if (open === 0) return "settled";
-  return daysFromToday(`${due}T12:00`) < 0 ? "late" : "unpaid";
+  if (daysFromToday(`${due}T12:00`) < 0) return "late";
+  return paid > 0 ? "part-paid" : "unpaid";
 }
 
 export const PayableState = ({ invoice }: { invoice: Payable }) => (

@@ -191,6 +191,7 @@ export function BilledTable({ billed, names, isCredit }: { billed: Billed; names
 /** The states that the ledger does not tell from cancelled or settled. */
 export function refinedState(invoice: InvoiceSheet): string | undefined {
   if (invoice.void) return "void";
+  if (invoice.is_part_paid) return "part-paid";
   return !invoice.cancelled && (invoice.balance?.open ?? 0) < 0 ? "in-credit" : undefined;
 }
 

@@ -196,6 +196,7 @@ fn sheet_without_balance(view: &InvoiceView, billed: Option<Billed>) -> InvoiceS
         credit_notes: Vec::new(),
         bank: None,
         is_incomplete: None,
+        is_part_paid: None,
         entries: Vec::new(),
         late_after: day_of_text(&view.due),
         set_offs: SetOffFacts::default(),
@@ -414,6 +415,8 @@ fn close_balance(
     mut balance: InvoiceBalance,
 ) -> Result<InvoiceBalance> {
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
+    let is_plain = matches!(sheet.standing, InvoiceStatus::Open | InvoiceStatus::Owed);
+    sheet.is_part_paid = (is_plain && balance.paid > 0 && balance.open > 0).then_some(true);
     let lines = sheet.payments.iter().chain(&sheet.set_offs.displaced);
     let unconfirmed = lines.filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();

@@ -111,12 +111,16 @@ function InvoiceHead({ detail, view, page }: { detail: Detail; view: InvoiceView
   const [sheet, replacement] = [page?.invoices[0], page?.replaced_by];
   const { t, f } = useLocale();
   const name = (id: string) => nameOf(id, detail.names, f.language);
+  const owed = usePayable(view)?.open;
+  const balance = sheet?.balance;
+  const isInTime = balance && (balance.days_late === 0 || (owed ?? balance.open) <= 0);
+  const status = (sheet && refinedState(sheet)) ?? detail.row.status;
   return (
     <>
       <PageHead
         title={`${t("types.invoice")} ${view.number}`}
         subtitle={t("orders.invoice-between", { seller: name(view.seller), buyer: name(idOf(view.buyer)) })}
-        status={<RowStates row={{ ...detail.row, status: (sheet && refinedState(sheet)) ?? detail.row.status }} />}
+        status={<RowStates row={{ ...detail.row, status, due: isInTime ? null : detail.row.due }} />}
       />
       {view.void && (
         <Banner tone="late" id="invoice-void" title={t("billing.void")}>
