@@ -418,3 +418,24 @@ fn a_released_script_enters_totals_after_the_deposit_and_replaces_nothing() {
     assert_eq!(list["total"], 3);
     assert_eq!(list["open"][0]["amount"], 70_000);
 }
+
+#[test]
+fn a_purchase_is_paid_once_all_of_it_is_invoiced_and_paid() {
+    let folder = TestFolder::new();
+    let app = &app_with_firm(&folder);
+    let account = Account::with_partner(app);
+    let purchase = account.order(
+        "purchase",
+        json!({ "partner": account.supplier }),
+        &own(app, "product", "A"),
+    );
+    let settlement = || call_ok(app, json!({ "call": "payable-book", "subject": purchase }))["settlement"].take();
+    for (number, amount, uninvoiced) in [("RE-1", 60_000_i64, 40_000_i64), ("RE-2", 40_000, 0)] {
+        let invoice = account.invoice(&purchase, number, "2020-02-01", amount);
+        let expected = json!({ "open": [{ "amount": amount, "currency": "USD" }], "unpaid": [number],
+            "is_overdue": true, "uninvoiced": uninvoiced, "is_paid": false });
+        assert_eq!(settlement(), expected);
+        account.sign(payment(json!({ "about": invoice, "amount": amount })));
+        assert_eq!(settlement()["is_paid"], uninvoiced == 0);
+    }
+}

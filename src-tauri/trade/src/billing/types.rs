@@ -3,6 +3,7 @@
 //! Amounts are in minor units of their currency. Days are `YYYY-MM-DD`.
 
 use super::entries::Entry;
+use super::query::settlement::OrderSettlement;
 use super::set_off::types::SetOffClause;
 use super::vat::types::{Supply, VatDraft, VatTreatment};
 use crate::pricing::{Calculation, Discount, FeeKind, PricedLine, TaxGroup, Vat};
@@ -559,6 +560,10 @@ pub struct DueDeparture {
 pub struct BillingPage {
     /// Of an order whose prices we read: its balance.
     pub order: Option<OrderBalance>,
+    /// Of an order: how far it is paid by the seller's books, unless this device lacks an amount.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub settlement: Option<OrderSettlement>,
     /// Its invoices, oldest first; of an invoice, itself. Only that one has its lines.
     pub invoices: Vec<InvoiceSheet>,
     /// Of an invoice whose order has a deposit: its deposit and balance.

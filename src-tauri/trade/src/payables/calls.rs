@@ -1,10 +1,12 @@
 //! The calls of `payables`.
 
 use super::types::{PayableBook, PayableFilter, PayablePage, Posting, SupplierInvoiceInput, SupplierInvoicePage};
+use crate::purchases::settlement::settlement;
 use base::convert::check_limit;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
 use workspace::signing::types::SignResult;
 
 const MAX_PAGE_ROWS: u32 = 500;
@@ -41,7 +43,11 @@ calls!(
         #[ts(type = "string")]
         subject: ledger::Subject,
     ) -> Result<Option<PayableBook>> {
-        super::book(workspace, &subject)
+        let mut book = super::book(workspace, &subject)?;
+        if let Some(book) = &mut book {
+            book.settlement = if_here(settlement(workspace, &subject, &book.invoices))?.flatten();
+        }
+        Ok(book)
     }
 
     /// Confirm that what two computers have entered on an item is right as it is shown; signs at once.

@@ -166,6 +166,7 @@ pub fn book_in(pending: &PendingView<'_>, holder: &Subject) -> Result<Option<Pay
     let mut book = PayableBook {
         supplier: names::subject_of(&reader.supplier).to_string(),
         invoices: Vec::new(),
+        settlement: None,
         advances: reader
             .deposits(holder)?
             .iter()

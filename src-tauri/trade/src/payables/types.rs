@@ -3,6 +3,7 @@
 //! An *item* holds money. It is named by the `id` of an invoice, by the subject of a purchase for its deposit, or by
 //! that of a supplier for money on account.
 
+use crate::billing::query::settlement::OrderSettlement;
 use crate::billing::types::BankTransfer;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
@@ -181,6 +182,10 @@ pub struct PayableBook {
     pub invoices: Vec<Payable>,
     /// By currency; that of a purchase first.
     pub advances: Vec<SupplierAdvance>,
+    /// Of a purchase: how far it is invoiced and paid, unless this device lacks an amount.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub settlement: Option<OrderSettlement>,
 }
 
 /// A page of suppliers' invoices.

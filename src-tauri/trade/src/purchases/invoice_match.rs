@@ -57,7 +57,7 @@ fn with_joint_purchases(workspace: &Workspace, order: &Subject) -> Result<(BTree
 }
 
 /// The part of an invoice's `amount` that falls on these purchases.
-fn share_of(invoice: &Payable, orders: &BTreeSet<Subject>, amount: i64) -> i64 {
+pub(super) fn share_of(invoice: &Payable, orders: &BTreeSet<Subject>, amount: i64) -> i64 {
     let weights: Option<Vec<i64>> = invoice.shares.iter().map(|share| share.amount).collect();
     let Some(mut weights) = weights.filter(|weights| !weights.is_empty()) else {
         return amount;

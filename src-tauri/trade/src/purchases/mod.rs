@@ -14,6 +14,7 @@ pub mod invoice_match;
 mod lots;
 mod purchase;
 mod receipt;
+pub(crate) mod settlement;
 pub mod types;
 mod warnings;
 

@@ -12,6 +12,7 @@ pub mod payable;
 pub(crate) mod rejected;
 pub(crate) mod return_shipments;
 pub(crate) mod returned;
+pub mod settlement;
 
 pub(super) use bank::bank_accounts;
 pub(crate) use bank::bank_of_order;

@@ -4,6 +4,7 @@ use super::bank::bank_of_order;
 use super::book::{OrderBook, calculations, deposits_of, signed_parts};
 use super::invoice::MAX_BILLED;
 use super::returned::{order_returns, unbilled_returns, value_of};
+use super::settlement::OrderSettlement;
 use super::{invoice_sheet, pro_rata, rejected};
 use crate::billing::billed::{Goods, add_goods, millionths};
 use crate::billing::lines::same_line;
@@ -49,7 +50,7 @@ fn invoiced_by(sheet: &InvoiceSheet, order: &str) -> i64 {
 }
 
 /// An order's share of what is paid or open on an invoice, by what the invoice asks for each of its orders.
-fn share_of(sheet: &InvoiceSheet, order: &str, amount: i64) -> i64 {
+pub(super) fn share_of(sheet: &InvoiceSheet, order: &str, amount: i64) -> i64 {
     if sheet.more_orders.is_empty() {
         return amount;
     }
@@ -277,6 +278,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
     let pending = PendingView::new(workspace);
     let (mut order, mut bank, mut split, mut invoices) = (None, None, None, Vec::new());
     let mut returns = None;
+    let mut settlement = None;
     match type_of(subject) {
         "invoice" => {
             let sheet = invoice_sheet(workspace, subject)?;
@@ -287,6 +289,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         "order" => {
             let book = OrderBook::read(&pending, subject)?;
             (order, bank) = (order_balance(&pending, &book)?, bank_of_order(workspace, subject)?);
+            settlement = OrderSettlement::of_sale(&book, order.as_ref());
             returns = order_returns(&pending, &book)?;
             invoices.extend(book.invoices.into_iter().map(without_lines));
         }
@@ -312,6 +315,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         rejected: rejected::count(workspace, billed.collect(), None)?,
         order,
         invoices,
+        settlement,
         split,
         returns,
         financing_request: financing_request(&pending, subject)?,

@@ -199,7 +199,10 @@ it.each([
 ])("an order is paid only if its settled invoice is not cancelled (%s)", async (cancelled, label, step) => {
   renderApp(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail({ stage: "agreed", invoices: [{ ...M.INVOICE_VIEW, standing: "settled" }] }),
-    billing: invoicePage({ standing: "settled", cancelled }),
+    billing: () => ({
+      ...invoicePage({ standing: "settled", cancelled })(),
+      settlement: { open: [], unpaid: [], is_overdue: false, uninvoiced: 0, is_paid: !cancelled },
+    }),
   });
   expect(await screen.findByRole("rowheader", { name: new RegExp(M.INVOICE_VIEW.number) })).toHaveTextContent(label);
   expect(screen.getByTestId("order-steps").lastElementChild).toHaveClass(step);

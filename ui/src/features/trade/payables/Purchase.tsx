@@ -1,6 +1,6 @@
 // The money side of a purchase's page: our deposit, the supplier's invoices and what is left to pay.
 
-import type { BankNotice, OrderView, Payable, PayableBook, SupplierAdvance } from "../../../api/generated";
+import type { BankNotice, OrderView, PayableBook, SupplierAdvance } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, Link, Section } from "../../../components/Blocks";
 import { AccountFacts } from "../../../shared/billing/BankNotice";
@@ -13,37 +13,15 @@ import { useSession } from "../../../shared/session";
 import { SupplierInvoiceButton } from "./InvoiceForm";
 import { OwnLines } from "./Lines";
 
-/** What a purchase's invoices charge for it. What is credited in part is not invoiced again. */
-function chargedFor(order: string, invoices: Payable[], currency: string): number | undefined {
-  let sum = 0;
-  for (const invoice of invoices.filter(({ credited, total }) => credited < total)) {
-    const amount = invoice.shares.find((share) => share.order === order)?.amount;
-    if (typeof amount !== "number" || invoice.currency !== currency) return undefined;
-    sum += amount;
-  }
-  return sum;
-}
-
 /** `book` is absent unless we are the buyer and read prices. */
 export function usePurchaseBook(view: OrderView) {
   const { subject } = view;
   const buys = useSession().party === idOf(view.buyer);
   const { data: book, error, isLoading } = useCall({ call: "payable-book", subject }, { enabled: buys });
-  const balance = useCall({ call: "billing", subject }).data?.order;
-  const invoices = book?.invoices ?? [];
-  // The order's balance knows only a member's invoices.
-  const charged = "party" in view.seller ? 0 : chargedFor(subject, invoices, balance?.currency ?? "");
-  const isKnown = balance && charged !== undefined;
-  // A supplier need not charge for a surplus.
-  const isCovered = isKnown ? charged >= Math.min(balance.total, balance.uninvoiced) : view.complete;
-  return {
-    book,
-    error,
-    isLoading,
-    balance,
-    uninvoiced: isKnown ? Math.max(balance.uninvoiced - charged, 0) : 0,
-    isPaid: isCovered && invoices.some((one) => one.total > one.credited) && invoices.every((one) => one.open <= 0),
-  };
+  const page = useCall({ call: "billing", subject }).data;
+  // A buyer's own books count the payments that the seller has yet to confirm.
+  const settlement = isLoading || error ? undefined : (book ?? page)?.settlement;
+  return { book, error, isLoading, balance: page?.order, settlement };
 }
 
 function Deposit({ advance }: { advance: SupplierAdvance }) {
@@ -62,13 +40,16 @@ function Deposit({ advance }: { advance: SupplierAdvance }) {
 export function PurchaseBilling({ view, book, bank }: { view: OrderView; book: PayableBook; bank: BankNotice | null }) {
   const { t, f } = useLocale();
   const { invoices, advances } = book;
-  const { balance, uninvoiced } = usePurchaseBook(view);
+  const { balance, settlement } = usePurchaseBook(view);
+  const uninvoiced = settlement?.uninvoiced ?? 0;
   const match = useCall({ call: "invoice-match", order: view.subject }, { enabled: invoices.length > 0 }).data;
   const [deposit] = advances;
   const currency = balance?.currency ?? deposit?.currency ?? "";
   const money = (amount?: number) => !!amount && !!currency && f.money({ amount, currency });
   const target = { side: "supplier", about: view.subject } as const;
   const unpaid = invoices.filter(({ open }) => open > 0);
+  const isBilledBelow =
+    view.complete && invoices.length > 0 && unpaid.length === 0 && uninvoiced > 0 && !settlement?.is_paid;
   const holdsDeposit = advances.some(({ free }) => free > 0);
   const takesDeposit = !!deposit && deposit.most > 0 && (uninvoiced > 0 || unpaid.length > 0);
   const takesInvoices = "partner" in view.seller && !view.void;
@@ -97,6 +78,7 @@ export function PurchaseBilling({ view, book, bank }: { view: OrderView; book: P
             [t("billing.uninvoiced"), money(uninvoiced)],
           ]}
         />
+        {isBilledBelow && <Hint>{t("payables.billed-below", { amount: money(uninvoiced) })}</Hint>}
         {invoices.length > 0 && <PurchaseMatch order={view.subject} />}
         {advances.map((advance) => (
           <Deposit key={advance.currency} advance={advance} />

@@ -41,6 +41,8 @@ function render(url: string, changes: { total: number; [member: string]: unknown
     lines: [],
     ...changes,
   });
+  const uninvoiced = 900 - (changes.total ?? 0);
+  const settlement = { open: [], unpaid: [], is_overdue: false, uninvoiced, is_paid: uninvoiced === 0 };
   return renderApp(READY_SESSION, url, {
     open: () => M.orderDetail({ seller: { partner: SUPPLIER }, invoices: [], complete: true }),
     billing: () => ({
@@ -48,7 +50,7 @@ function render(url: string, changes: { total: number; [member: string]: unknown
       invoices: [],
       bank: null,
     }),
-    "payable-book": () => ({ supplier: SUPPLIER, invoices: [invoice()], advances: [] }),
+    "payable-book": () => ({ supplier: SUPPLIER, invoices: [invoice()], advances: [], settlement }),
     payables: () => ({ rows: [invoice()], total: 1, open: [{ amount: invoice().open, currency: "EUR" }] }),
     "invoice-match": ({ entered }: { entered?: object }) => ({
       invoiced: changes.total,
@@ -75,6 +77,7 @@ it("compares an invoice while it is typed, and repeats a number only when told t
   const section = await screen.findByTestId("order-invoices");
   await waitFor(() => expect(section).toHaveTextContent(/InvoicedEUR.3\.00Not invoiced yetEUR.6\.00/));
   expect(screen.getByTestId("order-steps").lastChild).toHaveTextContent("next");
+  expect(section).toHaveTextContent(/invoices are EUR.6\.00 below the purchase/);
   fireEvent.click(screen.getByText("Enter supplier invoice"));
   await fill({ number: "R-2", day: "2020-03-02", total: "6" });
   expect(await screen.findByTestId("invoice-match")).toHaveTextContent("PO-1 ask for EUR 1.00 more");

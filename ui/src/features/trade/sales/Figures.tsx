@@ -18,21 +18,16 @@ function useDeliveryDate(view: OrderView, isOpen: boolean): KeyFigure {
   };
 }
 
-/** What is open of the order's invoices, which may also charge for other orders. Absent if an amount is unknown. */
+/** The order's share of what is open of its invoices. Absent without invoices, or if an amount is unknown. */
 function useOutstanding(view: OrderView): KeyFigure | undefined {
   const { t, f } = useLocale();
-  const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
-  const { book, isLoading, error } = usePurchaseBook(view);
-  const invoices = book?.invoices ?? sheets.map((sheet) => sheet.balance && { ...sheet, ...sheet.balance });
-  const currency = invoices[0]?.currency;
-  const isKnown = invoices.every((one) => one && !one.is_incomplete && one.currency === currency);
-  if (!currency || !isKnown || isLoading || error) return undefined;
-  const unpaid = invoices.flatMap((one) => (one && one.open !== 0 ? [one] : []));
+  const { settlement } = usePurchaseBook(view);
+  if (!settlement?.open.length) return undefined;
   return {
     label: t("orders.open-invoices"),
-    value: f.money({ amount: unpaid.reduce((sum, { open }) => sum + open, 0), currency }),
-    note: unpaid.length === 1 && unpaid[0]?.number,
-    tone: unpaid.some(({ open, due }) => open > 0 && daysFromToday(due) < 0) ? "late" : undefined,
+    value: f.list(settlement.open.map((sum) => f.money(sum))),
+    note: settlement.unpaid.length === 1 && settlement.unpaid[0],
+    tone: settlement.is_overdue ? "late" : undefined,
     id: "order-outstanding",
   };
 }
@@ -50,16 +45,16 @@ function useGoodsLeft(view: OrderView): KeyFigure | undefined {
 
 export function OrderFigures({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  const { balance, book, uninvoiced } = usePurchaseBook(view);
+  const { balance, book, settlement } = usePurchaseBook(view);
   const isAgreed = view.stage === "agreed";
   const isOpen = detail.row.status === "agreed" && detail.row.due !== null;
   const deliveryDate = useDeliveryDate(view, isOpen);
   const goodsLeft = useGoodsLeft(view);
   const outstanding = useOutstanding(view);
-  const money = (label: string, amount: number | undefined) =>
+  const money = (label: string, amount: number | null | undefined) =>
     balance && amount ? { label, value: f.money({ amount, currency: balance.currency }) } : undefined;
   const isKnown = isAgreed && !balance?.is_incomplete;
-  const toInvoice = isKnown && money(t("columns.uninvoiced"), book ? uninvoiced : balance?.uninvoiced);
+  const toInvoice = isKnown && money(t("columns.uninvoiced"), settlement?.uninvoiced);
   const deposit = isKnown && money(t("billing.deposit-open"), book ? book.advances[0]?.open : balance?.deposit_open);
   return (
     <KeyFigures

@@ -3,7 +3,7 @@
 import { VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import type { InvoiceSheet, OrderView } from "../../../api/generated";
+import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { usePurchaseBook } from "../payables/Purchase";
 
@@ -12,14 +12,11 @@ type StepStatus = "done" | "now" | "ahead";
 /** Each step with its status. The first unfinished step is the current one. */
 function orderSteps(
   view: OrderView,
-  sheets: InvoiceSheet[],
   isDelivered: boolean,
-  isSupplierPaid: boolean,
+  isPaid: boolean,
   hasGoodsToShip: boolean,
 ): Array<[string, StepStatus]> {
   const { stage, shipments } = view;
-  const cancelled = new Set(sheets.filter((sheet) => sheet.cancelled).map((sheet) => sheet.subject));
-  const invoices = view.invoices.filter((invoice) => !cancelled.has(invoice.subject));
   const isAgreed = stage === "agreed";
   const isQuotation = stage === "enquired" || stage === "quoted";
   const done: Array<[string, boolean]> = [
@@ -29,10 +26,7 @@ function orderSteps(
     ["sent", isAgreed && (view.complete || (!hasGoodsToShip && shipments.some((one) => one.arrived)))],
     // A customer without a key signs no receipt.
     ...(isDelivered ? [] : [["received", isAgreed && view.complete] as [string, boolean]]),
-    [
-      "paid",
-      isAgreed && (isSupplierPaid || (invoices.length > 0 && invoices.every((one) => one.standing === "settled"))),
-    ],
+    ["paid", isAgreed && isPaid],
   ];
   const currentIndex = done.findIndex(([, isDone]) => !isDone);
   return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
@@ -41,14 +35,16 @@ function orderSteps(
 export function OrderStepper({ view, isDelivered }: { view: OrderView; isDelivered: boolean }) {
   const { t } = useTranslation();
   const { stage } = view;
-  const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
-  const { isPaid } = usePurchaseBook(view);
+  const { settlement } = usePurchaseBook(view);
+  // A computer that reads no amounts goes by the ledger.
+  const invoices = view.invoices.filter((invoice) => !invoice.void);
+  const isPaid = settlement?.is_paid ?? (invoices.length > 0 && invoices.every((one) => one.standing === "settled"));
   const figures = useCall({ call: "list-figures", table: "orders", subjects: [view.subject] }).data?.[0];
   const hasGoodsToShip = !isDelivered && !figures?.is_purchase && Boolean(figures?.outstanding?.length);
   if (stage === "declined" || stage === "cancelled" || view.closed) return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {orderSteps(view, sheets, isDelivered, isPaid, hasGoodsToShip).map(([name, status]) => (
+      {orderSteps(view, isDelivered, isPaid, hasGoodsToShip).map(([name, status]) => (
         <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
           <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>

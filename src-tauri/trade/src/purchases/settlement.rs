@@ -1,0 +1,70 @@
+//! Says how far a purchase is invoiced and paid by our own books, whichever way its invoices came.
+
+use super::invoice_match::share_of;
+use crate::billing::query::book::OrderBook;
+use crate::billing::query::order::order_balance;
+use crate::billing::query::settlement::OrderSettlement;
+use crate::payables::types::{Payable, PayableSource};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::shared::money::Money;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+
+/// What is credited in part is not invoiced again.
+const fn stands(invoice: &Payable) -> bool {
+    invoice.credited < invoice.total
+}
+
+/// What the invoices charge that the order's own balance does not know; `None` if one cannot be compared with it.
+fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64> {
+    let mut sum = 0_i64;
+    for invoice in invoices.iter().filter(|invoice| stands(invoice)) {
+        let is_on_order = book.invoices.iter().any(|sheet| sheet.number == invoice.number);
+        if invoice.source != PayableSource::Ledger || !is_on_order {
+            let share = invoice
+                .shares
+                .iter()
+                .find(|share| share.order == book.subject.as_str())?;
+            sum = sum.saturating_add(share.amount.filter(|_| invoice.currency == currency)?);
+        }
+    }
+    Some(sum)
+}
+
+/// `None` if the subject is no order, or this device lacks an amount.
+pub(crate) fn settlement(
+    workspace: &Workspace,
+    order: &Subject,
+    invoices: &[Payable],
+) -> Result<Option<OrderSettlement>> {
+    if order.type_name() != "order" || invoices.iter().any(|invoice| invoice.is_incomplete) {
+        return Ok(None);
+    }
+    let pending = PendingView::new(workspace);
+    let Some(book) = OrderBook::find(&pending, order)? else {
+        return Ok(None);
+    };
+    let mut found = OrderSettlement::default();
+    let mut is_covered = book.view.complete;
+    if let Some(balance) = order_balance(&pending, &book)?
+        && let Some(amount) = charged(&book, invoices, &balance.currency)
+    {
+        found.uninvoiced = Some((balance.uninvoiced - amount).max(0));
+        // A supplier need not charge for a surplus.
+        is_covered = amount >= balance.total.min(balance.uninvoiced);
+    }
+    found.is_paid = is_covered && invoices.iter().any(stands);
+    let today = days::today(workspace).to_string();
+    let orders = BTreeSet::from([order.clone()]);
+    for invoice in invoices {
+        let share = Money {
+            amount: share_of(invoice, &orders, invoice.open),
+            currency: invoice.currency.clone(),
+        };
+        found.add_invoice(&invoice.number, share, invoice.due < today);
+    }
+    Ok(Some(found))
+}
