@@ -40,7 +40,9 @@ pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
 /// The file's bookings, and what only its difference from earlier files tells.
 fn bookings_after(link: &Link, invoices: &[StatedInvoice], stated: &[Booking]) -> Result<Vec<Booking>> {
     let is_valid = |one: &Booking| {
-        (-MAX_BILLED..=MAX_BILLED).contains(&one.amount) && one.day.parse::<chrono::NaiveDate>().is_ok()
+        let mut amounts = one.sent.into_iter().chain([one.amount]);
+        amounts.all(|amount| (-MAX_BILLED..=MAX_BILLED).contains(&amount))
+            && one.day.parse::<chrono::NaiveDate>().is_ok()
     };
     if stated.len() > MAX_BOOKINGS || !stated.iter().all(is_valid) {
         return Err(ErrorCode::PartnerFileUnreadable.with("what", "bookings"));

@@ -128,6 +128,23 @@ fn a_payment_that_the_supplier_books_on_another_purchase_counts_once() {
 }
 
 #[test]
+fn a_payment_that_the_supplier_books_in_another_currency_counts_once() {
+    let firms = Firms::new();
+    let first = &firms.order("O-1");
+    firms.order("O-2");
+    let mut in_euros = entry(first, "I-1", 100_000);
+    in_euros["invoice"]["total"]["currency"] = json!("EUR");
+    firms.buyer.call(in_euros);
+    firms.post(first, "I-1", "payment", 30_000);
+    firms.invoice("O-2", "I-2");
+    let input = json!({ "about": firms.seller.subject("invoice", "I-2"), "currency": "EUR", "amount": 30_000,
+        "worth": 33_000 });
+    firms.seller_signs(json!({ "call": "receipt-review", "input": input }));
+    firms.send("O-2");
+    assert_eq!(firms.owed(), json!({ "I-1": 70_000, "I-2": TOTAL }));
+}
+
+#[test]
 fn an_unrecorded_deposit_a_payment_and_a_credit_note_each_count_once() {
     let firms = Firms::new();
     let purchase = &firms.order("O-1");

@@ -3,7 +3,7 @@
 use super::types::StatedInvoice;
 use crate::billing::query::book::{OrderBook, signed_parts};
 use crate::billing::query::order::order_balance;
-use crate::billing::query::read_invoice;
+use crate::billing::query::{pro_rata, read_invoice};
 use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -44,6 +44,21 @@ pub struct Booking {
     /// Of a credit note or a replaced invoice.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub number: String,
+    /// Of a payment that came in another currency: that money, with bank charges.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sent: Option<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sent_currency: Option<String>,
+}
+
+impl Booking {
+    pub(super) fn part(&self, amount: i64) -> Self {
+        Self {
+            amount,
+            sent: self.sent.map(|sent| pro_rata(sent, amount, self.amount)),
+            ..self.clone()
+        }
+    }
 }
 
 impl BookingKind {
@@ -54,6 +69,8 @@ impl BookingKind {
             day: day.to_owned(),
             amount,
             number: String::new(),
+            sent: None,
+            sent_currency: None,
         }
     }
 
@@ -87,7 +104,12 @@ fn of_payment(invoice: &str, line: &PaymentLine) -> Booking {
     } else if line.amount < 0 && line.transfer.moved.is_none() {
         BookingKind::Refund.on(invoice, day, -line.gross())
     } else {
-        BookingKind::Payment.on(invoice, day, line.gross())
+        let foreign = line.transfer.foreign.as_ref();
+        Booking {
+            sent: foreign.map(|money| money.amount + money.charges),
+            sent_currency: foreign.map(|money| money.currency.clone()),
+            ..BookingKind::Payment.on(invoice, day, line.gross())
+        }
     }
 }
 

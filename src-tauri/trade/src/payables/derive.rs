@@ -314,11 +314,11 @@ impl Account<'_> {
 
     fn report_unmatched(&mut self, invoice: &Invoice, balance: &Balance) -> Result<()> {
         let payable = &balance.payable;
-        let account = format!("{}\n{}", self.supplier, payable.currency);
         let as_of = invoice.document().map_or(0, |document| document.as_of);
         let is_current = payable.source == PayableSource::Ledger || payable.is_cancelled;
         let unmatched = Unmatched {
             item: payable.id.clone(),
+            currency: payable.currency.clone(),
             purchase: payable.shares.first().map(|share| share.number.clone()),
             time: as_of,
             unbooked_on: if is_current {
@@ -330,7 +330,7 @@ impl Account<'_> {
             ..Unmatched::default()
         };
         let mut surplus = balance.surplus.clone();
-        // A deposit came before the day on which it is set off.
+        // A deposit came before the day on which it is set off, and maybe in another currency.
         if let Some(purchase) = invoice.document().and_then(|document| document.purchase.as_ref())
             && let Some(sources) = self.reader.sources(purchase)?
             && let Some(paid) = BookingKind::Payment.among(&sources.deposits).next_back()
@@ -339,14 +339,14 @@ impl Account<'_> {
                 .iter_mut()
                 .filter(|booking| booking.kind == BookingKind::DepositUse)
             {
-                booking.day.clone_from(&paid.day);
+                *booking = paid.part(booking.amount);
             }
         }
         if invoice.paid_marks().next().is_none() {
-            unmatched.report_surplus(self.derivation, &account, &surplus);
+            unmatched.report_surplus(self.derivation, self.supplier.as_str(), &surplus);
         }
         let unconfirmed = invoice.payments().unconfirmed(payable.deposit);
-        unmatched.report_unconfirmed(self.derivation, &account, &invoice.lines, unconfirmed);
+        unmatched.report_unconfirmed(self.derivation, self.supplier.as_str(), &invoice.lines, unconfirmed);
         Ok(())
     }
 
@@ -372,17 +372,22 @@ impl Account<'_> {
             let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Waiting, entry);
         }
-        let account = format!("{}\n{}", self.supplier, advance.currency);
         let is_current = sources.is_on_ledger || !is_purchase;
         let unmatched = Unmatched {
             item: advance.id.clone(),
+            currency: advance.currency.clone(),
             purchase: is_purchase.then(|| advance.number.clone()),
             time: sources.as_of,
             unbooked_on: if is_current { i64::MAX } else { 0 },
             ..Unmatched::default()
         };
-        unmatched.report_surplus(self.derivation, &account, &deposit.surplus);
-        unmatched.report_unconfirmed(self.derivation, &account, &deposit.lines, deposit.unconfirmed);
+        unmatched.report_surplus(self.derivation, self.supplier.as_str(), &deposit.surplus);
+        unmatched.report_unconfirmed(
+            self.derivation,
+            self.supplier.as_str(),
+            &deposit.lines,
+            deposit.unconfirmed,
+        );
         Ok(())
     }
 }

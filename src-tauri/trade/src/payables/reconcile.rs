@@ -8,6 +8,7 @@ use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
 use super::tally::{day_number, is_near};
 use super::types::SupplierLineKind;
+use crate::billing::query::pro_rata;
 use crate::billing::roles::MONEY_HOLDERS;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
@@ -27,7 +28,7 @@ const HOLDERS: &str = "payable-holders";
 const ELSEWHERE: &str = "payable-elsewhere";
 /// Under a holder and a stem key, which a line break separates, until [`HOLDERS`] has them.
 const UNLISTED: Role = Role::new("payable-unlisted", MONEY_HOLDERS);
-/// What only the supplier has booked, by supplier and currency, ranked by day. Its data is the [`Unmatched`].
+/// What only the supplier has booked, by supplier, ranked by day. Its data is the [`Unmatched`].
 const SURPLUS: Role = Role::new("payable-surplus", MONEY_HOLDERS);
 /// Likewise what only we have recorded.
 const UNCONFIRMED: Role = Role::new("payable-unconfirmed", MONEY_HOLDERS);
@@ -46,7 +47,11 @@ pub(super) struct Unmatched {
     pub item: String,
     /// The number of the item's first purchase.
     pub purchase: Option<String>,
+    pub currency: String,
     pub amount: i64,
+    /// The same money as it passed the bank.
+    pub sent_currency: String,
+    pub sent: i64,
     /// When it was recorded or stated, in milliseconds.
     pub time: i64,
     /// Of ours: the last day of which we know that the supplier had not booked it on this item.
@@ -62,6 +67,8 @@ impl Unmatched {
         for booking in surplus.iter().filter(|booking| booking.kind != BookingKind::NoMoney) {
             let part = Self {
                 amount: booking.amount,
+                sent: booking.sent.unwrap_or(booking.amount),
+                sent_currency: booking.sent_currency.as_ref().unwrap_or(&self.currency).clone(),
                 ..self.clone()
             };
             derivation.add_relation(SURPLUS, account, day_number(&booking.day), json!(part).to_string());
@@ -82,8 +89,11 @@ impl Unmatched {
             }
             left -= amount;
             let is_moved = transfer.moved.is_some();
+            let foreign = transfer.foreign.as_ref();
             let part = Self {
                 amount,
+                sent: foreign.map_or(amount, |money| pro_rata(money.amount + money.charges, amount, sent)),
+                sent_currency: foreign.map_or(&self.currency, |money| &money.currency).clone(),
                 time: if is_moved { 0 } else { own.signed },
                 unbooked_on: self.unbooked_on.max(day_number(&transfer.day) + BOOKING_DAYS),
                 is_on_top: own.on_top_of > 0,
@@ -98,9 +108,28 @@ impl Unmatched {
         }
     }
 
+    /// Our amount and the supplier's in one currency: that of both items, or else that of the transfer.
+    fn comparable(&self, surplus: &Self) -> Option<[i64; 2]> {
+        if self.currency == surplus.currency {
+            return Some([self.amount, surplus.amount]);
+        }
+        (self.sent_currency == surplus.sent_currency).then_some([self.sent, surplus.sent])
+    }
+
+    /// Takes off the share `part ÷ whole`, and returns its amount.
+    fn take(&mut self, part: i64, whole: i64) -> i64 {
+        let taken = pro_rata(self.amount, part, whole);
+        self.amount -= taken;
+        self.sent -= pro_rata(self.sent, part, whole);
+        taken
+    }
+
     /// Whether our payment of the day `paid` can be what the supplier has booked on the day `booked`.
     fn explains(&self, paid: i64, surplus: &Self, booked: i64) -> bool {
-        let is_earlier = paid < booked || self.time <= surplus.time || is_near(self.amount, surplus.amount);
+        let is_equal = self
+            .comparable(surplus)
+            .is_some_and(|[ours, theirs]| is_near(ours, theirs));
+        let is_earlier = paid < booked || self.time <= surplus.time || is_equal;
         let is_invoice = surplus.item.contains('\n');
         let is_apart = self.is_on_top || (self.is_unstated && is_invoice);
         is_earlier
@@ -153,25 +182,33 @@ fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) ->
         let unmatched = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
         found.push((row.rank, unmatched));
     }
-    found.order_by(|one, other| (one.0, &one.1.item).cmp(&(other.0, &other.1.item)));
+    found
+        .order_by(|one, other| (one.0, &one.1.item, &one.1.currency).cmp(&(other.0, &other.1.item, &other.1.currency)));
     Ok(found)
 }
 
 fn match_account(model: ReadModel<'_>, account: &str, matched: &mut BTreeMap<String, i64>) -> Result<()> {
-    let ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
+    let mut ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
     let Some(&(first, _)) = ours.first() else { return Ok(()) };
     let mut theirs = read_unmatched(model, SURPLUS, account, first)?;
-    for (paid, mut payment) in ours {
-        let start = theirs.partition_point(|(booked, _)| *booked < paid);
-        for (booked, surplus) in theirs.iter_mut().skip(start) {
-            if payment.amount == 0 || *booked > payment.unbooked_on {
-                break;
-            }
-            if surplus.amount > 0 && payment.explains(paid, surplus, *booked) {
-                let amount = payment.amount.min(surplus.amount);
-                payment.amount -= amount;
-                surplus.amount -= amount;
-                *matched.entry(surplus.item.clone()).or_default() += amount;
+    // An item in the payment's own currency is the likelier place.
+    for is_same_currency in [true, false] {
+        for (paid, payment) in &mut ours {
+            let start = theirs.partition_point(|(booked, _)| *booked < *paid);
+            for (booked, surplus) in theirs.iter_mut().skip(start) {
+                if payment.amount == 0 || *booked > payment.unbooked_on {
+                    break;
+                }
+                if (payment.currency == surplus.currency) == is_same_currency
+                    && let Some([own, stated]) = payment.comparable(surplus)
+                    && own.min(stated) > 0
+                    && payment.explains(*paid, surplus, *booked)
+                {
+                    let common = own.min(stated);
+                    payment.take(common, own);
+                    let amount = surplus.take(common, stated);
+                    *matched.entry(surplus.item.clone()).or_default() += amount;
+                }
             }
         }
     }

@@ -159,10 +159,7 @@ pub(super) fn itemise(amount: i64, bookings: &[Booking], lines: &[OwnLine], rest
         let amount = booking.amount.min(left);
         if amount > 0 {
             left -= amount;
-            parts.push(Booking {
-                amount,
-                ..booking.clone()
-            });
+            parts.push(booking.part(amount));
         }
     }
     parts
