@@ -175,6 +175,21 @@ fn an_invoice_that_was_entered_on_the_wrong_purchase_is_owed_once() {
 }
 
 #[test]
+fn an_invoice_with_the_number_and_total_of_a_paid_one_of_another_year_is_owed() {
+    let firms = Firms::new();
+    let earlier = &firms.order("O-1");
+    firms.order("O-2");
+    firms.buyer.call(entry(earlier, "001", TOTAL));
+    firms.buyer.call(
+        json!({ "call": "supplier-posting-add", "order": earlier, "number": "001",
+        "posting": { "kind": "payment", "day": "2020-02-01", "amount": TOTAL } }),
+    );
+    firms.invoice("O-2", "001");
+    firms.send("O-2");
+    assert_eq!(firms.owed(), json!({ "001": TOTAL }));
+}
+
+#[test]
 fn an_entered_revision_keeps_the_payment_also_after_a_merge_of_partners() {
     let firms = Firms::new();
     let buyer = &firms.buyer;

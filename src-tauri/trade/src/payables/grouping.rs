@@ -35,10 +35,10 @@ pub(super) fn group(mut facts: Facts) -> Vec<Invoice> {
             _ => {}
         }
     }
-    for versions in versions.values() {
-        groups.add_entered(versions);
-    }
     let (lines, removed) = journal::lines_of(&facts.entries);
+    for versions in versions.values() {
+        groups.add_entered(versions, &lines);
+    }
     for own in lines {
         if let Some(holder) = holders.get(&own.line.id) {
             groups.add_line(holder, own);
@@ -109,6 +109,18 @@ fn add_reports(facts: &mut Facts) {
 fn names(document: &Document, kind: BookingKind, number: &str) -> bool {
     kind.among(&document.bookings)
         .any(|booking| is_same(&booking.number, number))
+}
+
+/// Whether an entry is a stated invoice with a mistyped year, rather than a yearly order with the same number and
+/// total. In doubt they stay apart: a debt that is listed twice is noticed, and a hidden one is not.
+fn is_misdated(entered: &Entered, stated: &StatedInvoice, lines: &[OwnLine]) -> bool {
+    let entered_day = day_number(&entered.invoice.day);
+    let stated_day = day_number(&stated.day);
+    let mut own = lines
+        .iter()
+        .filter(|own| own.invoice.entered.as_ref() == Some(&entered.id));
+    let was_paid_then = own.any(|own| day_number(&own.line.transfer.day) < entered_day.midpoint(stated_day));
+    entered.invoice.total.amount == stated.total && entered_day < stated_day && !was_paid_then
 }
 
 impl Groups {
@@ -193,7 +205,7 @@ impl Groups {
             .or_else(|| self.unstated(holder, &invoice.number))
     }
 
-    fn add_entered(&mut self, versions: &[(&Subject, &Entered)]) {
+    fn add_entered(&mut self, versions: &[(&Subject, &Entered)], lines: &[OwnLine]) {
         let newest = versions.iter().max_by_key(|(_, entered)| entered.version);
         let Some(&(holder, entered)) = newest.filter(|(_, entered)| !entered.is_removed) else {
             return;
@@ -212,7 +224,7 @@ impl Groups {
             let days_apart = (day_number(&known.heading.day) - day_number(&heading.day)).abs();
             known.is_on(holder)
                 || known.is_cancelled
-                || known.heading.total == heading.total
+                || is_misdated(entered, &known.heading, lines)
                 || days_apart <= SAME_SERIES_DAYS
         });
         let known = stated
