@@ -186,6 +186,14 @@ fn price_list_reaches_the_draft_of_its_customer() {
     assert_eq!(draft(&app, "quotation", &customer)["price_list"], list);
     assert!(draft(&app, "purchase", &customer)["price_list"].is_null());
 
+    for (old, new) in [("Europe", "EU"), ("EU", "Europe")] {
+        list["name"] = json!(new);
+        call_ok(
+            &app,
+            json!({ "call": "price-list-save", "replaces": old, "list": list }),
+        );
+        assert_eq!(draft(&app, "quotation", &customer)["price_list"], list);
+    }
     let again = app.call(json!({ "call": "price-list-save", "list": list }));
     assert_eq!(again.unwrap_err()["code"], "sales.list-taken");
     list["prices"][1]["from"] = json!(0);

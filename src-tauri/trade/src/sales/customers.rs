@@ -10,10 +10,12 @@ use super::types::{
 use super::{customer_articles, met};
 use crate::purchases::articles::{self, ChosenArticles};
 use crate::series;
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::incoterms::names_origin;
 use ledger::Subject;
+use node::RowQuery;
 use std::collections::BTreeMap;
 use systems::RuleSet;
 use systems::shared::goods::PartyRef;
@@ -24,6 +26,9 @@ use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
 use workspace::signing::types::{Review, SignResult};
+
+/// Below the most that one review takes.
+const RECORDS_PER_SIGNATURE: usize = 500;
 
 /// What a new document for this party starts from.
 pub(crate) fn order_draft(
@@ -189,13 +194,14 @@ pub(crate) fn price_lists(workspace: &Workspace) -> Result<PriceLists> {
     Ok(details::read(workspace, &Subject::party(&workspace.party()))?.unwrap_or_default())
 }
 
-/// Removes the list named `replaces` and adds `list`.
+/// Removes the list named `replaces` and adds `list`, which takes over its customers.
 pub(crate) fn save_price_list(
     workspace: &Workspace,
     replaces: Option<&str>,
     list: Option<PriceList>,
 ) -> Result<SignResult> {
     let mut all = price_lists(workspace)?;
+    let new_name = list.as_ref().map(|list| list.name.clone());
     all.lists.retain(|known| Some(known.name.as_str()) != replaces);
     if let Some(mut list) = list {
         for entry in &mut list.prices {
@@ -209,7 +215,37 @@ pub(crate) fn save_price_list(
         all.lists.order_by(|a, b| a.name.cmp(&b.name));
     }
     let us = Subject::party(&workspace.party());
-    sign_changes(workspace, vec![details::change(workspace, &us, &all)?])
+    let mut changes = vec![details::change(workspace, &us, &all)?];
+    if let Some((old, new)) = replaces.zip(new_name.as_deref()).filter(|(old, new)| old != new) {
+        changes.extend(renamed_in_terms(workspace, old, new)?);
+    }
+    // The list is signed last, so that an interrupted renaming can be repeated.
+    while changes.len() > RECORDS_PER_SIGNATURE {
+        let customers = changes.split_off(changes.len() - RECORDS_PER_SIGNATURE);
+        sign_changes(workspace, customers)?;
+    }
+    sign_changes(workspace, changes)
+}
+
+/// The terms of the customers that have a price list, with its new name.
+fn renamed_in_terms(workspace: &Workspace, old: &str, new: &str) -> Result<Vec<Change>> {
+    let firms = RowQuery {
+        type_filter: vec!["party".to_owned(), "partner".to_owned()],
+        chip: "all".to_owned(),
+        sort: "name".to_owned(),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let mut changes = Vec::new();
+    for row in workspace.node.page(&firms)?.rows {
+        let customer = parse_subject(&row.subject)?;
+        let known: Option<CustomerTerms> = if_here(details::read(workspace, &customer))?.flatten();
+        if let Some(mut terms) = known.filter(|terms| terms.price_list.as_deref() == Some(old)) {
+            terms.price_list = Some(new.to_owned());
+            changes.push(details::change(workspace, &customer, &terms)?);
+        }
+    }
+    Ok(changes)
 }
 
 fn check_price_list(list: &PriceList) -> Result<()> {
