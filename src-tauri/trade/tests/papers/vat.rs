@@ -36,14 +36,18 @@ fn seller() -> Export {
     export
 }
 
-/// Sells pieces at 10.02, ex works.
-fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<u32>) -> String {
+/// An order of pieces at 10.02, ex works.
+fn sale(export: &Export, number: &str, customer: &str, count: i64, rate: Option<u32>) -> Value {
     let product = json!({ "known": export.firm.subject("product", "P") });
-    let input = json!({ "purpose": "sale", "number": number, "currency": "EUR",
+    json!({ "purpose": "sale", "number": number, "currency": "EUR",
         "party": { "partner": export.firm.subject("partner", customer) },
         "lines": [{ "product": product, "quantity": pieces(count), "price": 100_200 }],
         "vat": rate.map(|rate| json!({ "rate": rate, "included": false })),
-        "delivery": { "incoterm": "EXW", "place": place("Hamburg", "DEHAM"), "by": "2099-01-01T00:00:00.000Z" } });
+        "delivery": { "incoterm": "EXW", "place": place("Hamburg", "DEHAM"), "by": "2099-01-01T00:00:00.000Z" } })
+}
+
+fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<u32>) -> String {
+    let input = sale(export, number, customer, count, rate);
     export.sign(json!({ "call": "order-review", "input": input }));
     export.firm.subject("order", number)
 }
@@ -213,4 +217,20 @@ fn printed_vat_follows_from_its_base_and_totals_stay_those_of_the_orders() {
     let last = bill(&export, "LAST", input);
     let shown = ["VAT 19% on 10.02", "|1.9|Rounding", "|0.01|", "|11.93|"];
     assert_has(&export.reprint("invoice", &last, None), &shown);
+}
+
+#[test]
+fn an_invoice_for_several_orders_prints_the_delivery_address_of_each() {
+    let export = seller();
+    let orders = [("A", "North depot"), ("B", "South depot")].map(|(number, name)| {
+        let mut input = sale(&export, number, "DE", 100, Some(1_900));
+        input["terms"] = json!({ "ship_to": { "name": name, "address": "Gate 1" } });
+        export.sign(json!({ "call": "order-review", "input": input }));
+        export.firm.subject("order", number)
+    });
+    let invoice = bill(&export, "R", json!({ "about": orders[0], "orders": orders }));
+    assert_has(
+        &export.reprint("invoice", &invoice, None),
+        &["A: North depot", "B: South depot"],
+    );
 }

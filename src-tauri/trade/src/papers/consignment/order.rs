@@ -5,7 +5,7 @@ use crate::papers::render::consignment::{Consignment, ShownFields};
 use crate::papers::render::wording::in_each_language;
 use crate::sales;
 use crate::sales::query::prices_and_terms;
-use crate::sales::types::OrderSheet;
+use crate::sales::types::{NamedAddress, OrderSheet};
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
@@ -199,6 +199,7 @@ pub(super) fn terms_of_all(
         letter_of_credit: listed(orders.iter().filter_map(|order| order.terms.letter_of_credit.clone())),
         consigned_to: orders.iter().find_map(|order| order.terms.consignee.clone()),
         notify: orders.iter().find_map(|order| order.terms.notify.clone()),
+        ship_to: delivery_addresses(orders),
         ..terms_of(pending, first, issued)?
     }))
 }
@@ -212,6 +213,25 @@ fn differing_deliveries(orders: &[OrderSheet]) -> Vec<(String, Delivery)> {
         .zip(all.iter().skip(1))
         .all(|((_, terms), (_, next))| terms.incoterm == next.incoterm && is_same_place(&terms.place, &next.place));
     if agree { Vec::new() } else { all }
+}
+
+/// The delivery address of all orders, or else each with the number of its order.
+fn delivery_addresses(orders: &[OrderSheet]) -> Option<NamedAddress> {
+    let first = &orders.first()?.terms.ship_to;
+    if orders.iter().all(|order| order.terms.ship_to == *first) {
+        return first.clone();
+    }
+    let numbered = orders.iter().filter_map(|order| {
+        let own = order.terms.ship_to.as_ref()?;
+        Some(NamedAddress {
+            name: format!("{}: {}", order.view.number, own.name),
+            address: own.address.clone(),
+        })
+    });
+    numbered.reduce(|all, next| NamedAddress {
+        name: all.name,
+        address: [all.address, next.name, next.address].join("\n"),
+    })
 }
 
 fn payment_terms_by_order(orders: &[OrderSheet]) -> LocalText {
