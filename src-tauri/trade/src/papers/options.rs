@@ -12,11 +12,12 @@ use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use formats::spelling::is_han;
-use ledger::Subject;
+use ledger::{Hash, Subject};
 use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::records::private::printed_note;
 
 /// The choices of a subject with its terms, and the gaps that only its type has.
 type Found = (Vec<PaperChoice>, Consignment, Vec<PaperGap>);
@@ -64,7 +65,16 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
         let seller = consignment::letterhead(pending.workspace, seller, None)?;
         let buyer = consignment::letterhead(pending.workspace, buyer, None)?;
         let days = consignment::supply_days(pending, &sheet)?;
-        for gap in vat::gaps(invoice.as_str(), &billed, &sides, [&seller, &buyer], &days) {
+        let record = sheet.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+        let note = printed_note(pending.workspace, &record)?;
+        for gap in vat::gaps(
+            invoice.as_str(),
+            &billed,
+            &sides,
+            [&seller, &buyer],
+            &days,
+            note.as_deref(),
+        ) {
             if gaps.iter().all(|known| known.code != gap.code) {
                 gaps.push(gap);
             }

@@ -179,6 +179,8 @@ pub enum PaperGapCode {
     VatRate,
     /// It is exempt, but gives no reason.
     VatExemption,
+    /// It charges VAT in a foreign currency, and its note does not state that in the seller's own.
+    VatCurrency,
     /// Its exemption or reverse charge needs the buyer's VAT number.
     BuyerVatNumber,
     /// Its date of supply is only expected, since the shipment has no recorded departure.

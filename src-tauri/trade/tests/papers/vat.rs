@@ -234,3 +234,19 @@ fn an_invoice_for_several_orders_prints_the_delivery_address_of_each() {
         &["A: North depot", "B: South depot"],
     );
 }
+
+#[test]
+fn vat_in_dollars_is_a_gap_until_the_note_states_it_in_euros() {
+    let export = seller();
+    let mut input = sale(&export, "A", "DE", 100, Some(1_900));
+    input["currency"] = json!("USD");
+    export.sign(json!({ "call": "order-review", "input": input }));
+    let invoice = bill(
+        &export,
+        "R",
+        json!({ "about": export.firm.subject("order", "A"), "note": "EUR account: DE89" }),
+    );
+    assert_eq!(gaps(&export, &invoice), json!(["vat-currency"]));
+    let invoice = replace(&export, &invoice, json!({ "note": "USt. 175,20€" }));
+    assert_eq!(gaps(&export, &invoice), json!([]));
+}

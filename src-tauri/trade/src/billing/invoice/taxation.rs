@@ -253,7 +253,14 @@ impl Taxation {
             proposed,
             is_remembered: self.is_remembered,
             rate: self.rate,
-            gaps: vat::gaps(request.about.as_str(), &draft.billed, sides, [seller, buyer], &days),
+            gaps: vat::gaps(
+                request.about.as_str(),
+                &draft.billed,
+                sides,
+                [seller, buyer],
+                &days,
+                request.note()?.as_deref(),
+            ),
             days: Vec::from_iter(days.days),
             e_invoice: e_invoice_notice(seller, buyer, &draft.billed),
         });

@@ -110,6 +110,7 @@ pub(crate) fn gaps(
     sides: &[PartyRef; 2],
     firms: [&Letterhead; 2],
     days: &SupplyDays,
+    note: Option<&str>,
 ) -> Vec<PaperGap> {
     let [seller, buyer] = firms;
     let [us, customer] = sides.each_ref().map(names::subject_of);
@@ -132,6 +133,11 @@ pub(crate) fn gaps(
                 treatment == VatTreatment::Taxed && has_unrated_part,
             ),
             (Gap::VatExemption, about, lacks_reason),
+            (
+                Gap::VatCurrency,
+                about,
+                national::lacks_national_amount(seller, billed, note),
+            ),
             (Gap::BuyerVatNumber, customer.as_str(), lacks_number),
         ]);
         checks.extend(days.awaited.as_deref().map(|shipment| (Gap::Departure, shipment, true)));

@@ -1,4 +1,4 @@
-//! The member states' standard rates, and the days from which their domestic invoices must be e-invoices.
+//! The member states' currencies and standard rates, and the days from which their domestic invoices must be e-invoices.
 
 use super::types::VatTreatment;
 use crate::billing::types::Billed;
@@ -52,6 +52,33 @@ pub(crate) fn standard_rate(country: &str, day: &str) -> Option<Bps> {
             && known.until.as_deref().is_none_or(|until| day < until)
     });
     found.map(|known| known.rate)
+}
+
+/// The code and the usual sign of a member state's currency.
+fn currency_of(country: &str) -> [&'static str; 2] {
+    match country {
+        "CZ" => ["CZK", "KČ"],
+        "DK" => ["DKK", "KR"],
+        "HU" => ["HUF", "FT"],
+        "PL" => ["PLN", "ZŁ"],
+        "RO" => ["RON", "LEI"],
+        "SE" => ["SEK", "KR"],
+        _ => ["EUR", "€"],
+    }
+}
+
+/// Whether an invoice states its VAT only in a foreign currency (Directive 2006/112/EC, Article 230).
+pub(super) fn lacks_national_amount(seller: &Letterhead, billed: &Billed, note: Option<&str>) -> bool {
+    let names = currency_of(&seller.country);
+    let note = note.unwrap_or_default().to_uppercase();
+    // An amount stands beside its currency, unlike in "EUR account".
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    let mut mentions = names.iter().flat_map(|name| note.match_indices(*name));
+    let has_amount = mentions.any(|(at, name)| {
+        let after = note[at + name.len()..].trim_start_matches([' ', ':', '.', ')']);
+        note[..at].trim_end().ends_with(is_digit) || after.starts_with(is_digit)
+    });
+    billed.currency != names[0] && billed.calculation().taxes.iter().any(|group| group.tax != 0) && !has_amount
 }
 
 /// Says that an invoice between two firms of one state must be an e-invoice, if it must or may have to.
