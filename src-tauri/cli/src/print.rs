@@ -99,6 +99,13 @@ pub(super) fn run(context: &CliContext, args: &PrintArgs) -> Result<u8> {
     let file = client.call(call)?;
     let content = decode_base64(file["content"].as_str().unwrap_or_default(), "content")?;
     warn(context, &file);
+    // The document is issued by now, so it is saved even if this cannot be asked.
+    if matches!(args.document.as_str(), "invoice" | "credit-note" | "set")
+        && let Ok(options) = client.call(json!({ "call": "paper-options", "subject": subject }))
+        && let Some(notice) = options["e_invoice"][context.language.tag()].as_str()
+    {
+        context.eprint("papers.terminal.warning", &[("text", notice)]);
+    }
     context.save(&args.out, &content).map(|_| 0)
 }
 
