@@ -1,6 +1,6 @@
 //! Compares what the product's lists, pages, Home, exports and recall previews say with the model.
 
-use crate::books::{Books, Holder, PRODUCTS, Stage};
+use crate::books::{Books, Ending, Holder, PRODUCTS, Stage, is_past_due};
 use crate::clerk::cents_in_workbook;
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
@@ -11,6 +11,8 @@ pub fn compare(office: &Office, books: &Books, invoices: &[Value]) -> Outcome {
     stock(office, books)?;
     recalls(office, books)?;
     orders(office, books)?;
+    shipments(office, books)?;
+    open_by_order(office, books)?;
     invoice_list(office, books, invoices)?;
     (0..books.customers()).try_for_each(|customer| account(office, books, customer))?;
     receivables(office, books)?;
@@ -153,6 +155,7 @@ fn recalls(office: &Office, books: &Books) -> Outcome {
 
 fn orders(office: &Office, books: &Books) -> Outcome {
     let listed = list(office, "orders")?;
+    let is_late = |at: usize| is_past_due(at) && !books.endings.contains_key(&at) && books.left_to_ship(at) > 0;
     for (at, order) in books.orders.iter().enumerate() {
         let subject = office.subject("order", at);
         same(
@@ -172,9 +175,42 @@ fn orders(office: &Office, books: &Books) -> Outcome {
             whole(&in_list["outstanding"][0]["value"]),
             books.left_to_ship(at),
         )?;
+        same(
+            ("order is late", at),
+            whole(&row(&listed, &subject)?.1["days_late"]) > 0,
+            is_late(at),
+        )?;
+        // The model does not follow which fees and free goods an order keeps when it ends.
+        if !books.endings.contains_key(&at) || (order.fee_per_piece == 0 && order.free == 0) {
+            let value = order.gross(books.left_to_invoice(at), order.price);
+            same(("to invoice", at), whole(&in_list["uninvoiced"][0]["amount"]), value)?;
+        }
     }
+    let late = (0..books.orders.len()).map(|at| i64::from(is_late(at)));
+    same("late orders", whole(&listed["chips"]["late"]), late.sum())?;
     let to_ship = (0..books.orders.len()).map(|at| i64::from(books.left_to_ship(at) > 0));
-    same("orders to ship", whole(&listed["chips"]["unshipped"]), to_ship.sum())?;
+    same("orders to ship", whole(&listed["chips"]["unshipped"]), to_ship.sum())
+}
+
+/// An invoice for two orders counts once.
+fn open_by_order(office: &Office, books: &Books) -> Outcome {
+    let mut shown = 0;
+    for at in (0..books.orders.len()).filter(|at| books.billed(*at).next().is_some()) {
+        let page = office.call(json!({ "call": "billing", "subject": office.subject("order", at) }))?;
+        shown += whole(&page["settlement"]["open"][0]["amount"]);
+    }
+    let modelled: i64 = (0..books.invoices.len()).map(|at| books.open(at)).sum();
+    same("open on the orders' pages", shown, modelled)
+}
+
+fn cancelled_goods(books: &Books, on_home: &[&Value]) -> Outcome {
+    let tasks = on_home.iter().filter(|entry| entry["code"] == "cancelled-order-packed");
+    let cancelled = books.endings.iter().filter(|(_, ending)| **ending == Ending::Cancelled);
+    let packed = cancelled.filter(|(order, _)| books.awaiting_departure(**order) > 0);
+    same("cancelled orders with packed goods", tasks.count(), packed.count())
+}
+
+fn shipments(office: &Office, books: &Books) -> Outcome {
     let listed = list(office, "shipments")?;
     for (at, shipment) in books.shipments.iter().enumerate() {
         let status = match shipment.stage {
@@ -202,6 +238,7 @@ fn invoice_list(office: &Office, books: &Books, subjects: &[Value]) -> Outcome {
             .iter()
             .flat_map(|column| items(&home[column])),
     );
+    cancelled_goods(books, &on_home)?;
     let exported = cents_in_workbook(
         &office
             .call(json!({ "call": "export-list", "query": query("invoices"), "format": "xlsx", "language": "en" }))?,
@@ -209,6 +246,8 @@ fn invoice_list(office: &Office, books: &Books, subjects: &[Value]) -> Outcome {
     for (at, subject) in subjects.iter().enumerate() {
         let ((row, facts), open) = (row(&listed, subject.as_str().unwrap())?, books.open(at));
         same(("open on invoice", at), whole(&facts["balance"]["amount"]), open)?;
+        let is_part_paid = open > 0 && books.held(Holder::Invoice(at)) > 0;
+        same(("partly paid", at), facts["is_part_paid"] == true, is_part_paid)?;
         same(
             ("invoice is closed", at),
             row["status"] == "settled" || row["status"] == "cancelled",

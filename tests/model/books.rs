@@ -3,6 +3,8 @@
 //! Things are named by their position, and money is in cents. Sums are calculated from what stands, so a correction only
 //! removes or overwrites.
 
+use std::collections::BTreeMap;
+
 pub const PRODUCTS: usize = 2;
 pub const CUSTOMERS: usize = 2;
 
@@ -43,6 +45,17 @@ impl Order {
     pub const fn total(&self) -> i64 {
         self.gross(self.charged, self.price)
     }
+}
+
+/// Whether the delivery date of the order at this position has passed.
+pub const fn is_past_due(order: usize) -> bool {
+    order % 3 == 2
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Closed,
+    Cancelled,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -103,6 +116,8 @@ pub struct Allocation {
 pub struct Books {
     pub lots: Vec<Lot>,
     pub orders: Vec<Order>,
+    /// By order.
+    pub endings: BTreeMap<usize, Ending>,
     pub shipments: Vec<Shipment>,
     pub invoices: Vec<Invoice>,
     /// Oldest first.
@@ -126,13 +141,28 @@ impl Books {
         self.orders[order].charged + self.orders[order].free - self.shipped(|load| load.order == order)
     }
 
-    /// With the goods that are packed and have not departed.
-    pub fn left_to_ship(&self, order: usize) -> i64 {
+    /// What is packed and has not departed.
+    pub fn awaiting_departure(&self, order: usize) -> i64 {
         let waiting = self.shipments.iter().filter(|shipment| shipment.stage == Stage::Packed);
         let loads = waiting
             .flat_map(|shipment| &shipment.loads)
             .filter(|load| load.order == order);
-        self.unshipped(order) + loads.map(|load| load.pieces).sum::<i64>()
+        loads.map(|load| load.pieces).sum()
+    }
+
+    pub fn left_to_ship(&self, order: usize) -> i64 {
+        match self.endings.get(&order) {
+            None => self.unshipped(order) + self.awaiting_departure(order),
+            Some(Ending::Closed) => self.awaiting_departure(order),
+            Some(Ending::Cancelled) => 0,
+        }
+    }
+
+    /// The charged pieces that have left or will leave, and that no invoice bills.
+    pub fn left_to_invoice(&self, order: usize) -> i64 {
+        let departed = self.shipped(|load| load.order == order) - self.awaiting_departure(order);
+        let charged = self.orders[order].charged.min(departed + self.left_to_ship(order));
+        (charged - self.billed(order).map(|line| line.charged).sum::<i64>()).max(0)
     }
 
     pub fn stock(&self, lot: usize) -> i64 {

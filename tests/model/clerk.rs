@@ -1,6 +1,6 @@
 //! Takes each step with the calls that the window makes.
 
-use crate::books::{Books, CUSTOMERS, Holder, Load, Lot, Order, PRODUCTS};
+use crate::books::{Books, CUSTOMERS, Ending, Holder, Load, Lot, Order, PRODUCTS, is_past_due};
 use crate::office::{Office, Outcome, items, profile};
 use crate::steps::{Receipt, Step};
 use calamine::{Data, DataType, Range, Reader, Xlsx};
@@ -93,6 +93,9 @@ impl Clerk {
             Step::Scrap { lot, pieces } => entry("scrap", *lot, *pieces),
             Step::VoidStockEntry(lot) => void(self.newest(&self.own("lot", *lot), "supply-chain.adjusted.1")?),
             Step::Order(at, order) => self.order(*at, order),
+            Step::End(at, Ending::Closed) => self.order_step(*at, "close"),
+            Step::End(at, Ending::Cancelled) => self.order_step(*at, "cancel"),
+            Step::Reopen(at) => self.order_step(*at, "reopen"),
             Step::Ship(at, loads) => self.pack(*at, loads, books, false)?,
             Step::Repack(at, loads) => self.pack(*at, loads, books, true)?,
             Step::CancelShipment(at) => void(self.history(&self.own("shipment", *at))?[0]["id"].take()),
@@ -191,11 +194,20 @@ impl Clerk {
         );
         let fee = (order.fee_per_piece > 0)
             .then(|| json!({ "kind": "mould", "amount": order.fee_per_piece * order.charged }));
+        let by = if is_past_due(at) {
+            "2026-02-01T00:00:00.000Z"
+        } else {
+            "2099-01-01T00:00:00.000Z"
+        };
         json!({ "call": "order-review", "input": { "purpose": "sale", "number": number(at), "currency": "USD",
             "party": { "partner": self.own("partner", order.customer) }, "lines": lines, "fees": Vec::from_iter(fee),
-            "delivery": { "incoterm": "FOB", "place": place("CNNBO"), "by": "2099-01-01T00:00:00.000Z" },
+            "delivery": { "incoterm": "FOB", "place": place("CNNBO"), "by": by },
             "discount": (order.discount > 0).then(|| json!({ "rate": 100 * order.discount })),
             "vat": (order.vat > 0).then(|| json!({ "rate": 100 * order.vat, "included": false })) } })
+    }
+
+    fn order_step(&self, at: usize, step: &str) -> Value {
+        json!({ "call": "order-step-review", "orders": [self.own("order", at)], "step": step, "reason": "as agreed" })
     }
 
     fn pack(&self, at: usize, loads: &[Load], books: &Books, replaces: bool) -> Outcome<Value> {

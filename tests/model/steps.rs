@@ -1,6 +1,6 @@
 //! Turns random numbers into the steps that the model allows, and applies them to it.
 
-use crate::books::{Allocation, Books, Holder, Invoice, Load, Lot, Order, PRODUCTS, Shipment, Stage};
+use crate::books::{Allocation, Books, Ending, Holder, Invoice, Load, Lot, Order, PRODUCTS, Shipment, Stage};
 use crate::dice::{Choice, Dice};
 
 /// What a clerk does. What it does not name is in the books after it.
@@ -13,6 +13,8 @@ pub enum Step {
     Scrap { lot: usize, pieces: i64 },
     VoidStockEntry(usize),
     Order(usize, Order),
+    End(usize, Ending),
+    Reopen(usize),
     Ship(usize, Vec<Load>),
     Repack(usize, Vec<Load>),
     CancelShipment(usize),
