@@ -187,3 +187,11 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
     </div>
   );
 }
+
+/** To the ledger an order is fully received even if rejected goods leave it short. */
+export function lacksRejectedGoods(view: OrderView): boolean {
+  return view.lines.some(
+    ({ ordered, received, rejected }) =>
+      rejected.value > 0 && subtractQuantity(ordered, subtractQuantity(received, rejected)).value > 0,
+  );
+}

@@ -8,7 +8,6 @@ import { onlyReceives } from "../../../shared/actionLabel";
 import { Concerns } from "../../../shared/Concerns";
 import { ConversationSection } from "../../../shared/Conversation";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
-import { subtractQuantity } from "../../../shared/form/numbers";
 import { idOf, nameOf, useLocale } from "../../../shared/format";
 import { PartyLink } from "../../../shared/RecordBody";
 import { SanctionsHits } from "../../../shared/SanctionsHits";
@@ -27,7 +26,7 @@ import { PurchaseReceipts } from "../purchases/Receipts";
 import { OrderFigures } from "./Figures";
 import { LeftoverShipments, OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { InvoiceReminder } from "./InvoiceReminder";
-import { OrderLines, quantityInTransit } from "./Lines";
+import { lacksRejectedGoods, OrderLines, quantityInTransit } from "./Lines";
 import { useAwaitsButtons, useSellerSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
 import { OrderSteps } from "./OrderSteps";
@@ -88,14 +87,6 @@ function OneSidedPurchase({ view, detail }: DetailProps & { view: OrderView }) {
   const isAnswered = view.shipments.length > 0 || detail.copies?.some((copy) => copy.as_of);
   if (!("partner" in view.seller) || view.stage !== "agreed" || view.complete || view.closed || isAnswered) return null;
   return <Hint>{t("partner-file.one-sided")}</Hint>;
-}
-
-/** To the ledger an order is fully received even if rejected goods leave it short. */
-function lacksRejectedGoods(view: OrderView): boolean {
-  return view.lines.some(
-    ({ ordered, received, rejected }) =>
-      rejected.value > 0 && subtractQuantity(ordered, subtractQuantity(received, rejected)).value > 0,
-  );
 }
 
 function OrderStates({ view, detail: { row } }: DetailProps & { view: OrderView }) {

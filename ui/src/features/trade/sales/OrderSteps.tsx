@@ -12,6 +12,7 @@ import { idOf, joinParts } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { navigate, replaceRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
+import { lacksRejectedGoods } from "./Lines";
 import { hasKeylessSide } from "./OrderChange";
 
 /** The prefill with which the order form repeats the order that it is opened about. */
@@ -26,7 +27,7 @@ function stepOf(view: OrderView): OrderStep | false {
   if (view.stage === "declined") return isKeyless && "reopen";
   if (view.closed) return "reopen";
   const mayClose = isKeyless || view.lines.some((line) => line.received.value > 0);
-  return view.stage === "agreed" && !view.complete && mayClose && "close";
+  return view.stage === "agreed" && (!view.complete || lacksRejectedGoods(view)) && mayClose && "close";
 }
 
 export function OrderSteps({ view, isDelivered }: { view: OrderView; isDelivered?: boolean }) {
