@@ -5,7 +5,7 @@ import type { Detail, OrderShipmentView, OrderView, ReturnShipment, ReturnView }
 import { useSubject } from "../../../api/hooks";
 import { Banner, Digits, Hint, Link, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
-import { openPrefilled } from "../../../shared/form/open";
+import { openForm, openPrefilled } from "../../../shared/form/open";
 import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { useTimeZone } from "../../../shared/LocalTime";
 import { applyBasisPoints } from "../../../shared/money";
@@ -21,6 +21,26 @@ import { AfterRefund, BookReturn } from "./AfterRefund";
 import { isMoving, useViewWithReceipts } from "./Lines";
 
 const RECEIPT_KIND = "marketplace.received";
+const DEPARTURE_KIND = "logistics.departed";
+
+/** Home sends the seller here until the departure of the packed goods is recorded. */
+function DepartureButton({ shipment }: { shipment: string }) {
+  const { t } = useLocale();
+  const actions = useSubject(shipment).data?.actions ?? [];
+  if (!actions.some(({ kind, refused }) => kind === DEPARTURE_KIND && refused === null)) return null;
+  return (
+    <WhenUnlocked>
+      <Button
+        size="compact-sm"
+        variant="default"
+        onClick={() => openForm(DEPARTURE_KIND, shipment)}
+        data-testid="order-departure"
+      >
+        {t(`actions.${DEPARTURE_KIND}`)}
+      </Button>
+    </WhenUnlocked>
+  );
+}
 
 function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShipmentView }) {
   const { t, f } = useLocale();
@@ -38,6 +58,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const isPurchase = useSession().party === (detail.view.type === "order" && idOf(detail.view.buyer));
   // We have the goods, though the carrier has not reported them.
   const isReceivedEarly = isPurchase && shipment.counted && row?.status === "under-way";
+  const awaitsDeparture =
+    row?.status === "packed" && !isPurchase && !shipment.counted && detail.row.status !== "cancelled";
   const openReceiptForm = () =>
     openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
   return (
@@ -53,6 +75,7 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
           !isReceivedEarly && isExpected && eta && t("orders.expected", { time: f.zoned(eta, etaZone) }),
         )}
       </Soft>
+      {awaitsDeparture && <DepartureButton shipment={shipment.subject} />}
       {mayCount && !(isPurchase && shipment.counted) && (
         <WhenUnlocked>
           <Button
