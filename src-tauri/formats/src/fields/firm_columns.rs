@@ -185,6 +185,7 @@ impl SheetKind {
             mapping.columns.insert(header.clone(), "event".to_owned());
         }
         if matches!(self, Self::Partners | Self::Orders) {
+            super::terms_place::map(table, &mut mapping);
             map_addresses(self, table, &mut mapping);
         }
         mapping

@@ -7,6 +7,7 @@ mod headers;
 mod names;
 mod reading;
 mod route_columns;
+mod terms_place;
 #[cfg(test)]
 mod tests;
 mod words;

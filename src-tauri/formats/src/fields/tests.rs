@@ -121,3 +121,24 @@ fn a_forecast_at_a_place_is_read_only_at_the_end_of_the_route() {
         assert_eq!((read.zone.as_deref(), is_understood), (zone, true), "{header}");
     }
 }
+
+#[test]
+fn a_place_after_the_incoterm_is_its_named_place() {
+    for (headers, cells, expected) in [
+        ("Incoterm,Ort", "FOB,Ningbo", "incoterm place"),
+        ("Delivery terms,Port", "CIF,Hamburg", "incoterm place"),
+        ("贸易术语,地点", "FOB,宁波", "incoterm place"),
+        ("Ort,Incoterm,Ort", "Kassel,FOB,Ningbo", "city incoterm place"),
+        ("Incoterm,Ort", "FOB Ningbo,Kassel", "incoterm city"),
+        ("Incoterm,Ort,PLZ", "FOB,Kassel,34117", "incoterm city postcode"),
+        ("Incoterm,Port of discharge", "FOB,Hamburg", "incoterm -"),
+    ] {
+        let text = format!("Customer,SKU,Qty,{headers}\nWeber,A-1,5,{cells}\n");
+        let table = crate::table::read(text.as_bytes(), &crate::table::ReadOptions::default()).unwrap();
+        let mapping = SheetKind::Orders.guess_table_mapping(&table);
+        let fields = table.headers[3..]
+            .iter()
+            .map(|header| mapping.columns.get(header).map_or("-", String::as_str));
+        assert_eq!(Vec::from_iter(fields).join(" "), expected, "{text}");
+    }
+}
