@@ -69,6 +69,12 @@ fn open_invoices_are_imported_once_and_again_after_undoing() {
     }
     assert_eq!(invoice(&app, "E").0, "2025-02-01 2025-02-01 USD 10000 -2000");
     assert_eq!(owed(&app, &customer), 51000);
+
+    let one_figure = "Invoice number,Invoice date,Customer,Currency,Amount,Paid,Balance\n\
+        71,2025-02-01,Fox Ltd,USD,100,120,\n72,2025-02-01,Fox Ltd,USD,100,,-30\n";
+    let answers = json!({ "answers": { "overpaid:71": "yes", "overpaid:72": "yes" } });
+    assert_accepted(&run(&app, "invoices", one_figure, answers), 2);
+    assert_eq!(owed(&app, &customer), 46000);
     assert_equals_rebuilt(&app);
 }
 

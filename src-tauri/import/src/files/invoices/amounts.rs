@@ -4,6 +4,7 @@ use crate::files::context::Context;
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
 use crate::files::values::money;
+use formats::answers::Question;
 use formats::columns::keywords::{is_word, is_yes};
 use formats::fields::TaxBasis;
 use systems::shared::money::minor_digits;
@@ -181,6 +182,19 @@ fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: boo
     all
 }
 
+/// Without a yes, the invoice is refused for its figures.
+fn confirms_overpayment(group: &RowGroup<'_>) -> bool {
+    let row = &group.rows[0];
+    let answer = row.answers.ask(Question {
+        topic: "overpaid",
+        value: &group.id,
+        row: Some(row.line),
+        choices: &["yes", "no"],
+        ..Question::default()
+    });
+    answer.as_deref() == Some("yes")
+}
+
 /// None if a row has an error.
 pub(super) fn read(
     context: &Context<'_>,
@@ -227,6 +241,9 @@ pub(super) fn read(
     if group.has_errors() {
         return None;
     }
+    if let Some(overpaid) = sums.as_overpaid().filter(|_| !is_credit && confirms_overpayment(group)) {
+        sums = overpaid;
+    }
     let is_settled = |row: usize| {
         states[row] == Settlement::Paid
             || balances[row] == Some(0)
@@ -255,6 +272,18 @@ impl Sums {
     fn is_overpaid(&self) -> bool {
         let stated = self.amount.zip(self.balance);
         stated.is_some_and(|(amount, open)| amount > 0 && open < 0 && open == amount - self.credited - self.received())
+    }
+
+    /// The completed figures, if a list shows an overpayment only by what is paid or only by what is open.
+    fn as_overpaid(self) -> Option<Self> {
+        let owed = self.amount? - self.credited - self.deposit;
+        let mut completed = self;
+        match (self.paid, self.balance) {
+            (Some(paid), None) => completed.balance = Some(owed - paid),
+            (None, Some(open)) => completed.paid = Some(owed - open),
+            _ => return None,
+        }
+        (owed > 0 && completed.is_overpaid()).then_some(completed)
     }
 
     /// Takes the amounts in the invoice's currency, and converts the others at the rate that they show.
