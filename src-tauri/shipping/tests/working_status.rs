@@ -177,6 +177,18 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
     );
     take(&firm, statuses(&firm, &[("TGHU4810373,Gate out,Antwerp,", -1)]));
     assert_eq!(on_home(&firm, "diverted"), "");
+
+    let yesterday = day(&firm, -1);
+    let remarked = format!(
+        "Container,Status,Location,Date,Remark\n\
+        TGHU4810748,Arrived,Brest,{yesterday},Door dented\nTGHU4810748,Customs hold,Brest,{yesterday},X-ray\n"
+    );
+    let mut notes = preview(firm.app(), "sheet", remarked.as_bytes(), None)["report"]["notes"].take();
+    notes
+        .as_array_mut()
+        .unwrap()
+        .retain(|note| note["code"] == "import.status-remarks");
+    assert_eq!(texts(&notes, "/value"), "Door dented");
 }
 
 #[test]

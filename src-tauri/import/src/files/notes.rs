@@ -4,6 +4,7 @@ use super::changes::existing::ExistingRow;
 use super::check::{ALREADY_EXISTS, CheckedRows};
 use super::products::carton_size::{CENTIMETRES, VOLUME};
 use super::rows::Remark;
+use super::statuses::rows::REMARKS_DROPPED;
 use super::statuses::status;
 use super::types::{CorrectedCell, ImportNote, ImportReport, RowProblem};
 use super::{ImportContent, ImportFile};
@@ -97,7 +98,7 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
     let places: BTreeSet<String> = with_code(PLACE_UNKNOWN).map(|remark| remark.value.clone()).collect();
     let places =
         (!places.is_empty()).then(|| import_note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
-    let sizes = [CENTIMETRES, VOLUME].into_iter().filter_map(|code| {
+    let listed = [CENTIMETRES, VOLUME, REMARKS_DROPPED].into_iter().filter_map(|code| {
         let rows = table::join_names(with_code(code).map(|remark| remark.value.clone()));
         (!rows.is_empty()).then(|| import_note(code, &rows, language))
     });
@@ -105,7 +106,7 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
         .into_iter()
         .filter(|code| with_code(code).next().is_some());
     let plain = plain.map(|code| import_note(code, "", language));
-    years.chain(places).chain(sizes).chain(plain).collect()
+    years.chain(places).chain(listed).chain(plain).collect()
 }
 
 /// Makes each duplicate-number error name the earlier row with that number.

@@ -8,6 +8,6 @@ mod key_columns;
 pub(super) mod parcel_rows;
 pub(crate) mod parcel_status;
 mod parcel_texts;
-mod rows;
+pub(super) mod rows;
 mod sheet;
 pub mod status;

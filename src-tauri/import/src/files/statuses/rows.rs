@@ -24,6 +24,9 @@ use systems::shared::goods::Mode;
 /// Words outside the lexicon were taken for names.
 pub(in crate::files) const NAMES_ASSUMED: &str = "import.status-names";
 
+/// Only a hold keeps the remark of its row, since the shipment's other parties read its statuses.
+pub(in crate::files) const REMARKS_DROPPED: &str = "import.status-remarks";
+
 /// An event whose numbers, place and time are still cells.
 #[derive(Clone, Default)]
 pub(in crate::files) struct Draft {
@@ -64,7 +67,9 @@ pub(in crate::files) struct Drafter<'a> {
     remarks: HashMap<String, Option<Qualifier>>,
     pub(in crate::files) drafts: Vec<Draft>,
     /// See [`Phrase::assumed`].
-    pub(in crate::files) assumed: BTreeSet<String>,
+    assumed: BTreeSet<String>,
+    /// See [`REMARKS_DROPPED`].
+    dropped_remarks: BTreeSet<String>,
 }
 
 impl<'a> Drafter<'a> {
@@ -83,7 +88,21 @@ impl<'a> Drafter<'a> {
             remarks: HashMap::new(),
             drafts: Vec::new(),
             assumed: BTreeSet::new(),
+            dropped_remarks: BTreeSet::new(),
         }
+    }
+
+    /// The words of the rows that became no part of an event.
+    pub(in crate::files) fn notes(&self) -> Vec<Remark> {
+        let names = self
+            .assumed
+            .iter()
+            .map(|name| Remark::new("event", name, NAMES_ASSUMED));
+        let remarks = self
+            .dropped_remarks
+            .iter()
+            .map(|text| Remark::new("hold_reason", text, REMARKS_DROPPED));
+        names.chain(remarks).collect()
     }
 
     /// The milestones for which a row has a date.
@@ -95,6 +114,19 @@ impl<'a> Drafter<'a> {
     }
 
     pub(in crate::files) fn add_row(&mut self, row: &(u32, Row)) -> Result<()> {
+        let first = self.drafts.len();
+        self.add_events(row)?;
+        let remark = self.source.cell(row, "hold_reason").text;
+        let is_used = self.drafts[first..]
+            .iter()
+            .any(|draft| draft.text.text.contains(&remark));
+        if !is_used && !is_placeholder(&remark) && self.qualifier(&remark).is_none() {
+            self.dropped_remarks.insert(remark);
+        }
+        Ok(())
+    }
+
+    fn add_events(&mut self, row: &(u32, Row)) -> Result<()> {
         let source = self.source;
         let Some(shared) = self.shared(row) else { return Ok(()) };
         let has_time = source.column("time").or(source.column("planned_time")).is_some();

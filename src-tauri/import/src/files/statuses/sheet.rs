@@ -3,7 +3,7 @@
 use super::cross_checks::check_ports;
 use super::parcel_rows::ParcelRows;
 use super::parcel_status::SheetParcels;
-use super::rows::{Draft, Drafter, NAMES_ASSUMED};
+use super::rows::{Draft, Drafter};
 use crate::files::notes;
 use crate::files::rows::{Importer, Remark, RowParser, SheetReader};
 use crate::files::shipments::container;
@@ -186,11 +186,7 @@ impl Source<'_> {
         record_years(&mut reader, &drafter.drafts);
         let mut read = SheetEvents {
             questions: std::mem::take(&mut reader.conventions.questions),
-            notes: drafter
-                .assumed
-                .iter()
-                .map(|name| Remark::new("event", name, NAMES_ASSUMED))
-                .collect(),
+            notes: drafter.notes(),
             ..SheetEvents::default()
         };
         let mut ranks = Vec::new();
