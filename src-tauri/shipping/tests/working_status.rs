@@ -175,6 +175,11 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
         board(&firm, "JOB2", "all", "number")["rows"][0]["place"]["en"],
         "Dostyk"
     );
+    assert_eq!(
+        texts(&board(&firm, "Dostyk", "all", "number")["rows"], "/number"),
+        "JOB2"
+    );
+    assert_eq!(texts(&board(&firm, "", "all", "place")["rows"], "/number"), "JOB1 JOB2");
     take(&firm, statuses(&firm, &[("TGHU4810373,Gate out,Antwerp,", -1)]));
     assert_eq!(on_home(&firm, "diverted"), "");
 

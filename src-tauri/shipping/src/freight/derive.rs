@@ -7,6 +7,7 @@ use crate::working_status::BACK_IN_TERMINAL;
 use chrono::{NaiveDate, TimeDelta};
 use formats::gazetteer::days::{day_at, end_at};
 use formats::gazetteer::is_same_place;
+use formats::spelling::spelling_key;
 use formats::status_words::StatusKind;
 use ledger::Time;
 use serde_json::json;
@@ -129,12 +130,16 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
     let unreturned = facts.free_time.iter().filter(|time| time.next.is_some());
     let outside = || facts.free_time.iter().filter_map(|time| time.detention.as_ref());
     let days = |period: &FreePeriod| period.days_over.filter(|days| *days > 0);
+    let reported = freight.reported_place(derivation.row);
+    let shown = reported.as_ref().or(derivation.row.place.as_ref());
+    let place_key = shown.and_then(|place| place.texts().next()).map(spelling_key);
     derivation.set_sort_keys(&json!({
         // In the order of a journey; a cancelled shipment has none, and comes last.
         "working_status": facts.lines.first().map(|line| format!("{:02} {}", progress.status as u8, line.working.code)),
         "master_bill": facts.master_bill,
         "booking": facts.booking,
         "load": facts.load,
+        "place": place_key,
         "expected": facts.lines.first().and_then(|line| line.eta.as_ref()).map(|eta| eta.time),
         "last_free_day": running.map(|period| &period.last_day).min(),
         "demurrage": inside().filter_map(days).max(),
@@ -144,6 +149,12 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
     // The row names only one vessel.
     for vessel in progress.conveyances.iter().filter(|_| progress.is_mixed) {
         derivation.relate_ranked(NUMBERED, &number_key(vessel), i64::MAX, None);
+    }
+    // The search index knows only the place of the last movement.
+    if let Some(place) = reported.as_ref().filter(|_| reported != derivation.row.place) {
+        for name in place.texts() {
+            derivation.relate_ranked(NUMBERED, &number_key(name), i64::MAX, None);
+        }
     }
     let is_our_business = derivation.is_ours() || derivation.is_open();
     let Some(port) = progress.port_of_discharge.as_ref().filter(|_| is_our_business) else {

@@ -6,6 +6,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use systems::logistics::records::ShipmentPlanned;
+use systems::shared::goods::LocalText;
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::shared::working_status::WorkingStatus;
@@ -46,10 +47,16 @@ impl Freight {
         Ok(freight)
     }
 
+    /// Where the cargo of an open row was last reported.
+    pub(crate) fn reported_place(&self, row: &Row) -> Option<LocalText> {
+        let place = self.progress.place.as_ref().filter(|_| row.status != "delivered")?;
+        Some(localised_name(&StoredPlace::from_place(place)))
+    }
+
     /// Gives a row its working status, and moves it to where the cargo was last reported.
     fn show_in(&self, row: &mut Row) {
-        if let Some(place) = self.progress.place.as_ref().filter(|_| row.status != "delivered") {
-            row.place = Some(localised_name(&StoredPlace::from_place(place)));
+        if let Some(place) = self.reported_place(row) {
+            row.place = Some(place);
         }
         if let Some(transport) = &mut row.transport {
             transport.working.clone_from(&self.working);

@@ -51,6 +51,7 @@ const SEALED: SealedIndex = SealedIndex {
         "booking",
         "load",
         "expected",
+        "place",
         "last_free_day",
         "demurrage",
         "return_by",
@@ -71,7 +72,8 @@ fn hide_parcels(query: &mut RowQuery) {
 pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     hide_parcels(&mut query);
     twins::hide(workspace, &mut query)?;
-    let is_sealed_order = query.sort != "expected" && SEALED.sort_keys.contains(&query.sort.as_str());
+    let is_sealed_order =
+        !matches!(query.sort.as_str(), "expected" | "place") && SEALED.sort_keys.contains(&query.sort.as_str());
     let is_behind = read_model::is_far_behind(workspace, NUMBERED.types)?;
     if is_behind && !is_sealed_order && !SEALED_CHIPS.contains(&query.chip.as_str()) {
         let page = read_model::rows(workspace, &query)?;
