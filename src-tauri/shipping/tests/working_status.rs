@@ -67,6 +67,7 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
     let sign = |action: Value| {
         firm.call(json!({ "call": "bulk-sign", "input": { "shipments": shipments, "action": action } }))
     };
+    only_the_rolled_container_takes_the_eta_of_its_vessel(&firm, &shipments);
     assert_eq!(sign(json!({ "arrive": { "at": at(-4) } }))["changed"], 3);
     take(&firm, statuses(&firm, &[("TGHU4810373,Customs hold,Hamburg,", -3)]));
 
@@ -105,6 +106,20 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
 
     the_rolled_container_follows_in_bulk(&firm);
     read_model::assert_equals_rebuilt(firm.app());
+}
+
+/// All are expected tomorrow, except the second container of the first shipment, which waits for STAR 2W.
+fn only_the_rolled_container_takes_the_eta_of_its_vessel(firm: &Machine, shipments: &[String]) {
+    let edit = json!({ "eta": morning(firm, 8)["time"], "rolled_onto": "STAR 2W" });
+    let delay = json!({ "at": morning(firm, -5), "note": "Fog", "days": 3, "rolled_onto": "STAR 2W" });
+    for (action, values, expected) in [("edit", edit, 8), ("delay", delay, 11)] {
+        let input = json!({ "shipments": shipments, "action": { action: values } });
+        assert_eq!(firm.call(json!({ "call": "bulk-sign", "input": input }))["changed"], 1);
+        let progress = firm.call(json!({ "call": "shipment-progress", "shipment": shipments[0] }));
+        let etas = texts(&progress["containers"], "/eta/time");
+        let days = Vec::from_iter(etas.split(' ').map(|time| time[..10].to_owned()));
+        assert_eq!(days, [day(firm, 1), day(firm, expected)], "{action}");
+    }
 }
 
 /// One container of JOB1 arrived four days ago, and the other waits for STAR 2W.

@@ -127,13 +127,7 @@ impl Clerk {
                 containers,
                 day,
                 is_typed: true,
-            } => {
-                let numbers = Vec::from_iter(containers.iter().map(|at| book.containers[*at].number));
-                self.enter(
-                    book.containers[containers[0]].job,
-                    &json!({ "containers": numbers, "eta": date(*day) }),
-                )
-            }
+            } => self.type_eta(book, containers, *day),
             Step::Eta { containers, day, .. } => {
                 self.import_statuses(containers.iter().map(|at| eta_row(&book.containers[*at], *day)))
             }
@@ -176,6 +170,21 @@ impl Clerk {
         self.office
             .sign(json!({ "call": "review-status", "shipment": self.shipment(job), "entry": entry }))
             .map(drop)
+    }
+
+    /// A container that was rolled alone gets the ETA of its new vessel, by a bulk action.
+    fn type_eta(&self, book: &Book, containers: &[usize], day: Day) -> Outcome {
+        let first = &book.containers[containers[0]];
+        let beside = book
+            .containers
+            .iter()
+            .filter(|other| other.job == first.job && other.vessel() == first.vessel());
+        if containers.len() == 1 && beside.count() == 1 && first.vessel() != book.vessel_of(first.job) {
+            let edit = json!({ "eta": end_of(day), "rolled_onto": VESSELS[first.vessel()].name });
+            return self.bulk(&[first.job], &json!({ "edit": edit }));
+        }
+        let numbers = Vec::from_iter(containers.iter().map(|at| book.containers[*at].number));
+        self.enter(first.job, &json!({ "containers": numbers, "eta": date(day) }))
     }
 
     fn move_vessel_of(&self, container: &Container, fact: Fact) -> Outcome {

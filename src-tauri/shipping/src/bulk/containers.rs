@@ -22,7 +22,7 @@ use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 
 /// None for a shipment with at most one container.
-fn load(workspace: &Workspace, shipment: &Shipment) -> Result<Option<Journey>> {
+pub(super) fn load(workspace: &Workspace, shipment: &Shipment) -> Result<Option<Journey>> {
     let has_several = shipment
         .view
         .plan
@@ -34,7 +34,7 @@ fn load(workspace: &Workspace, shipment: &Shipment) -> Result<Option<Journey>> {
 }
 
 /// A report that is as new as the newest so far. The present time would differ between preview and signing.
-fn newest_report(journey: &Journey, kind: StatusKind, place: &Place, at: EventTime) -> Report {
+pub(super) fn newest_report(journey: &Journey, kind: StatusKind, place: &Place, at: EventTime) -> Report {
     let logged = journey.logged().filter_map(|report| report.noted);
     let status = ShipmentStatus {
         kind,
@@ -49,7 +49,11 @@ fn newest_report(journey: &Journey, kind: StatusKind, place: &Place, at: EventTi
     }
 }
 
-fn log(workspace: &Workspace, journey: &Journey, reports: impl IntoIterator<Item = Report>) -> Result<Change> {
+pub(super) fn log(
+    workspace: &Workspace,
+    journey: &Journey,
+    reports: impl IntoIterator<Item = Report>,
+) -> Result<Change> {
     let mut log = journey.log.clone();
     log.entries.extend(reports);
     details::change(workspace, &journey.subject, &log.stored())

@@ -5,6 +5,7 @@ mod containers;
 mod draft;
 mod movements;
 mod plan;
+mod rolled_etas;
 pub mod route;
 mod shipment;
 mod trains;
@@ -148,13 +149,13 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         BulkAction::Depart(movement) => move_cargo(workspace, shipment, StatusKind::Departed, movement)?,
         BulkAction::Arrive(movement) => move_cargo(workspace, shipment, StatusKind::Arrived, movement)?,
         BulkAction::Deliver { at, skip_held } => movements::deliver(pending, shipment, at, *skip_held == Some(true))?,
-        BulkAction::Delay(delay) => movements::delay(shipment, delay)?,
+        BulkAction::Delay(delay) => rolled_etas::delay(workspace, shipment, delay)?,
         BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
         BulkAction::Undo { note } => {
             containers::undo(workspace, shipment)?.unwrap_or_else(|| movements::undo(shipment, note))
         }
         BulkAction::Edit(edit) => {
-            let mut step = plan::edit(shipment, &us, edit)?;
+            let mut step = rolled_etas::edit(workspace, shipment, edit)?;
             if let Some(freight) = &edit.freight {
                 plan::edit_freight(workspace, shipment, freight, &mut step)?;
             }

@@ -105,6 +105,8 @@ pub struct BulkEdit {
     pub bill_of_lading: Option<String>,
     /// The customer's reference.
     pub reference: Option<String>,
+    /// The vessel that `eta` is for. Where some containers were rolled onto it, only these get the ETA.
+    pub rolled_onto: Option<String>,
     /// Sealed numbers and terms.
     pub freight: Option<Box<FreightEdit>>,
 }
@@ -148,6 +150,8 @@ pub struct BulkDelay {
     pub note: String,
     /// Days by which each shipment's own ETA moves, at most 365.
     pub days: Option<u32>,
+    /// The delayed vessel. Where some containers were rolled onto it, only their ETAs move.
+    pub rolled_onto: Option<String>,
 }
 
 /// Replaces a stop, adds one or leaves one out.

@@ -17,7 +17,7 @@ import { Fields } from "../../../shared/form/Fields";
 import { joinParts } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { useSigning } from "../../../shared/signing";
-import { type ActionName, assemble, fieldsOf, initialValues } from "./actions";
+import { type ActionName, assemble, fieldsOf, initialValues, VESSEL_FIELDS } from "./actions";
 import { Preview } from "./Preview";
 import "./bulk.css";
 
@@ -102,7 +102,7 @@ function BulkForm(props: DialogProps & { draft: BulkDraft }) {
         me=""
         set={setValues}
       />
-      {isMovement && draft.rolled_onto && (
+      {(isMovement || name in VESSEL_FIELDS) && draft.rolled_onto && (
         <Hint>{t("bulk.rolled-onto", { vessels: draft.rolled_onto.join(", ") })}</Hint>
       )}
       {isMovement && (

@@ -35,6 +35,14 @@ const FIELDS = {
 export type ActionName = keyof typeof FIELDS;
 export const ACTION_NAMES = Object.keys(FIELDS) as ActionName[];
 
+const ROLLED_ONTO = optional("rolled_onto", "text", "fields.conveyance");
+/** Only the vessel tells whether these actions are for a rolled container or for the rest of its shipment. */
+export const VESSEL_FIELDS: { [name in ActionName]?: Field } = {
+  arrive: CONVEYANCE,
+  eta: ROLLED_ONTO,
+  delay: ROLLED_ONTO,
+};
+
 /** A route has at most 11 stops between origin and destination. */
 const MAX_STOPS = 11;
 const stopPath = (n: number) => `stop${n}`;
@@ -49,8 +57,8 @@ function stopFields(draft: BulkDraft, values: FormValues): Field[] {
 
 export function fieldsOf(name: ActionName, draft: BulkDraft, values: FormValues): Field[] {
   if (name === "reroute") return stopFields(draft, values);
-  // Only the vessel tells the arrival of a rolled container from that of the rest.
-  return name === "arrive" && draft.rolled_onto ? [...FIELDS.arrive, CONVEYANCE] : FIELDS[name];
+  const vessel = draft.rolled_onto && VESSEL_FIELDS[name];
+  return vessel ? [...FIELDS[name], vessel] : FIELDS[name];
 }
 
 export function initialValues(name: ActionName, draft: BulkDraft): FormValues {

@@ -76,6 +76,8 @@ describe("a train", () => {
     const draft = { ...DRAFT, rolled_onto: ["X8155"] };
     const values = { ...initialValues("arrive", draft), conveyance: "X8155" };
     expect(assemble("arrive", draft, values).action).toMatchObject({ arrive: { conveyance: "X8155" } });
+    const delay = { ...values, note: "Snow", rolled_onto: "X8155" };
+    expect(assemble("delay", draft, delay).action).toMatchObject({ delay: { rolled_onto: "X8155" } });
   });
 
   it("is delivered without what is held", () => {

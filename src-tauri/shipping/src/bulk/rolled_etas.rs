@@ -1,0 +1,116 @@
+//! Gives a new ETA or a delay to the containers that were rolled onto its vessel, or else to the whole shipment.
+
+use super::containers::{load, log, newest_report};
+use super::shipment::Shipment;
+use super::types::{BulkDelay, BulkEdit, BulkValue};
+use super::{Step, movements, plan, time_at};
+use crate::containers::route::Section;
+use crate::containers::types::{CargoStatus, ContainerProgress};
+use crate::containers::walk;
+use crate::freight::port_of_discharge;
+use crate::tracking::journey::Journey;
+use crate::tracking::log::{Report, is_same_conveyance};
+use crate::tracking::times::{self, DAY_MILLIS};
+use base::error::{ErrorCode, Result};
+use formats::status_words::StatusKind;
+use ledger::Time;
+use workspace::open_ledger::Workspace;
+
+/// The containers of a shipment that travel apart on one vessel.
+struct Rolled {
+    journey: Journey,
+    containers: Vec<ContainerProgress>,
+}
+
+impl Rolled {
+    /// None if the action is for the whole shipment. One with nothing on the named vessel is passed over.
+    fn find(workspace: &Workspace, shipment: &Shipment, vessel: Option<&String>) -> Result<Option<Self>> {
+        let Some(vessel) = vessel else { return Ok(None) };
+        let is_aboard = |own: Option<&String>| own.is_some_and(|own| is_same_conveyance(own, vessel));
+        if let Some(journey) = load(workspace, shipment)? {
+            let mut containers = walk::all(&journey);
+            containers.retain(|cargo| {
+                cargo.is_apart(&journey) && cargo.status < CargoStatus::Arrived && is_aboard(cargo.conveyance.as_ref())
+            });
+            if !containers.is_empty() {
+                return Ok(Some(Self { journey, containers }));
+            }
+        }
+        if is_aboard(shipment.conveyance()) {
+            return Ok(None);
+        }
+        Err(ErrorCode::BulkUnchanged.into())
+    }
+
+    /// `new_eta` gets a container's present ETA at the port of discharge, and then that beyond it.
+    fn log_etas(
+        &self,
+        workspace: &Workspace,
+        shipment: &Shipment,
+        step: &mut Step,
+        new_eta: impl Fn(Section, Option<Time>) -> Option<Time>,
+    ) -> Result<()> {
+        let port = port_of_discharge(&self.journey.plan.legs).unwrap_or(&shipment.destination);
+        let mut reports = Vec::new();
+        for cargo in &self.containers {
+            for (section, place, present) in [
+                (Section::Discharge, port, &cargo.eta),
+                (Section::Beyond, &shipment.destination, &cargo.final_eta),
+            ] {
+                let before = present.as_ref().map(|eta| eta.time);
+                let Some(eta) = new_eta(section, before).filter(|eta| Some(*eta) != before) else {
+                    continue;
+                };
+                let mut departures = cargo.legs.iter().filter_map(|leg| leg.departed.as_ref());
+                if departures.any(|departed| eta.plus_millis(DAY_MILLIS) < departed.time) {
+                    return Err(ErrorCode::BulkEtaEarly.into());
+                }
+                step.show("container", None, cargo.container.clone().map(BulkValue::Text));
+                step.show(
+                    "eta",
+                    before.map(|time| time_at(time, place)),
+                    Some(time_at(eta, place)),
+                );
+                reports.push(Report {
+                    container: cargo.container.clone(),
+                    ..newest_report(&self.journey, StatusKind::Eta, place, times::at_place(eta, place))
+                });
+            }
+        }
+        if !reports.is_empty() {
+            step.log = Some(log(workspace, &self.journey, reports)?);
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn edit(workspace: &Workspace, shipment: &Shipment, edit: &BulkEdit) -> Result<Step> {
+    let us = workspace.party();
+    let Some(rolled) = Rolled::find(workspace, shipment, edit.rolled_onto.as_ref())? else {
+        return plan::edit(shipment, &us, edit);
+    };
+    let mut rest = edit.clone();
+    let eta = rest.eta.take();
+    let mut step = plan::edit(shipment, &us, &rest)?;
+    if step.changes.is_empty() && edit.freight.is_none() {
+        step.payloads.clear();
+    }
+    let meant = rolled.journey.eta_section();
+    rolled.log_etas(workspace, shipment, &mut step, |section, _| {
+        eta.filter(|_| section == meant)
+    })?;
+    Ok(step)
+}
+
+pub(super) fn delay(workspace: &Workspace, shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
+    let Some(rolled) = Rolled::find(workspace, shipment, delay.rolled_onto.as_ref())? else {
+        return movements::delay(shipment, delay);
+    };
+    let mut rest = delay.clone();
+    let days = i64::from(rest.days.take().unwrap_or(0));
+    let mut step = movements::delay(shipment, &rest)?;
+    rolled.log_etas(workspace, shipment, &mut step, |_, before| {
+        before.map(|eta| eta.plus_millis(days * DAY_MILLIS))
+    })?;
+    Ok(step)
+}
