@@ -50,14 +50,16 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     entries.filter(|entry| !entry.is_empty())
 }
 
-/// The seals of the latest departure that names any, or else those of the packing, or else the imported ones.
+/// The seals of the latest departure that names any, unless an edit has replaced them since. Otherwise those of the
+/// packing, or else the plan's.
 fn seals(
     pending: &PendingView<'_>,
     shipment: &Subject,
     view: &ShipmentView,
     list: &PackingList,
 ) -> Result<Vec<String>> {
-    let (mut departed, mut imported) = (None, None);
+    let mut departed: Option<(usize, Vec<String>)> = None;
+    let mut imported: Option<String> = None;
     let records = pending.find_with_outbox(shipment)?.map(|found| found.records);
     for decoded in records.unwrap_or_default() {
         let id = decoded.stored.record.id();
@@ -67,7 +69,11 @@ fn seals(
                 departed = departed.max(position.map(|position| (position, record.seals)));
             }
             Payload::ShipmentPlanned(_) | Payload::ShipmentAmended(_) => {
-                imported = read_private_field::<String>(pending.workspace, &id, "seal")?.or(imported);
+                let stated = read_private_field::<String>(pending.workspace, &id, "seal")?;
+                if stated.as_ref().is_some_and(|text| !text.is_empty()) && stated != imported {
+                    departed = None;
+                }
+                imported = stated.or(imported);
             }
             _ => {}
         }

@@ -250,6 +250,14 @@ fn measures_are_corrected_and_transport_comes_later() {
     assert_eq!(review["list"]["containers"][0]["totals"]["gross_grams"], 51_000);
     assert_eq!(factory.view("shipment", "S1")["plan"]["bill_of_lading"], "BL-1");
 
+    let containers = || factory.call(json!({ "call": "packing-list", "shipment": shipment }))["containers"].take();
+    let amendment = factory.call(json!({ "call": "open", "subject": shipment }))["amendment"].take();
+    factory.sign(json!([amendment]), json!([{ "seal": "B2", "container_type": "20GP" }]));
+    assert_eq!(containers()[0]["seal"], "B2", "the later edit counts");
+    assert_eq!(containers()[0]["kind"], "20GP");
+    factory.ship(&input);
+    assert_eq!(containers()[0]["seal"], "A1", "and so does the later packing");
+
     input["rows"][0]["to"] = json!(4);
     assert_eq!(factory.refusal(&input), json!(["packing.fixed", "rows"]));
 }

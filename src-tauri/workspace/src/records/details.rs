@@ -10,7 +10,7 @@ use crate::open_ledger::Workspace;
 use crate::query::pending::PendingView;
 use crate::reads::Lookups;
 use base::error::{ErrorCode, Result, UserError};
-use ledger::{Hash, Party, Record, Subject};
+use ledger::{Hash, Party, Record, Subject, Time};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -190,6 +190,12 @@ impl<'a> DetailsReader<'a> {
     pub fn newest<T: Details>(&self, about: &Subject) -> Result<Option<Hash>> {
         let notes = notes_subject(&self.workspace.party(), about, T::IS_SHARED);
         Ok(self.newest_with(&notes, T::NAME)?.map(|record| record.id()))
+    }
+
+    /// When a firm wrote its newest details about a subject.
+    pub fn written_at<T: Details>(&self, author: &Party, about: &Subject) -> Result<Option<Time>> {
+        let notes = notes_subject(author, about, T::IS_SHARED);
+        Ok(self.newest_with(&notes, T::NAME)?.as_ref().map(Record::claimed))
     }
 
     /// The records of all versions of our details about a subject.

@@ -158,7 +158,17 @@ pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &Shi
     let reader = DetailsReader::new(workspace)?;
     for author in consignor.into_iter().chain(shipment.owner()) {
         match reader.read_of::<PackingDetails>(&author, shipment) {
-            Ok(Some(details)) if details.is_sound() => return Ok(details),
+            Ok(Some(mut details)) if details.is_sound() => {
+                if details
+                    .containers
+                    .iter()
+                    .any(|one| one.seal.is_some() || one.kind.is_some())
+                    && let Some(packed) = reader.written_at::<PackingDetails>(&author, shipment)?
+                {
+                    super::plan_edits::apply(workspace, shipment, packed, &mut details.containers)?;
+                }
+                return Ok(details);
+            }
             // A carrier that took over later is no reader, so it need not wait for them.
             Err(error) if is_side || error.code != ErrorCode::DetailsNotHere => return Err(error),
             _ => {}
