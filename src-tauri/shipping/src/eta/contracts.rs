@@ -2,8 +2,10 @@
 
 use super::DAY_MILLIS;
 use super::types::ContractAtRisk;
+use crate::containers;
 use base::convert::parse_subject;
 use base::error::Result;
+use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
 use ledger::{Hash, Subject, Time};
 use std::sync::Arc;
@@ -11,8 +13,9 @@ use systems::State;
 use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Condition;
 use systems::contracts::state::{ContractState, Stage};
+use systems::logistics::plan::plan_of;
 use systems::marketplace::state::OrderStage;
-use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::{Bps, Money, Prices};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
@@ -42,8 +45,43 @@ pub(super) struct Deadline {
     pub(super) number: String,
     pub(super) party: LocalText,
     pub(super) by: Time,
+    /// The way from the order's place to the shipment's destination, which does not count.
+    pub(super) onward_millis: i64,
     order: OrderView,
     contract: Option<Arc<State>>,
+}
+
+/// The time from a stop to the destination; 0 if it is not known. The shortest that was ever stated counts, since a
+/// delay that is entered only for the destination may have arisen before the stop.
+fn onward_millis(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) -> Result<i64> {
+    let records = pending.history(shipment)?;
+    let mut stated = Vec::new();
+    let mut is_on_the_way = false;
+    for plan in records.iter().filter_map(|record| plan_of(&record.payload)) {
+        let leg = plan.legs.iter().rev().skip(1).find(|leg| is_same_place(&leg.to, stop));
+        is_on_the_way = leg.is_some();
+        stated.extend(leg.and_then(|leg| leg.arrives).zip(plan.eta));
+    }
+    if !is_on_the_way {
+        return Ok(0);
+    }
+    if let Some(progress) = containers::progress(pending, shipment)?
+        && progress
+            .port_of_discharge
+            .as_ref()
+            .is_some_and(|port| is_same_place(port, stop))
+    {
+        stated.extend(
+            progress
+                .eta
+                .map(|eta| eta.time)
+                .zip(progress.final_eta.map(|eta| eta.time)),
+        );
+    }
+    let spans = stated
+        .into_iter()
+        .map(|(at_stop, at_end)| at_end.millis() - at_stop.millis());
+    Ok(spans.min().unwrap_or(0).max(0))
 }
 
 /// The deadlines that depend on a shipment's arrival, as far as they are `wanted`.
@@ -57,7 +95,7 @@ pub(super) fn deadlines(
     for order in agreed_orders(pending, shipment)? {
         // A deadline for the place of departure does not depend on the arrival.
         let delivery = order.delivery.as_ref().filter(|terms| !names_origin(terms.incoterm));
-        let Some(by) = delivery.map(|terms| terms.by).filter(|by| wanted(*by)) else {
+        let Some(terms) = delivery.filter(|terms| wanted(terms.by)) else {
             continue;
         };
         let mut tracked = order.shipments.iter();
@@ -70,7 +108,8 @@ pub(super) fn deadlines(
             subject: order.subject.clone(),
             number: order.number.clone(),
             party: names::display_name(workspace, other)?,
-            by,
+            by: terms.by,
+            onward_millis: onward_millis(pending, shipment, &terms.place)?,
             order,
             contract: None,
         };
@@ -95,11 +134,16 @@ pub(crate) fn contracts_at_risk(
 ) -> Result<Vec<ContractAtRisk>> {
     let (workspace, mut found) = (pending.workspace, Vec::new());
     for deadline in deadlines(pending, shipment, |by| by < arrival)? {
-        let [share, accrued] =
-            [arrival, workspace.clock.now().min(arrival)].map(|at| match deadline.contract.as_deref() {
-                Some(State::Contract(contract)) => late_share(contract, at),
-                _ => Bps(0),
-            });
+        // The goods are not at the order's place yet.
+        let earliest = workspace.clock.now().min(arrival);
+        let arrival = arrival.plus_millis(-deadline.onward_millis).max(earliest);
+        if arrival <= deadline.by {
+            continue;
+        }
+        let [share, accrued] = [arrival, earliest].map(|at| match deadline.contract.as_deref() {
+            Some(State::Contract(contract)) => late_share(contract, at),
+            _ => Bps(0),
+        });
         found.push(ContractAtRisk {
             subject: deadline.subject,
             number: deadline.number,

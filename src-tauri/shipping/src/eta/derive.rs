@@ -21,7 +21,8 @@ use workspace::read_model::{Derivation, Role};
 pub(super) const AT_BORDER: Role = Role::new("at-border", &["shipment"]);
 /// Those that nobody has announced as late, by situation and run, ranked by the agreed date.
 pub(super) const DUE_AHEAD: Role = Role::new("due-ahead", &["shipment"]);
-/// By situation, ranked by an order's deadline. The data is the deadline's subject, number and party.
+/// By situation, ranked by the last arrival that meets an order's deadline. The data is the deadline's subject, number,
+/// party and time.
 pub(super) const DEADLINE_AHEAD: Role = Role::new("deadline-ahead", &["shipment"]);
 
 /// A train or voyage, and the day that tells its runs apart.
@@ -73,11 +74,11 @@ fn watch(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
     }
     // A deadline that has passed is listed with its order or contract.
     for deadline in deadlines(pending, subject, |by| !derivation.is_past(by))? {
-        let data = json!([deadline.subject, deadline.number, deadline.party]).to_string();
+        let data = json!([deadline.subject, deadline.number, deadline.party, deadline.by]).to_string();
         derivation.relate_ranked(
             DEADLINE_AHEAD,
             &json!(situation).to_string(),
-            deadline.by.millis(),
+            deadline.by.millis() + deadline.onward_millis,
             Some(data),
         );
     }

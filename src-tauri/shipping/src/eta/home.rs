@@ -134,9 +134,10 @@ impl Outlook<'_> {
                 continue;
             }
             for missed in self.below(DEADLINE_AHEAD, &target, arrival)? {
-                let (subject, number, party): (String, String, LocalText) = parse(&missed.data.unwrap_or_default())?;
+                let (subject, number, party, by): (String, String, LocalText, Time) =
+                    parse(&missed.data.unwrap_or_default())?;
                 if at_risk.get(&subject).is_none_or(|(latest, _)| *latest < arrival) {
-                    let mut entry = shipment_entry("deadline-at-risk", &missed.subject, missed.rank);
+                    let mut entry = shipment_entry("deadline-at-risk", &missed.subject, by.millis());
                     entry.values.insert("contract".to_owned(), number);
                     entry.names.insert("party".to_owned(), party);
                     at_risk.insert(subject, (arrival, entry));

@@ -279,6 +279,28 @@ fn new_eta_warns_of_the_deadline_that_it_misses() {
         )
     };
     assert_eq!(warnings(), json!([["deadline-at-risk", "T-E"]]));
+    the_way_beyond_the_place_of_the_order_does_not_count(&trade, plan, deadline);
     app.workspace().unwrap().set_clock(deadline.plus_millis(5 * DAY_MILLIS));
     assert_eq!(warnings(), json!([["late", null]]));
+}
+
+/// A second shipment reaches Duisburg a day before the deadline, and Madrid six days later.
+fn the_way_beyond_the_place_of_the_order_does_not_count(trade: &TradeFixture, mut plan: Value, deadline: Time) {
+    let after = |days: i64| deadline.plus_millis(days * DAY_MILLIS);
+    plan["number"] = json!("T-M");
+    plan["eta"] = json!(after(5));
+    plan["legs"] = json!([{ "from": xian(), "to": duisburg(), "mode": "rail", "arrives": after(-1) },
+        { "from": duisburg(), "to": place("Madrid", "ESMAD"), "mode": "truck" }]);
+    trade.submit(&trade.seller, "logistics.shipment-planned", plan, json!({}));
+    let shipment = TradeFixture::subject("shipment", &trade.seller, "T-M");
+    let outlook = call_ok(&trade.app, json!({ "call": "shipment-outlook", "shipment": shipment }));
+    assert_eq!(outlook["contracts"], json!([]));
+    assert!(
+        watched(&trade.app, "deadline-at-risk")
+            .iter()
+            .all(|entry| entry["row"]["number"] != "T-M")
+    );
+    let input = json!({ "shipments": [shipment], "action": { "edit": { "eta": after(8) } } });
+    let bulk = call_ok(&trade.app, json!({ "call": "bulk-preview", "input": input }));
+    assert_eq!(bulk["lines"][0]["contracts_at_risk"][0]["days_late"], 2);
 }
