@@ -109,6 +109,9 @@ pub(super) fn run(context: &CliContext, args: &ImportsArgs) -> Result<u8> {
                 reason.message(context.language)
             );
         }
+        if let Some(year) = report["earlier_year"].as_i64() {
+            context.eprint("import.undo.earlier-year", &[("year", &year.to_string())]);
+        }
         if report["answers"] != 0 {
             context.print("import.undo.answers", &[("n", &text_field(&report, "answers"))]);
         }

@@ -1,6 +1,7 @@
 //! Lists past imports and undoes one as a whole, except where later work rests on it.
 
 pub mod calls;
+mod earlier_year;
 pub(crate) mod marks;
 mod plan;
 mod run;
@@ -81,6 +82,7 @@ fn new_report(workspace: &Workspace, import: u32, state: &str) -> Result<UndoRep
         kept: Vec::new(),
         kept_total: 0,
         answers: saturating_u32(answers::given_for(&workspace.local_store, import)?.len() as u64),
+        earlier_year: None,
         error: None,
     })
 }

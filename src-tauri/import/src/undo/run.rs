@@ -1,10 +1,10 @@
 //! Goes through the units of an import, to preview or to undo them. Each is a small correction of its own, so the time
 //! grows with their number and an interruption leaves no unit half done.
 
-use super::marks;
 use super::plan::{self, LaterWork, Unit};
 use super::steps::Undoing;
 use super::types::{KeptSubject, UndoReport};
+use super::{earlier_year, marks};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject};
@@ -60,6 +60,7 @@ impl<'a> Run<'a> {
     }
 
     pub(super) fn preview(mut self, units: &[Unit]) -> Result<()> {
+        let mut removed = Vec::new();
         for (position, unit) in units.iter().enumerate() {
             // The rules would refuse a higher level because of the lower one, which is still there.
             let is_tried = position < MAX_TRIED && unit.level() == units[0].level();
@@ -67,8 +68,15 @@ impl<'a> Run<'a> {
                 true => undoing.sign(self.workspace, &self.later, self.reason).map(|_| undoing),
                 false => Ok(undoing),
             });
+            if outcome
+                .as_ref()
+                .is_ok_and(|undoing| undoing.is_new || !unit.invoices.is_empty())
+            {
+                removed.push(unit);
+            }
             self.count(unit, outcome)?;
         }
+        self.report.lock().earlier_year = earlier_year::find(self.workspace, &removed)?;
         Ok(())
     }
 

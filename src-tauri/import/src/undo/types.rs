@@ -54,6 +54,10 @@ pub struct UndoReport {
     /// How many answers were given for it, which undoing forgets.
     #[ts(as = "Option<u32>", optional)]
     pub answers: u32,
+    /// In a preview: the first year before this one whose invoices or sales it removes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub earlier_year: Option<i32>,
     /// Why it failed.
     pub error: Option<UserError>,
 }

@@ -44,6 +44,8 @@ fn open_invoices_are_imported_once_and_again_after_undoing() {
         assert_eq!(report["doubtful"], json!([]));
     }
     assert_eq!(owed(&app, &invoice(&app, "R-1").1), 15050);
+    let planned = call_ok(&app, json!({ "call": "import-undo-preview", "import": 2 }));
+    assert_eq!(planned["earlier_year"], 2025);
     assert_eq!(undo(&app, 2)["removed"], json!({ "invoice": 3, "partner": 1 }));
     assert_eq!(active(&app, "invoices"), ["HT26-088", "HT26-091"]);
 

@@ -33,6 +33,8 @@ fn suppliers_invoices_are_imported_once_and_undone() {
     assert_accepted(&run(&app, "invoices", OPEN_ITEMS, json!({})), 3);
     let all = json!([["R-1", 8_000, 8_000], ["G-1", -5_000, -5_000], ["R-1", 120_000, 20_050]]);
     assert_eq!(listed(&app), all);
+    let planned = call_ok(&app, json!({ "call": "import-undo-preview", "import": 1 }));
+    assert_eq!(planned["earlier_year"], 2025);
     assert_eq!(undo(&app, 1)["removed"], json!({ "invoice": 3, "partner": 2 }));
     assert_eq!(listed(&app), json!([]));
 

@@ -3,7 +3,7 @@
 use super::{ReadModel, SUBJECT, day_number, intern, parse_subject};
 use crate::error::Result;
 use crate::store::Sql;
-use chrono::NaiveDate;
+use chrono::{Datelike as _, NaiveDate};
 use ledger::{Hash, Subject};
 use rusqlite::{Connection, params};
 
@@ -118,6 +118,23 @@ pub(super) fn insert(views: &Connection, id: i64, entries: &[MoneyEntry]) -> Res
 }
 
 impl ReadModel<'_> {
+    /// The first year in which these subjects have net sales, or an entry outside the `ignored` account.
+    pub fn first_booked_year(self, subjects: &[Subject], ignored: &str) -> Result<Option<i32>> {
+        let is_listed = format!("{SUBJECT} IN (SELECT value FROM json_each(?1))");
+        let first_day = format!("SELECT min(day) FROM money_entries AS model WHERE account <> ?2 AND {is_listed}");
+        let first_year = format!("SELECT min(month) / 12 FROM sales AS model WHERE {is_listed}");
+        let list = serde_json::json!(subjects).to_string();
+        self.0.read(|views| {
+            let days: Vec<Option<i32>> = views.query_column(&first_day, params![list, ignored])?;
+            let years: Vec<Option<i32>> = views.query_column(&first_year, params![list])?;
+            let posted = days
+                .into_iter()
+                .flatten()
+                .filter_map(NaiveDate::from_num_days_from_ce_opt);
+            Ok(posted.map(|day| day.year()).chain(years.into_iter().flatten()).min())
+        })
+    }
+
     /// All entries of a firm in these accounts, by their subjects.
     pub fn entries_of_firm(self, firm: &[Subject], accounts: &[&str]) -> Result<Vec<PostedEntry>> {
         let sql = format!(

@@ -15,6 +15,8 @@ pub struct EntryPlace {
     pub subject: Subject,
     /// The number, if the record holds the invoice itself.
     pub invoice: Option<String>,
+    /// Likewise its date.
+    pub day: Option<chrono::NaiveDate>,
 }
 
 /// None for any other record.
@@ -29,10 +31,14 @@ pub fn entry_place(workspace: &Workspace, record: &Record) -> Result<Option<Entr
         holder: entry.holder,
         subject: topic(record)?,
         invoice: None,
+        day: None,
     };
     match entry.fact {
         Fact::Number(number) => place.subject = subject_of(workspace, &number)?,
-        Fact::Invoice(entered) => place.invoice = Some(entered.invoice.number),
+        Fact::Invoice(entered) => {
+            place.day = entered.invoice.day.parse().ok();
+            place.invoice = Some(entered.invoice.number);
+        }
         _ => {}
     }
     Ok(Some(place))

@@ -4,7 +4,17 @@ import { Button, Progress } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { UndoReport } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Facts, Link, PageFrame, PageHead, PlainList, Section, Subline } from "../../../components/Blocks";
+import {
+  ButtonRow,
+  Facts,
+  Link,
+  PageFrame,
+  PageHead,
+  PlainList,
+  Section,
+  Subline,
+  Warning,
+} from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { displayNumber, joinParts, useLocale } from "../../../shared/format";
 import { ImportButton } from "../../../shared/ImportButton";
@@ -71,6 +81,7 @@ function Report({ report, busy, onStart }: { report: UndoReport; busy: boolean; 
       {state !== "failed" && <Counts report={report} group="removed" />}
       {state !== "failed" && <Counts report={report} group="restored" />}
       <RemainingRecords report={report} />
+      {report.earlier_year && <Warning>{t("import.undo.earlier-year", { year: String(report.earlier_year) })}</Warning>}
       {!!report.answers && <p>{t("import.undo.answers", { n: f.number(report.answers) })}</p>}
       <ButtonRow>
         {canStart && (
