@@ -122,6 +122,11 @@ fn warn(context: &CliContext, reply: &Value) {
         context.eprint("papers.terminal.warning", &[("text", &lines.join("\n  "))]);
         is_outdated |= warning["code"] == "outdated" || warning["code"] == "issued-twice";
     }
+    let blanks = reply["incomplete_boxes"].as_array().into_iter().flatten();
+    let boxes = Vec::from_iter(blanks.map(|number| context.translate(&format!("waybills.box.{number}"), &[])));
+    if !boxes.is_empty() {
+        context.eprint("waybills.incomplete", &[("boxes", &boxes.join(", "))]);
+    }
     if is_outdated {
         context.eprint("papers.terminal.revise", &[]);
     }

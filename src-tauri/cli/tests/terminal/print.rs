@@ -102,6 +102,8 @@ fn transport_documents_are_chosen_by_number_train_or_customer() {
         assert!(output.status.success(), "{output:?}");
         let file = String::from_utf8_lossy(&std::fs::read(&out).unwrap()).into_owned();
         assert!(file.contains(part) && !file.contains("Becker"), "{name}");
+        let names_blanks = String::from_utf8_lossy(&output.stderr).contains("(box 1)");
+        assert_eq!(names_blanks, name == "a.pdf", "{output:?}");
     }
 }
 
