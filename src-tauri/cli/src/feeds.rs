@@ -21,7 +21,7 @@ pub(super) struct FeedsArgs {
     /// Print JSON.
     #[arg(long, global = true)]
     json: bool,
-    /// Hold events until a person has confirmed their reading. It stays in force until `--confirmed-only=false`.
+    /// Hold events until a person has confirmed their mapping. It stays in force until `--confirmed-only=false`.
     #[arg(long, global = true, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     confirmed_only: Option<bool>,
 }

@@ -73,7 +73,7 @@ pub(super) struct ImportArgs {
     /// Print how each column and status is read, with samples and the resulting totals.
     #[arg(long)]
     show_reading: bool,
-    /// Confirm that reading for the whole firm.
+    /// Confirm that mapping for the whole firm.
     #[arg(long, conflicts_with = "confirmed_only")]
     confirm: bool,
     /// Hold the rows whose columns or status are read in a way that nobody has confirmed.

@@ -28,13 +28,13 @@ pub(super) struct ImportsArgs {
     /// Forget the answer to this question, and list the others.
     #[arg(long, value_name = "QUESTION", conflicts_with = "undo")]
     forget: Vec<String>,
-    /// List how columns and statuses are read instead; `*` marks the new readings of feeds.
+    /// List how columns and statuses are read instead; `*` marks the new mappings of feeds.
     #[arg(long, conflicts_with_all = ["undo", "answers", "forget"])]
     readings: bool,
-    /// Confirm a reading of that list, or give it another meaning.
+    /// Confirm a mapping of that list, or give it another meaning.
     #[arg(long, value_name = "READING=MEANING", value_parser = parse_answer, requires = "readings")]
     confirm: Vec<(String, String)>,
-    /// Confirm all new readings of that list.
+    /// Confirm all new mappings of that list.
     #[arg(long, requires = "readings")]
     confirm_new: bool,
     /// Print JSON.
