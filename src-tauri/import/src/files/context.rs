@@ -91,6 +91,8 @@ pub(super) struct Context<'a> {
     /// Opened for the first row of a lot.
     pub(super) lot_index: Option<LotIndex<'a>>,
     pub(super) packed: SignedFigures,
+    /// By product, the millionths that the packing lists so far need.
+    pub(super) stock_needed: BTreeMap<Subject, i64>,
     /// By customer, once an order has named it.
     pub(super) customer_articles: BTreeMap<Subject, Arc<CustomerArticles>>,
     pub(super) catalog: Catalog,
@@ -129,6 +131,7 @@ impl<'a> Context<'a> {
             purchases: BTreeMap::new(),
             lot_index: None,
             packed: SignedFigures::default(),
+            stock_needed: BTreeMap::new(),
             customer_articles: BTreeMap::new(),
             catalog: Catalog::load(workspace, language)?,
             new_products: RefCell::default(),

@@ -1,6 +1,6 @@
 //! Tests packing lists whose numbers begin again, whose cells are merged or whose totals differ.
 
-use super::documents::{look, own, problems, run};
+use super::documents::{look, note_values, own, problems, run};
 use super::run::import;
 use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_firm, call_ok};
@@ -180,4 +180,22 @@ fn a_merged_figure_of_an_order_or_shipment_counts_once() {
         .unwrap()
         .totals;
     assert_eq!((totals.packages, totals.gross_grams), (40, Some(900_000)));
+}
+
+#[test]
+fn the_preview_names_what_earlier_lists_leave_short() {
+    let folder = TestFolder::new();
+    let app = with_order(&folder);
+    run(
+        &app,
+        "lots",
+        "Lot,SKU,Qty,Production date\nL-1,DV-100,150,2025-11-01\n",
+        json!({}),
+    );
+    let lists = "Order,Shipment,SKU,Cartons,Qty\nSO-1,S1,DV-100,10,100\nSO-1,S2,DV-100,10,100\n";
+    let seen = look(&app, "packing", lists, json!({}));
+    assert_eq!(
+        note_values(&seen["report"], "import.stock-short"),
+        ["50 × DV-100 (SO-1)"]
+    );
 }

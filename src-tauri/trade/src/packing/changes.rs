@@ -8,7 +8,7 @@ use super::rows::Cartons;
 use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
-use super::{stated, usual};
+use super::{StockDraw, stated, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use goods::serials::query::product_of;
@@ -39,6 +39,7 @@ pub(super) struct Planned {
     pub(super) shipment: Subject,
     pub(super) list: PackingList,
     pub(super) made: Vec<LotToMake>,
+    pub(super) draws: Vec<StockDraw>,
     /// What the review says of the expired and suspected lots that were left out, and of recalled ones.
     pub(super) left_out: Vec<SigningEffect>,
     /// The doubtful lots of its products, packed or not.
@@ -211,6 +212,23 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
     Ok(warnings)
 }
 
+/// `reserved` is the `stock` without what the rows take by name.
+fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<StockDraw> {
+    let picked = BTreeMap::from_iter(demand(cartons));
+    let contents = cartons.iter().flat_map(|range| &range.contents);
+    let mut draws = Vec::new();
+    for product in BTreeSet::from_iter(contents.map(|(product, _)| product)) {
+        let held = stock.held(product);
+        let unnamed = picked.get(product).map_or(0, |all| all.millionths_in(all.unit));
+        draws.push(StockDraw {
+            product: product.clone(),
+            held,
+            needed: unnamed.saturating_add(held - reserved.held(product)),
+        });
+    }
+    draws
+}
+
 /// One warning for each carton number.
 fn lot_warnings<'a>(
     pending: &PendingView<'_>,
@@ -291,7 +309,9 @@ fn pack(
     }
     stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
+    let unreserved = stock.clone();
     stock.reserve(&pending, cartons, |product| explains_recall(target, product))?;
+    planned.draws = stock_draws(&unreserved, &stock, cartons);
     planned.left_out = lots_left_out(&pending, &stock, cartons)?;
     let new_lots = Lookups::run(|lookups| {
         let origin = |product: &Subject| {
@@ -396,6 +416,7 @@ pub(super) fn plan(
         shipment,
         list: PackingList::default(),
         made: Vec::new(),
+        draws: Vec::new(),
         left_out: Vec::new(),
         doubtful: BTreeMap::new(),
     };

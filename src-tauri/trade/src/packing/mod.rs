@@ -93,9 +93,17 @@ pub fn preview(workspace: &Workspace, input: &PackingInput) -> Result<PackingPre
     Ok(PackingPreview { list, problems })
 }
 
+/// What a packing needs of a product's free stock, in millionths of its unit.
+pub struct StockDraw {
+    pub product: Subject,
+    pub held: i64,
+    pub needed: i64,
+}
+
 /// A packing that is signed without a review.
 pub struct Unreviewed {
     pub changes: Vec<Change>,
+    pub draws: Vec<StockDraw>,
     /// The doubtful lots that it takes, or may take once other packings have used the rest.
     pub doubtful: BTreeMap<Subject, Doubt>,
     /// The recalled lots that it takes.
@@ -139,6 +147,7 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
     });
     Ok(Unreviewed {
         changes: planned.changes,
+        draws: planned.draws,
         doubtful,
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
         younger,

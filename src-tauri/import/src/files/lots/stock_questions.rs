@@ -6,6 +6,7 @@ use crate::files::rows::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
 use formats::answers::{Question, question_id};
+use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table;
 use goods::supply_chain::booking::booking_day;
@@ -15,7 +16,7 @@ use node::model::ReadModel;
 use parcels::unknown_lots::in_stock;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use trade::packing::{self, Doubt, Unreviewed, types::PackingInput};
+use trade::packing::{self, Doubt, StockDraw, Unreviewed, types::PackingInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -130,9 +131,27 @@ fn warn_of_stock(
     Ok(())
 }
 
+/// Names what the stock lacks once the file's earlier lists have taken theirs.
+fn note_shortfalls(context: &mut Context<'_>, input: &PackingInput, draws: &[StockDraw]) {
+    for draw in draws {
+        let needed = context.stock_needed.entry(draw.product.clone()).or_default();
+        *needed = needed.saturating_add(draw.needed);
+        let short = (*needed - draw.held).min(draw.needed);
+        if short > 0 {
+            let quantity = Decimal::from_minor(short, 6);
+            let line = format!(
+                "{quantity} × {} ({})",
+                number_of(&draw.product),
+                number_of(&input.subject)
+            );
+            context.note("import.stock-short", line);
+        }
+    }
+}
+
 /// Warns of what a packing may take, and asks before a lot is made although younger ones are there.
 pub(in crate::files) fn check_packing(
-    context: &Context<'_>,
+    context: &mut Context<'_>,
     row: &mut RowParser<'_>,
     input: &PackingInput,
     takes_doubtful: bool,
@@ -144,6 +163,7 @@ pub(in crate::files) fn check_packing(
     if !packing.changes.is_empty() {
         warn_of_stock(context.workspace, row, input, &packing)?;
     }
+    note_shortfalls(context, input, &packing.draws);
     for lot in packing.younger {
         if ask(context, row, "younger-lot", &lot, "import.younger-lot-left") == Some(false) {
             row.add_error("", &lot, "import.younger-lot");

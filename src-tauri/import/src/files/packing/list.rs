@@ -96,7 +96,12 @@ pub(in crate::files) fn read(
     Ok(Some(document))
 }
 
-fn build(context: &Context<'_>, group: &mut RowGroup<'_>, input: PackingInput, needs_number: bool) -> Result<Build> {
+fn build(
+    context: &mut Context<'_>,
+    group: &mut RowGroup<'_>,
+    input: PackingInput,
+    needs_number: bool,
+) -> Result<Build> {
     let numbered = move |workspace: &Workspace| -> Result<PackingInput> {
         let mut input = input.clone();
         if needs_number {
@@ -105,7 +110,8 @@ fn build(context: &Context<'_>, group: &mut RowGroup<'_>, input: PackingInput, n
         Ok(input)
     };
     let takes_doubtful = context.file.options.ask_stock != Some(true);
-    stock_questions::check_packing(context, group.first(), &numbered(context.workspace)?, takes_doubtful)?;
+    let planned = numbered(context.workspace)?;
+    stock_questions::check_packing(context, group.first(), &planned, takes_doubtful)?;
     Ok(Box::new(move |workspace| {
         Ok(packing::unreviewed(workspace, &numbered(workspace)?, takes_doubtful)?.changes)
     }))
