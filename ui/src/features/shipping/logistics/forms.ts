@@ -12,6 +12,7 @@ import { countPackages } from "../../../shared/packageRanges";
 import { bodyOf, kindOf, viewOf } from "../../../shared/payload";
 import type { RouteTarget } from "../../../shared/route";
 import { EDITABLE_FIELDS, shipmentField } from "../../../shared/shipmentFields";
+import { isSamePlace } from "../../../shared/stops";
 
 const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
 
@@ -33,10 +34,16 @@ function lastPlace(view: ShipmentView | null): Place | undefined {
   return moves[moves.length - 1]?.place ?? view?.legs[0]?.from;
 }
 
-/** The leg that starts at the shipment's current place, otherwise the first leg. */
+/** The leg from the last planned stop that the shipment has reached; at the destination, the last leg. */
 function nextLeg(view: ShipmentView | null) {
-  const at = lastPlace(view)?.name;
-  return view?.legs.find((leg) => leg.from.name === at) ?? view?.legs[0];
+  const isReached = (stop: Place) => view?.movements.some(({ place }) => isSamePlace(place, stop));
+  return view?.legs.findLast((leg) => isReached(leg.from)) ?? view?.legs[0];
+}
+
+/** The planned vessel or train is not the truck that brings the goods to it or fetches them. */
+function nextConveyance(view: ShipmentView | null): string | undefined {
+  const isHaulage = nextLeg(view)?.mode === "truck" && view?.legs.some(({ mode }) => mode !== "truck");
+  return isHaulage ? undefined : view?.plan?.conveyance;
 }
 
 function formatLocalTime(iso: string): string {
@@ -216,7 +223,7 @@ const departureForm: Form = {
     place: from.detail?.reported_place ?? lastPlace(shipmentOf(from)),
     at: nowInput(),
     mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
-    conveyance: shipmentOf(from)?.plan?.conveyance,
+    conveyance: nextConveyance(shipmentOf(from)),
     seals: shipmentField(from.detail?.timeline ?? [], "seal")
       ?.split(", ")
       .filter((seal) => seal !== "-")

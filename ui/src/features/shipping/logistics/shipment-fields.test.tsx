@@ -69,6 +69,26 @@ describe("an imported shipment", () => {
     expect(form?.fixed?.(from, {})).toEqual({ shipment: SUBJECT, reported: true });
   });
 
+  it("goes on along its route after a port that was not planned", () => {
+    const [yiwu, ningbo, singapore, bremen] = ["Yiwu", "Ningbo", "Singapore", "Bremen"].map((name) => ({ name }));
+    const legs = [
+      { from: yiwu, to: ningbo, mode: "truck" },
+      { from: ningbo, to: bremen, mode: "vessel" },
+    ];
+    const start = (kind: string, places: unknown[]) => {
+      const detail = shipmentDetail();
+      Object.assign(detail.view, {
+        legs,
+        plan: { conveyance: "MOON 1W" },
+        movements: places.map((place) => ({ place })),
+      });
+      return forms.find((form) => form.kind === kind)?.start?.({ detail, me: ME });
+    };
+    expect(start("logistics.departed", [])).toMatchObject({ mode: "truck", conveyance: undefined });
+    expect(start("logistics.departed", [ningbo])).toMatchObject({ mode: "vessel", conveyance: "MOON 1W" });
+    expect(start("logistics.arrived", [ningbo, singapore])).toMatchObject({ mode: "vessel", place: bremen });
+  });
+
   it("is edited by signing only the private fields that were changed or cleared", () => {
     const form = forms.find((one) => one.kind === "logistics.shipment-amended");
     const opened = form?.start?.({ detail: shipmentDetail(), me: ME }) ?? {};
