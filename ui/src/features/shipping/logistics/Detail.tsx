@@ -229,24 +229,34 @@ function isAtDestination(view: ShipmentView): boolean {
   return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
 }
 
+/** The working statuses of cargo that the main carriage has brought. */
+const LANDED = ["discharged", "available", "back-in-terminal", "picked-up", "delivered", "empty-returned"];
+
+/** The ledger may lag behind the carrier's reports, or stand in a port near the planned one. */
+function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {
+  const last = view.movements.at(-1);
+  const goesOn = last?.event === "arrived" && view.legs.some((leg) => isSamePlace(leg.from, last.place));
+  return LANDED.includes(row.transport?.working?.code ?? "") && !goesOn;
+}
+
 /**
  * The suggested next record kind. At the last stop it is a handover, or a delivery if the consignee has no app to
  * accept one.
  */
-function suggestedAction(view: ShipmentView): string | null {
-  if (view.stage === "packed") return "logistics.departed";
+function suggestedAction(view: ShipmentView, row: Row): string | null {
+  if (view.stage === "packed" && !hasNoDepartureAhead(view, row)) return "logistics.departed";
   if (!isAtDestination(view)) return null;
   const delivers = "partner" in view.consignee || idOf(view.holder) === idOf(view.consignee);
   return delivers ? "logistics.delivered" : "logistics.handover-offered";
 }
 
 /** Actions that are allowed but unlikely at this stage. */
-function secondaryActions(view: ShipmentView): string[] {
+function secondaryActions(view: ShipmentView, row: Row): string[] {
   // A party with a key uses a two-sided handover; a one-sided custody statement is for those without.
   const stated = "party" in view.holder ? ["logistics.custody-stated"] : [];
   if (view.stage === "packed") stated.push("logistics.packed");
   const offered = "partner" in view.consignee ? ["logistics.handover-offered"] : [];
-  if (isAtDestination(view)) return [...stated, ...offered, "logistics.departed"];
+  if (isAtDestination(view) || hasNoDepartureAhead(view, row)) return [...stated, ...offered, "logistics.departed"];
   return idOf(view.holder) === idOf(view.consignee) ? stated : [...stated, "logistics.delivered"];
 }
 
@@ -334,8 +344,8 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         isLoading={isLoading}
         before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
         hasMain={isReceivingNext}
-        next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
-        later={[...secondaryActions(view), INVOICE_KIND]}
+        next={needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
+        later={[...secondaryActions(view, row), INVOICE_KIND]}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
       <ShipmentFigures view={view} row={row} />

@@ -57,6 +57,16 @@ describe("an imported shipment", () => {
     );
   });
 
+  it("does not lead with a departure once it is discharged", async () => {
+    const detail = shipmentDetail();
+    const working = { code: "discharged", label: "containers.status.discharged", count: 1, total: 1, lateness: null };
+    const actions = ["logistics.departed", "logistics.exception-raised"].map((kind) => ({ kind, refused: null }));
+    Object.assign(detail, { actions, row: { ...ROW, transport: { working } } });
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
+    await screen.findByTestId("action-logistics.exception-raised");
+    expect(screen.queryByRole("button", { name: "Record departure" })).toBeNull();
+  });
+
   it("prefills the departure with its seal number", () => {
     const form = forms.find((one) => one.kind === "logistics.departed");
     expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
