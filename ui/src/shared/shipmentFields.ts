@@ -16,10 +16,17 @@ export const FREIGHT_FIELDS: Field[] = [
   ...optional("money", ["demurrage_rate", "detention_rate"]),
 ];
 
-/** The private fields that the forms offer. */
-export const EDITABLE_FIELDS: Field[] = [
+/** The private fields of a new shipment. */
+export const PLAN_FIELDS: Field[] = [
   ...FREIGHT_FIELDS,
   ...optional("text", ["seal", "container_type", "voyage", "customer", "from_address", "to_address"]),
+];
+
+/** Those that an edit offers, which include what an import has brought. */
+export const EDITABLE_FIELDS: Field[] = [
+  ...PLAN_FIELDS,
+  ...optional("decimal", ["volume"]),
+  ...optional("text", ["incoterm", "notify_party", "remarks"]),
 ];
 
 export const isShipmentPlan = (kind: string): boolean =>

@@ -122,6 +122,15 @@ function parseMass(value: unknown): ParsedField {
   return { value: kilograms.value * 10 ** (3 - kilograms.scale) };
 }
 
+/** A number as an import stores it: a text with a decimal point. */
+function parseDecimalText(value: unknown): ParsedField {
+  const text = String(value ?? "").trim();
+  if (!text) return {};
+  const amount = parseAmount(text);
+  if (amount === "ambiguous") return ambiguousNumberError(text);
+  return amount ? { value: (amount.value / 10 ** amount.scale).toFixed(amount.scale) } : { problem: "not-a-number" };
+}
+
 function parseCount(value: unknown): ParsedField {
   const text = String(value ?? "").trim();
   if (!text) return {};
@@ -259,6 +268,8 @@ function parseField(field: Field, value: unknown, path: string): ParsedField {
       return value ? { value: value === field.options?.[0] } : {};
     case "grams":
       return parseMass(value);
+    case "decimal":
+      return parseDecimalText(value);
     case "count":
       return parseCount(value);
     case "hs":

@@ -59,6 +59,10 @@ function fieldValue(field: Field, value: JsonValue): unknown {
       return String(value);
     case "grams":
       return decimalToTrimmedInput(Number(value), 3);
+    case "decimal": {
+      const [whole, fraction = ""] = String(value).split(".");
+      return decimalToTrimmedInput(Number(`${whole}${fraction}`), fraction.length);
+    }
     case "share":
       return decimalToTrimmedInput(Number(value), 2);
     case "yes-no":

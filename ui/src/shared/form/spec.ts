@@ -28,6 +28,7 @@ type FieldType =
   | "country"
   | "count"
   | "grams"
+  | "decimal"
   | "share"
   | "money"
   | "prices"

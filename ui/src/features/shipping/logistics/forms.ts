@@ -11,7 +11,7 @@ import { idOf } from "../../../shared/format";
 import { countPackages } from "../../../shared/packageRanges";
 import { bodyOf, kindOf, viewOf } from "../../../shared/payload";
 import type { RouteTarget } from "../../../shared/route";
-import { EDITABLE_FIELDS, shipmentField } from "../../../shared/shipmentFields";
+import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "../../../shared/shipmentFields";
 import { isSamePlace } from "../../../shared/stops";
 
 const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
@@ -131,7 +131,7 @@ const planForm: Form = {
   routine: true,
   creates: "shipment",
   nextPage: packingFormForLot,
-  private: EDITABLE_FIELDS,
+  private: PLAN_FIELDS,
   signedPrivate: asTexts,
   fields: [
     NUMBER,

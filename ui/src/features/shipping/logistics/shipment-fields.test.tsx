@@ -4,6 +4,7 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
+import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext } from "../../../shared/form/spec";
 import { latenessOf } from "../../../shared/State";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
@@ -36,7 +37,14 @@ function shipmentDetail(): Detail {
     row: ROW,
     view: { type: "shipment", subject: SUBJECT, owner: ME, holder: we, stage: "packed", ...plan, ...empty, ...unknown },
     timeline: [
-      version(0, { seal: "SL123", booking: "BK-7", goods: "Lamps", weight: "4200.5", freight: "1800" }),
+      version(0, {
+        seal: "SL123",
+        booking: "BK-7",
+        goods: "Lamps",
+        weight: "4200.5",
+        freight: "1800",
+        volume: "12.345",
+      }),
       version(1, { seal: "SL456" }),
       version(2, {}),
     ],
@@ -106,6 +114,8 @@ describe("an imported shipment", () => {
     expect(form?.signedPrivate?.({ seal: "SL456", booking: "BK-7" }, opened)).toEqual({});
     const edited = { ...opened, seal: " SL9", booking: "" };
     expect(form?.signedPrivate?.({ seal: "SL9" }, edited)).toEqual({ seal: "SL9", booking: "" });
+    expect(assembleBody(form?.private ?? [], opened).body.volume).toBe("12.345");
+    expect(assembleBody(form?.private ?? [], { volume: "8,5" }).body.volume).toBe("8.5");
   });
 
   it("signs free days and rates as an import writes them", () => {
