@@ -77,10 +77,12 @@ fn a_warehouse_gets_what_was_there_and_work_apart_adds_up() {
     warehouse.stop();
     import_list(&office, "Office", "Lanxiu Orchid");
     load_rates(&office, "63;5 %\n");
+    decide_on_a_sheet(&office, "eta");
     office.stop();
     warehouse.start();
     import_list(&warehouse, "Gate", "Wolken Noorex");
     load_rates(&warehouse, "84;2 %\n85;3 %\n");
+    decide_on_a_sheet(&warehouse, "etd");
     warehouse.call(json!({ "call": "sanctions-clear", "hit": found["hits"][0]["id"], "note": "Another firm" }));
     let ids = [&open["problems"][0]["line"]["id"]];
     warehouse.call(json!({ "call": "status-resolve", "ids": ids, "resolution": { "action": "dismiss" } }));
@@ -97,11 +99,29 @@ fn a_warehouse_gets_what_was_there_and_work_apart_adds_up() {
     }
     office.call(json!({ "call": "sanctions-remove", "list": "Gate" }));
     warehouse.wait_until(&screen, "the removal", |page| hits(page).len() == 2);
-    let lost = replaced(&office);
-    assert_eq!((lost.len(), replaced(&warehouse).len()), (1, 0));
-    assert_eq!([&lost[0]["id"], &lost[0]["clerk"]], ["customs-rules", "Warehouse"]);
-    office.call(json!({ "call": "firm-data-replaced-seen", "id": "customs-rules" }));
-    assert!(replaced(&office).is_empty());
+    assert_told_of_replaced_changes(&office);
+    assert!(replaced(&warehouse).is_empty());
+}
+
+/// Gives the column `Date` a meaning and saves a template. On `Job`, all agree.
+fn decide_on_a_sheet(clerk: &Machine, date: &str) {
+    for (key, meaning) in [("column:date", date), ("column:job", "number")] {
+        let reading = json!({ "meaning": meaning, "file": format!("{date}.csv") });
+        store(clerk, "import-readings", key, reading);
+    }
+    store(clerk, "booking-templates", "dhl", json!({ "columns": [date] }));
+}
+
+fn assert_told_of_replaced_changes(office: &Machine) {
+    wait_until("three notices", || replaced(office).len() == 3);
+    let notices = replaced(office);
+    let readings = notices.iter().find(|notice| notice["id"] == "import-readings").unwrap();
+    assert_eq!(readings["keys"], r#"["column:date"]"#);
+    assert!(notices.iter().all(|notice| notice["clerk"] == "Warehouse"));
+    for id in ["booking-templates", "customs-rules", "import-readings"] {
+        office.call(json!({ "call": "firm-data-replaced-seen", "id": id }));
+    }
+    assert!(replaced(office).is_empty());
 }
 
 fn replaced(clerk: &Machine) -> Vec<Value> {

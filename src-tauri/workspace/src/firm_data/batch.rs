@@ -17,7 +17,7 @@ pub(super) const PART_BYTES: usize = 45_000;
 const MAX_BYTES: u64 = 256 << 20;
 
 /// The version of a unit. The greater one wins.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Version {
     /// Milliseconds; later than the version that it replaced, whatever the clock said.
     pub time: i64,
@@ -29,6 +29,37 @@ pub struct Version {
     /// The time of the last version from another computer that this one knew.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seen: Option<i64>,
+    /// For each other computer, the time of its last version on which this one builds. Release 0.2 has only `seen`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ancestors: Vec<(PublicKey, i64)>,
+}
+
+impl Version {
+    /// The version that a computer writes in place of this one.
+    pub(super) fn next(&self, time: i64, hash: Option<Hash>, by: Option<PublicKey>) -> Self {
+        let mut next = Self {
+            time: time.max(self.time.saturating_add(1)),
+            hash,
+            by,
+            ..self.clone()
+        };
+        if self.by != by {
+            next.seen = Some(self.time);
+            next.ancestors.retain(|(writer, _)| Some(*writer) != self.by);
+            next.ancestors.extend(self.by.map(|writer| (writer, self.time)));
+        }
+        next
+    }
+
+    /// Whether this version was made from another computer's, directly or through further ones.
+    pub(super) fn builds_on(&self, earlier: &Self) -> bool {
+        if self.ancestors.is_empty() {
+            return self.seen >= Some(earlier.time);
+        }
+        self.ancestors
+            .iter()
+            .any(|(writer, time)| Some(*writer) == earlier.by && *time >= earlier.time)
+    }
 }
 
 /// Units by key.
@@ -72,4 +103,20 @@ pub fn from_parts(mut parts: Vec<Part>) -> Option<Batch> {
         .read_to_end(&mut json)
         .ok()?;
     serde_json::from_slice(&json).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::SecretKey;
+
+    #[test]
+    fn two_colleagues_in_turn_do_not_hide_that_a_third_was_unseen() {
+        let computer = |seed: u8| Some(SecretKey::from_seed(&[seed; 32]).public());
+        let common = Version::default().next(1, None, computer(1));
+        let offline = common.next(2, None, computer(1));
+        let newest = common.next(3, None, computer(2)).next(4, None, computer(3));
+        assert!(newest.builds_on(&common));
+        assert!(!newest.builds_on(&offline));
+    }
 }

@@ -41,6 +41,7 @@ pub struct Shared {
     scope: &'static str,
     layout: Option<Layout>,
     is_entered: bool,
+    decisive_member: Option<&'static str>,
 }
 
 impl Shared {
@@ -50,6 +51,7 @@ impl Shared {
             scope,
             layout: None,
             is_entered: false,
+            decisive_member: None,
         }
     }
 
@@ -62,6 +64,12 @@ impl Shared {
     pub const fn entered(mut self) -> Self {
         self.is_entered = true;
         self
+    }
+
+    /// Like [`Self::entered`], where people decide one member of each value. The rest, such as a file name, may differ.
+    pub const fn entered_as(mut self, member: &'static str) -> Self {
+        self.decisive_member = Some(member);
+        self.entered()
     }
 
     pub fn topic(&self) -> String {

@@ -26,10 +26,10 @@ pub const BOOKING_TEMPLATES: &str = "booking-templates";
 pub const TIME_ZONE: &str = "time-zone";
 
 pub(super) const GENERAL: &[Shared] = &[
-    Shared::new(TIME_ZONE, EVERYONE),
+    Shared::new(TIME_ZONE, EVERYONE).entered(),
     Shared::new(imports::MAPPINGS_NAMESPACE, EVERYONE).entered(),
-    Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE).entered(),
-    Shared::new(imports::READINGS_NAMESPACE, EVERYONE),
+    Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE).entered_as("answer"),
+    Shared::new(imports::READINGS_NAMESPACE, EVERYONE).entered_as("meaning"),
     Shared::new(imports::IMPORTED_NAMESPACE, EVERYONE),
     Shared::new(imports::UNDONE_NAMESPACE, EVERYONE),
     Shared::new(imports::STATUS_PROBLEMS_NAMESPACE, "logistics"),
@@ -38,8 +38,8 @@ pub(super) const GENERAL: &[Shared] = &[
     Shared::new(IMPORTED_SHIPMENT_CELLS, "logistics"),
     Shared::new(IMPORTED_PRODUCT_CELLS, "supply-chain"),
     Shared::new(EVENT_LOTS, "supply-chain"),
-    Shared::new(BOOKING_TEMPLATES, EVERYONE),
+    Shared::new(BOOKING_TEMPLATES, EVERYONE).entered(),
     Shared::new(DOCUMENT_LANGUAGE, EVERYONE),
-    Shared::new(PASSPORT_DEFAULTS, "supply-chain"),
+    Shared::new(PASSPORT_DEFAULTS, "supply-chain").entered(),
     Shared::new(LETTERHEAD_COPIES, EVERYONE),
 ];

@@ -26,6 +26,7 @@ struct Replica {
     has_received: bool,
     /// Our signing key, if lost changes are reported.
     author: Option<PublicKey>,
+    decisive_member: Option<&'static str>,
     replaced: Replaced,
 }
 
@@ -58,6 +59,7 @@ impl Replica {
             changed: BTreeSet::new(),
             has_received: false,
             author,
+            decisive_member: shared.decisive_member,
             replaced: Replaced::new(),
         })
     }
@@ -67,23 +69,35 @@ impl Replica {
         let now = SystemClock.now().millis();
         let keys: BTreeSet<String> = self.units.keys().chain(self.versions.keys()).cloned().collect();
         for key in keys {
-            let (unit, before) = (self.units.get(&key), self.versions.get(&key).copied());
+            let unit = self.units.get(&key);
             let hash = unit.map(|(value, _)| Hash::of(value.to_string().as_bytes()));
-            if before.is_none_or(|before| before.hash != hash) {
-                let earliest = before.map_or(0, |before| before.time.saturating_add(1));
-                let time = unit.map_or(now, |(_, time)| *time).max(earliest);
-                let by = self.author;
-                let seen = before.and_then(|before| {
-                    if before.by == by {
-                        before.seen
-                    } else {
-                        Some(before.time)
-                    }
-                });
-                self.versions.insert(key.clone(), Version { time, hash, by, seen });
-                self.changed.insert(key);
-            }
+            let time = unit.map_or(now, |(_, time)| *time);
+            let version = match self.versions.get(&key) {
+                Some(before) if before.hash == hash => continue,
+                Some(before) => before.next(time, hash, self.author),
+                None => Version {
+                    time,
+                    hash,
+                    by: self.author,
+                    ..Version::default()
+                },
+            };
+            self.versions.insert(key.clone(), version);
+            self.changed.insert(key);
         }
+    }
+
+    /// Whether a newer version overturns what a person decided here, without its writer having seen that.
+    fn is_overturned(&self, key: &str, newer: &Version, value: &Value) -> bool {
+        let Some(ours) = self.versions.get(key) else {
+            return false;
+        };
+        let differs = match self.decisive_member {
+            Some(member) => self.units.get(key).and_then(|(own, _)| own.get(member)) != value.get(member),
+            None => ours.hash != newer.hash,
+        };
+        let was_entered_here = self.author.is_some() && ours.by == self.author;
+        differs && was_entered_here && newer.by != ours.by && !newer.builds_on(ours)
     }
 
     /// Takes the newer units of a batch, and returns the versions of all.
@@ -91,12 +105,8 @@ impl Replica {
         let mut listed = Versions::new();
         for (key, (version, value)) in batch {
             if self.versions.get(&key).is_none_or(|ours| *ours < version) {
-                if let (Some(ours), Some(by)) = (self.versions.get(&key), version.by)
-                    && ours
-                        .by
-                        .is_some_and(|author| Some(author) == self.author && author != by)
-                    && ours.hash != version.hash
-                    && version.seen < Some(ours.time)
+                if let Some(by) = version.by
+                    && self.is_overturned(&key, &version, &value)
                 {
                     self.replaced.insert(key.clone(), by);
                 }
@@ -104,7 +114,7 @@ impl Replica {
                 if version.hash.is_some() {
                     self.units.insert(key.clone(), (value, version.time));
                 }
-                self.versions.insert(key.clone(), version);
+                self.versions.insert(key.clone(), version.clone());
                 self.changed.insert(key.clone());
                 self.has_received = true;
             }

@@ -14,7 +14,7 @@ use workspace::firm_data::{EVERYONE, Shared};
 
 /// What lets any computer show what waits, and take over the uploads.
 pub const SHARED_NAMESPACES: &[Shared] = &[
-    Shared::new(website::NAMESPACE, EVERYONE),
+    Shared::new(website::NAMESPACE, EVERYONE).entered_as("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),
     Shared::new(uploads::PASSPORTS, "supply-chain"),
     Shared::new(uploads::PARCELS, PRICES_SCOPE),

@@ -7,7 +7,10 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 
 /** The data whose keys are the user's own words. */
-const NAMED = ["sanctions-lists", "import-answers", "customs-units"];
+const NAMED = ["sanctions-lists", "import-answers", "import-readings", "customs-units", "booking-templates"];
+
+/** A key without its topic in front and a column's layout behind. */
+const nameOf = (key: string) => key.replace(/^[a-z-]+:/, "").replace(/@[^@]+\/[0-9a-f]+$/, "");
 
 export function ReplacedData({ values: { id = "", keys = "[]" } }: Pick<HomeEntry, "values">) {
   const { t } = useLocale();
@@ -15,7 +18,7 @@ export function ReplacedData({ values: { id = "", keys = "[]" } }: Pick<HomeEntr
   const names: string[] = NAMED.includes(id) ? JSON.parse(keys) : [];
   return (
     <div>
-      <Paragraph>{joinParts(t(`edits.shared.${id}`), ...names.map((name) => name.replace(/^[a-z-]+:/, "")))}</Paragraph>
+      <Paragraph>{joinParts(t(`edits.shared.${id}`), ...new Set(names.map(nameOf)))}</Paragraph>
       <ErrorBanner error={seen.error} />
       <SecondaryButton onClick={() => seen.mutate({ call: "firm-data-replaced-seen", id })}>
         {t("edits.seen")}
