@@ -48,14 +48,24 @@ fn wider_case([_, ours, theirs]: Sides<'_>) -> Value {
         .into_iter()
         .flat_map(|case| rows(&case["scope"]["subjects"]));
     let subjects: BTreeSet<&str> = named.filter_map(Value::as_str).collect();
-    for case in [ours, theirs] {
+    for (case, other) in [(theirs, ours), (ours, theirs)] {
         if !case["closing"].is_null() && rows(&case["scope"]["subjects"]).len() >= subjects.len() {
-            return case.clone();
+            return with_closing_note_of(case, other);
         }
     }
     let mut merged = if ours.is_null() { theirs.clone() } else { ours.clone() };
     merged["scope"]["subjects"] = json!(subjects);
     merged["closing"] = Value::Null;
+    merged
+}
+
+/// If two people have ended a recall, its report keeps what each has written.
+fn with_closing_note_of(case: &Value, other: &Value) -> Value {
+    let mut merged = case.clone();
+    let own = case["closing"]["note"].as_str().unwrap_or_default();
+    if let Some(added) = other["closing"]["note"].as_str().filter(|note| !own.contains(*note)) {
+        merged["closing"]["note"] = json!(format!("{own} {added}").trim());
+    }
     merged
 }
 
