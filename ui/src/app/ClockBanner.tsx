@@ -9,11 +9,18 @@ import { useSession } from "../shared/session";
 
 export function ClockBanner() {
   const { t, f } = useLocale();
-  const { clock_jump: jump, checks_clock: checksClock } = useSession();
+  const { clock_jump: jump, checks_clock: checksClock, shared } = useSession();
   const confirm = useRefreshingMutation<"confirm-clock">();
   const setCheck = useRefreshingMutation<"set-clock-check">();
   if (!jump) return null;
   const title = t("clock-jump.title", { now: f.stamp(jump.now), last: f.stamp(jump.last) });
+  if (shared && jump.now < jump.last) {
+    return (
+      <Banner tone="refused" title={title} id="clock-jump">
+        {t("clock-jump.ledger-ahead")}
+      </Banner>
+    );
+  }
   return (
     <Banner tone={jump.stops_signing ? "refused" : "late"} title={title} id="clock-jump">
       <Paragraph>{t(jump.stops_signing ? "clock-jump.stopped" : "clock-jump.warning")}</Paragraph>

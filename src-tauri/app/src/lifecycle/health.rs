@@ -3,11 +3,13 @@
 use super::types::ClockJump;
 use base::background::BackgroundTask;
 use base::error::Result;
+use membership::alliance::validators::is_sole_validator;
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 use workspace::follow_up;
 use workspace::open_ledger::Workspace;
+use workspace::signing::restatement::is_guarded;
 
 const PAUSE: Duration = Duration::from_secs(2);
 
@@ -19,12 +21,34 @@ pub(super) fn halt_code(workspace: &Workspace) -> Option<&'static str> {
         .or_else(|| workspace.node.are_views_stale().then_some("halt.not-indexed"))
 }
 
-/// In an alliance the other validators check the clock.
-pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
-    if workspace.is_alliance() {
-        return Ok(None);
+/// Whether a jump of the clock stops signing; `None` where other validators check the clock.
+pub(super) fn checks_clock(workspace: &Workspace) -> Result<Option<bool>> {
+    if !workspace.is_alliance() {
+        return Ok(Some(workspace.node.checks_clock()?));
     }
-    Ok(workspace.node.clock_jump()?.map(|jump| ClockJump {
+    Ok(is_sole_validator(workspace)?
+        .then(|| workspace.node.checks_shared_clock())
+        .transpose()?)
+}
+
+/// Keeps the check of a folder from release 0.2 in force when it has colleagues. Only a person can answer its question.
+pub(super) fn extend_clock_check(workspace: &Workspace) -> Result<()> {
+    let node = &workspace.node;
+    if is_guarded() && node.checks_clock()? && !node.checks_shared_clock()? {
+        node.set_clock_check(true)?;
+    }
+    Ok(())
+}
+
+pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
+    let jump = if !workspace.is_alliance() {
+        workspace.node.clock_jump()?
+    } else if is_sole_validator(workspace)? {
+        workspace.node.shared_clock_jump()?
+    } else {
+        None
+    };
+    Ok(jump.map(|jump| ClockJump {
         now: jump.now.to_string(),
         last: jump.last.to_string(),
         stops_signing: jump.stops_signing,
@@ -41,6 +65,10 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
             let jump = clock_jump(&workspace).map(|jump| jump.map(|jump| jump.stops_signing));
             let found = (halt_code(&workspace), jump);
             if found != announced {
+                // A server has no window to ask in.
+                if matches!(found, (_, Ok(Some(true)))) {
+                    tracing::warn!("no blocks after a jump of the clock; correct it or run `sealroad clock --confirm`");
+                }
                 announced = found;
                 workspace.listeners.emit_session_changed();
             }

@@ -189,7 +189,8 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
         lock::open(app);
         if locked.is_locked() {
             locked.close();
-            open_or_read_only(app, &mut stage, lock)?;
+            let unlocked = open_or_read_only(app, &mut stage, lock)?;
+            base::logging::warn_on_error("extend the clock check", health::extend_clock_check(&unlocked));
         }
     }
     notify_session_changed(app)
@@ -449,7 +450,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     session.halted = health::halt_code(workspace).map(str::to_owned);
     session.clock_jump = health::clock_jump(workspace)?;
-    session.checks_clock = (!session.shared).then(|| workspace.node.checks_clock()).transpose()?;
+    session.checks_clock = health::checks_clock(workspace)?;
     Ok(())
 }
 

@@ -84,11 +84,11 @@ pub struct Session {
     /// Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
     /// if it is not halted.
     pub halted: Option<String>,
-    /// Present while the clock of a solo ledger is implausible.
+    /// Present while the clock of a solo ledger or of a sole validator is implausible.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub clock_jump: Option<ClockJump>,
-    /// On a solo ledger: whether a jump of the clock stops signing.
+    /// On a solo ledger or a sole validator: whether a jump of the clock stops signing.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub checks_clock: Option<bool>,

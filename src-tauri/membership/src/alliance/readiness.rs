@@ -1,7 +1,7 @@
 //! Whether records can be confirmed, as seen from this node. The status, the window, the log, the metrics and the
 //! readiness route all report this answer.
 
-use super::validators::{current_validators, is_reachable, quorum_weight};
+use super::validators::{current_validators, is_reachable, is_sole_validator, quorum_weight};
 use base::convert::saturating_u32;
 use base::error::Result;
 use serde::Serialize;
@@ -62,6 +62,8 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
         .map(|validator| validator.weight)
         .sum();
     let stale_before = workspace.clock.now().plus_millis(-STALE_AFTER_MILLIS);
+    // A sole validator makes no block until its clock has passed the newest.
+    let is_waiting = workspace.node.future_block_time().is_some() && is_sole_validator(workspace)?;
     let status = if workspace.is_alliance() && workspace.network().is_none() {
         ReadinessStatus::Offline
     } else if workspace.node.halt_reason().is_some() {
@@ -72,7 +74,7 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
         ReadinessStatus::NoQuorum
     } else if !set.is_quorum(reachable.saturating_sub(workspace.node.withheld_weight())) {
         ReadinessStatus::NotVoting
-    } else if newest.is_none_or(|block| block.header.time < stale_before) {
+    } else if is_waiting || newest.is_none_or(|block| block.header.time < stale_before) {
         ReadinessStatus::Stale
     } else {
         ReadinessStatus::Ready

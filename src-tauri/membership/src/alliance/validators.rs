@@ -35,6 +35,12 @@ pub fn current_validators(node: &Node) -> Result<ValidatorSet> {
     Ok(node.validators_of(next)?)
 }
 
+/// Whether this computer alone makes the blocks.
+pub fn is_sole_validator(workspace: &Workspace) -> Result<bool> {
+    let set = current_validators(&workspace.node)?;
+    Ok(matches!(set.validators(), [only] if only.party == workspace.party()) && !workspace.node.is_light()?)
+}
+
 /// The weight of the validators whose operator satisfies `counts`.
 pub(crate) fn weight_of(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
     let counted = set.validators().iter().filter(|one| counts(&one.party));

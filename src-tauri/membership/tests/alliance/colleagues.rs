@@ -97,6 +97,7 @@ fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
 
     clerk.stop();
     main.start_on_day(200);
+    main.call(json!({ "call": "confirm-clock" }));
     assert_eq!(import_shipment(&main, "S3", "Rhine Home"), json!([]));
     clerk.start_on_day(200);
     wait_for_shipment(&clerk, "S3", "Li Wei");
@@ -222,4 +223,32 @@ fn no_more_colleagues_are_invited_than_can_be_admitted() {
     }
     assert_eq!(create().err().unwrap().code, "parties.mandates-full");
     assert_eq!(warning(), Some(json!("0")));
+}
+
+#[test]
+fn a_main_computer_makes_no_block_in_a_wrong_year_unless_that_is_confirmed() {
+    let mut main = solo_firm();
+    invite(&main, "Li Na", "all");
+    main.wait_until_sent();
+    let session = json!({ "call": "session" });
+    let define = |main: &Machine, number: &str| {
+        let body = crate::testing::product_payload(number)["body"].take();
+        main.sign("supply-chain.product-defined.1", body, json!({}));
+        main.wait_until_sent();
+    };
+
+    main.start_on_day(365);
+    assert_eq!(main.call(session.clone())["clock_jump"]["stops_signing"], true);
+    let review = json!({ "call": "review", "payloads": [crate::testing::product_payload("A")] });
+    assert_eq!(main.app().call(review).unwrap_err()["code"], "node.clock-jump");
+    main.start();
+    assert_eq!(main.call(session.clone())["clock_jump"], Value::Null);
+    define(&main, "A");
+
+    main.start_on_day(365);
+    main.call(json!({ "call": "confirm-clock" }));
+    define(&main, "B");
+    main.start();
+    assert!(main.call(session)["clock_jump"].is_object());
+    assert_eq!(main.call(json!({ "call": "network" }))["readiness"]["status"], "stale");
 }

@@ -23,8 +23,8 @@ impl BftNode {
 
     /// Builds a proposal from the mempool when this validator is the proposer.
     pub(super) fn build_proposal(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<Option<Input>> {
-        // The previous proposer's clock was ahead: wait until ours passes that block's time.
-        if chain.head.is_some_and(|head| now.time <= head.time) {
+        // Wait until our clock is plausible and past the last block, whose proposer's clock may have been ahead.
+        if self.waits_for_clock || chain.head.is_some_and(|head| now.time <= head.time) {
             self.deferred_round = Some(round);
             return Ok(None);
         }

@@ -164,6 +164,8 @@ pub struct BftNode {
     pub new_facts: Vec<FactBatch>,
     /// A quorum has certified the next block under a rule set that this program lacks.
     pub outdated: bool,
+    /// The clock of this sole validator has jumped, so it proposes nothing.
+    pub waits_for_clock: bool,
 }
 
 impl BftNode {
@@ -180,6 +182,7 @@ impl BftNode {
             refused: RecentRefusals::default(),
             new_facts: Vec::new(),
             outdated: false,
+            waits_for_clock: false,
             signing_floor,
             recovering,
             operator_confirmed: floor == VoteStore::FLOOR_CONFIRMED,

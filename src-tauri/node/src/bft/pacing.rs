@@ -54,6 +54,7 @@ impl BftNode {
         let next = chain.height() + 1;
         let votes = chain.validators().get(&self.key).is_some()
             && !self.recovering
+            && !self.waits_for_clock
             && self.halted.is_none()
             && next > self.signing_floor;
         let idle = (votes && !self.is_deciding(next)).then(|| self.next_height_at(chain, now));
@@ -127,6 +128,7 @@ impl BftNode {
         let height = chain.height() + 1;
         if self.is_deciding(height)
             || self.halted.is_some()
+            || self.waits_for_clock
             || self.next_height_at(chain, now) > now.millis
             || !self.may_vote(chain, height)?
             || (self.empty_block_at(chain, now) > now.millis && !self.has_includable_record(chain, now)?)

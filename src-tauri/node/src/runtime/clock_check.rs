@@ -1,7 +1,6 @@
-//! Notices implausible jumps of the clock of a solo ledger, which has no other validator to contradict it.
+//! Notices implausible jumps of the clock of a sole validator, which has no other to contradict it.
 
 use crate::chain::execute::Candidate;
-use crate::clock::Clock;
 use crate::error::{NodeError, Result};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
@@ -26,6 +25,8 @@ const AHEAD_MILLIS: i64 = 60_000;
 
 /// In `meta`: present if a jump stops signing.
 const ENABLED_KEY: &str = "clock-check";
+/// Likewise once the ledger is shared. Release 0.2 did not check then, and its scripts must keep working.
+const SHARED_KEY: &str = "clock-check-shared";
 /// In `meta`: the height and the time at which the user last confirmed the clock.
 const CONFIRMED_KEY: &str = "clock-confirmed";
 
@@ -45,13 +46,18 @@ pub struct ClockJump {
 pub struct ClockCheck(Mutex<Option<(Time, Duration)>>);
 
 impl ClockCheck {
-    fn find_jump(&self, store: &Store, genesis: &Genesis, clock: &dyn Clock) -> Result<Option<ClockJump>> {
+    fn find_jump(
+        &self,
+        store: &Store,
+        genesis: &Genesis,
+        now: Time,
+        uptime: Option<Duration>,
+    ) -> Result<Option<ClockJump>> {
         let newest = store.newest_block(false)?;
         let Some(newest) = newest.filter(|_| genesis.clock() == ledger::Clock::System) else {
             return Ok(None);
         };
         let mut reading = self.0.lock();
-        let (now, uptime) = (clock.now(), clock.uptime());
         // While the program runs, the uptime tells a jump from a holiday.
         let has_leapt = reading.zip(uptime).is_some_and(|((then, uptime_then), uptime)| {
             let elapsed = i64::try_from(uptime.saturating_sub(uptime_then).as_millis()).unwrap_or(i64::MAX);
@@ -82,6 +88,15 @@ impl ClockCheck {
     }
 }
 
+/// A jump as it counts on a shared ledger, where only one forward can do lasting harm.
+fn on_shared_ledger(store: &Store, jump: Option<ClockJump>) -> Result<Option<ClockJump>> {
+    let Some(mut jump) = jump.filter(|jump| jump.now > jump.last) else {
+        return Ok(None);
+    };
+    jump.stops_signing &= store.meta(SHARED_KEY)?.is_some();
+    Ok(Some(jump))
+}
+
 /// When the clock was confirmed, unless a block was made since.
 fn confirmed_time(store: &Store, height: u64) -> Result<Option<Time>> {
     let stored = store.meta(CONFIRMED_KEY)?;
@@ -96,12 +111,42 @@ fn undoes_a_jump(store: &Store, genesis: &Genesis, newest: &BlockRow, now: Time)
 }
 
 impl Driver {
-    fn clock_jump(&self) -> Result<Option<ClockJump>> {
+    fn clock_jump(&self, now: Time) -> Result<Option<ClockJump>> {
+        let store = &self.chain.store;
+        let find = || {
+            self.clock_check
+                .find_jump(store, &self.chain.genesis, now, self.config.clock.uptime())
+        };
         match self.mode {
-            Mode::Solo(_) => self
-                .clock_check
-                .find_jump(&self.chain.store, &self.chain.genesis, &*self.config.clock),
+            Mode::Solo(_) => find(),
+            Mode::Bft(_) if self.decides_alone_after_a_gap(now) => on_shared_ledger(store, find()?),
             Mode::Bft(_) | Mode::Light(_) => Ok(None),
+        }
+    }
+
+    /// Reads nothing, since each consensus event asks.
+    fn decides_alone_after_a_gap(&self, now: Time) -> bool {
+        let [only] = self.validators().validators() else {
+            return false;
+        };
+        let has_gap = self
+            .chain
+            .head
+            .is_some_and(|head| now > head.time.plus_millis(TOLERANCE_MILLIS));
+        has_gap
+            && self
+                .config
+                .vote_key
+                .as_ref()
+                .is_some_and(|key| key.public() == only.key)
+    }
+
+    /// Whether no block may be made. One with a date in the future would stop a shared ledger until that date.
+    pub(super) fn waits_for_clock(&self, now: Time) -> bool {
+        match self.clock_jump(now) {
+            Ok(jump) => jump.is_some_and(|jump| jump.stops_signing),
+            // The next event asks again.
+            Err(_) => true,
         }
     }
 
@@ -111,7 +156,7 @@ impl Driver {
             now,
             last,
             stops_signing: true,
-        }) = self.clock_jump()?
+        }) = self.clock_jump(self.wall_time())?
         else {
             return Ok(());
         };
@@ -133,7 +178,27 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn clock_jump(&self) -> Result<Option<ClockJump>> {
-        self.read_pinned(|store| self.clock_check.find_jump(store, self.genesis(), &*self.clock))
+        self.read_pinned(|store| {
+            self.clock_check
+                .find_jump(store, self.genesis(), self.clock.now(), self.clock.uptime())
+        })
+    }
+
+    /// Like [`Node::clock_jump`] for the sole validator of a shared ledger. It includes a clock behind the newest block,
+    /// since no block is made then.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn shared_clock_jump(&self) -> Result<Option<ClockJump>> {
+        if let Some(last) = self.future_block_time() {
+            return Ok(Some(ClockJump {
+                now: self.clock.now(),
+                last,
+                stops_signing: false,
+            }));
+        }
+        let jump = self.clock_jump()?;
+        self.read(|store| on_shared_ledger(store, jump))
     }
 
     /// Saves the user's word that the clock is right, and confirms the records that waited for it.
@@ -157,17 +222,25 @@ impl Node {
         self.read(|store| Ok(store.meta(ENABLED_KEY)?.is_some()))
     }
 
-    /// Sets [`Node::checks_clock`].
+    /// Like [`Node::checks_clock`] for the sole validator of a shared ledger.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn checks_shared_clock(&self) -> Result<bool> {
+        self.read(|store| Ok(store.meta(SHARED_KEY)?.is_some()))
+    }
+
+    /// Sets [`Node::checks_clock`] and [`Node::checks_shared_clock`].
     ///
     /// # Errors
     /// On storage errors.
     pub fn set_clock_check(&self, enabled: bool) -> Result<()> {
         self.with_driver(move |driver| {
             driver.require_undamaged()?;
-            match enabled {
-                true => driver.chain.store.set_meta(ENABLED_KEY, b""),
-                false => driver.chain.store.delete_meta(ENABLED_KEY),
-            }
+            [ENABLED_KEY, SHARED_KEY].into_iter().try_for_each(|key| match enabled {
+                true => driver.chain.store.set_meta(key, b""),
+                false => driver.chain.store.delete_meta(key),
+            })
         })
     }
 
@@ -199,5 +272,49 @@ impl Node {
                 .next_self_dated_time(stored.height)?
                 .is_some_and(|next| next <= time))
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::bft::{BftEvent, Now};
+    use crate::runtime::driver::DriverConfig;
+    use ledger::{Party, Profile, SecretKey, Validator, ValidatorSet};
+    use std::sync::Arc;
+
+    #[test]
+    fn a_sole_validator_makes_no_empty_block_in_a_wrong_year() {
+        let start: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
+        let vote = SecretKey::from_seed(&[1; 32]);
+        let key = vote.public();
+        let party = Party::of(SecretKey::from_seed(&[2; 32]).public());
+        let set = ValidatorSet::new(vec![Validator { key, party, weight: 1 }]).unwrap();
+        let genesis = Genesis::new("Clock", Profile::Solo, ledger::Clock::System, start, [3; 16], set).unwrap();
+        let folder = std::env::temp_dir().join(format!("sealroad-sole-clock-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        Driver::create(&folder, &genesis).unwrap();
+        let config = DriverConfig {
+            folder: folder.clone(),
+            vote_key: Some(Arc::new(vote)),
+            clock: Arc::new(crate::SimulatedClock::new(start)),
+            failpoint: None,
+            timeouts: consensus::Timeouts::default(),
+            follow_only: true,
+        };
+        let mut driver = Driver::open(config).unwrap();
+        for name in [ENABLED_KEY, SHARED_KEY] {
+            driver.chain.store.set_meta(name, b"").unwrap();
+        }
+        let heights = [(100_000, 1), (200_000, 365), (300_000, 2)].map(|(millis, day): (u64, i64)| {
+            let time = start.plus_millis(day * DAY_MILLIS);
+            for _ in 0..5 {
+                let _actions = driver.handle(Now { time, millis }, BftEvent::Tick);
+            }
+            driver.height()
+        });
+        assert_eq!(heights, [1, 1, 2]);
+        drop(driver);
+        let _still_open = std::fs::remove_dir_all(&folder);
     }
 }

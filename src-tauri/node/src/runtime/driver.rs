@@ -275,9 +275,11 @@ impl Driver {
             // The OS may have discarded pages it failed to write, so the state on disk is unknown until restart.
             return Vec::new();
         }
+        let waits_for_clock = self.bft().is_some() && self.waits_for_clock(now.time);
         let Mode::Bft(bft) = &mut self.mode else {
             return Vec::new();
         };
+        bft.waits_for_clock = waits_for_clock;
         let outcome = bft.handle(&mut self.chain, now, event);
         for facts in bft.new_facts.drain(..) {
             self.reader_index.note_block(facts);
