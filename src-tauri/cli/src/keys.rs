@@ -325,7 +325,10 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
         "suspected_since": recover.why.suspected_since, "passphrase": passphrase,
     }))?;
     if recover.nothing_later {
-        client.request("confirm-votes-lost")?;
+        let confirmed = client.request("confirm-votes-lost")?;
+        if confirmed["restore_notice"].is_object() {
+            context.eprint("restored.late-why", &[]);
+        }
     }
     let receipt = governance::sign_review(&client, &review)?;
     governance::print_receipt(context, &receipt, recover.why.json)

@@ -73,20 +73,17 @@ function TakeoverBanner() {
 
 export function RestoreNoticeBanner() {
   const { t } = useTranslation();
-  const { restore_notice: notice, follows_main, key_standing, rejected } = useSession();
+  const { restore_notice: notice, follows_main, key_standing } = useSession();
   const close = useRefreshingMutation<"restore-notice-close">();
   if (!notice) return null;
   if (!follows_main && key_standing === "waiting") return <TakeoverBanner />;
-  // A report does not change when its records are signed again or discarded.
-  const isSettled = follows_main && !rejected;
-  const partly = isSettled ? "restored.settled" : "restored.returned-partly";
   const lines = notice.returns.map((work) =>
-    t(work.rejected ? partly : "restored.returned", {
+    t(work.rejected ? "restored.returned-partly" : "restored.returned", {
       ...work,
       colleague: work.colleague || t("restored.unnamed"),
     }),
   );
-  const isWhole = lines.length > 0 && notice.returns.every((work) => isSettled || !work.rejected);
+  const isWhole = lines.length > 0 && notice.returns.every((work) => !work.rejected);
   return (
     <Banner tone={isWhole ? "signed" : "late"} title={t("restored.title")} id="restore-notice">
       {!lines.length && <Paragraph>{t(follows_main ? "restored.sending" : "restored.waiting")}</Paragraph>}

@@ -10,7 +10,8 @@ use base::logging::run_logged;
 use ledger::{Hash, Record, Time};
 use membership::alliance::validators::current_validators;
 use membership::colleagues::readmission;
-use node::RestoredChain;
+use node::{Mail, Network, RestoredChain};
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -28,6 +29,24 @@ const READ_KEY: &str = "read";
 const NOTICE_KEY: &str = "notice";
 /// The ids of the records that are being handed in again.
 const RETURNING_KEY: &str = "returning";
+/// The ids of the returned records that were last reported as rejected.
+const REJECTED_KEY: &str = "rejected";
+/// The topic of [`Remainder`]. It is no report, because that would open a closed notice.
+const REMAINDER_TOPIC: &str = "restored-main-remainder";
+
+/// How many of a colleague's returned records still wait for a decision.
+#[derive(Serialize, Deserialize)]
+struct Remainder {
+    colleague: String,
+    rejected: u32,
+}
+
+fn own_key(network: &Network) -> String {
+    network
+        .device()
+        .map(|device| device.key.to_string())
+        .unwrap_or_default()
+}
 
 fn restored_chain(stage: &Stage) -> Option<(Arc<Workspace>, RestoredChain)> {
     match stage {
@@ -71,7 +90,7 @@ pub(super) fn follow(app: &App) -> Result<()> {
 pub(super) fn report(workspace: &Workspace) -> Result<()> {
     let returning = workspace.local_store.get_as::<BTreeSet<Hash>>(NAME, RETURNING_KEY)?;
     let Some((ids, network)) = returning.zip(workspace.network()) else {
-        return Ok(());
+        return report_remainder(workspace);
     };
     // Nothing is sent without a mandate.
     readmission::apply_if_needed(workspace)?;
@@ -90,17 +109,53 @@ pub(super) fn report(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     let work = ReturnedWork {
-        colleague: network
-            .device()
-            .map(|device| device.key.to_string())
-            .unwrap_or_default(),
+        colleague: own_key(network),
         records: saturating_u32(ids.len() as u64),
         rejected: saturating_u32(rejected.len() as u64),
     };
+    let rejected_ids: Vec<Hash> = rejected.iter().map(|one| one.record.id()).collect();
+    workspace.local_store.put(NAME, REJECTED_KEY, &json!(rejected_ids))?;
     network.send_mail(&[workspace.party()], NAME, json!(work))?;
     workspace.local_store.delete(NAME, RETURNING_KEY)?;
     workspace.listeners.emit_session_changed();
     Ok(())
+}
+
+/// Tells the firm's computers when rejected records have been signed again or discarded here.
+fn report_remainder(workspace: &Workspace) -> Result<()> {
+    let store = &workspace.local_store;
+    let reported: BTreeSet<Hash> = store.get_as(NAME, REJECTED_KEY)?.unwrap_or_default();
+    let Some(network) = workspace.network().filter(|_| !reported.is_empty()) else {
+        return Ok(());
+    };
+    let rejected = workspace.node.rejected_records()?;
+    let ids = rejected.iter().map(|one| one.record.id());
+    let left: BTreeSet<Hash> = ids.filter(|id| reported.contains(id)).collect();
+    if left == reported {
+        return Ok(());
+    }
+    let remainder = Remainder {
+        colleague: own_key(network),
+        rejected: saturating_u32(left.len() as u64),
+    };
+    network.send_mail(&[workspace.party()], REMAINDER_TOPIC, json!(remainder))?;
+    store.put(NAME, REJECTED_KEY, &json!(left))?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// A report, with the number of its records that are still rejected.
+fn read_report(workspace: &Workspace, report: Mail) -> Result<ReturnedWork> {
+    let mut work: ReturnedWork = base::json::from_value(report.body).map_err(UserError::bad_reply)?;
+    for mail in node::read_mail(&workspace.local_store, REMAINDER_TOPIC)? {
+        if mail.from == report.from && mail.sent >= report.sent {
+            let remainder: Remainder = base::json::from_value(mail.body).map_err(UserError::bad_reply)?;
+            if remainder.colleague == work.colleague {
+                work.rejected = work.rejected.min(remainder.rejected);
+            }
+        }
+    }
+    Ok(work)
 }
 
 /// On a restored main computer: says that the colleagues' work is awaited.
@@ -133,7 +188,7 @@ pub(super) fn notice(workspace: &Workspace) -> Result<Option<RestoreNotice>> {
     let mut returns = Vec::new();
     for mail in node::read_mail(store, NAME)? {
         if mail.from == workspace.party() && !read.contains(&mail.id) {
-            let mut work: ReturnedWork = base::json::from_value(mail.body).map_err(UserError::bad_reply)?;
+            let mut work = read_report(workspace, mail)?;
             let name = work.colleague.parse().ok().map(|key| clerks::name(workspace, &key));
             work.colleague = name.transpose()?.flatten().unwrap_or_default();
             returns.push(work);

@@ -234,6 +234,13 @@ fn work_of_a_key_that_the_kit_has_replaced_waits_to_be_signed_again() {
     let lines = signed["records"].as_array().unwrap();
     assert_eq!(lines.last().unwrap()["problem"], Value::Null);
     wait_for_shipment(&main, "S2");
+    let node = &colleague.app().workspace().unwrap().node;
+    for rejected in node.rejected_records().unwrap() {
+        node.dismiss_rejected(rejected.record.id()).unwrap();
+    }
+    main.wait_until(&json!({ "call": "session" }), "that nothing is left", |session| {
+        session["restore_notice"]["returns"][0]["rejected"] == 0
+    });
 }
 
 /// The calls of the window, in its order.
