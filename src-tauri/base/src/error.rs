@@ -80,6 +80,7 @@ error_codes! {
     BackupIncomplete = "backup-incomplete",
     BackupLedgerDamaged = "backup-ledger-damaged",
     BackupNotFound = "backup-not-found",
+    BackupSuccessor = "backup-successor",
     BackupWrongSecret = "backup-wrong-secret",
     BadAddress = "bad-address",
     BadCall = "bad-call",

@@ -35,6 +35,7 @@ pub(super) fn run(
     // A sole validator that still has its votes needs no confirmation.
     if nothing_later && (node.halt_reason().is_some() || node.peer_heights()?.is_some()) {
         node.confirm_votes_lost()?;
+        workspace::backup::daily::take_over(&*app.workspace()?)?;
         tracing::info!("the operator confirmed that this validator signed nothing later");
     }
     drop(node);

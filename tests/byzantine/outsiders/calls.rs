@@ -45,7 +45,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     supplier-posting-add supplier-posting-remove supplier-lines-confirm supplier-invoice-move \
     import-answers import-answer-forget import-readings import-readings-confirm feed-confirmed-only feed-file \
     import-start import-progress import-cancel settings change-settings change-time-zone \
-    backup fsck repair confirm-votes-lost \
+    backup fsck repair confirm-votes-lost keep-main-computer \
     partner-mail-answer review-purchase-receipt review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \

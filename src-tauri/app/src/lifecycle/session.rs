@@ -275,6 +275,7 @@ pub(super) fn reopen_replaced(
 pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
     let workspace = app.workspace()?;
     workspace.node.confirm_votes_lost()?;
+    backup::daily::take_over(&workspace)?;
     restored_main::await_colleagues(&workspace)?;
     notify_session_changed(app)
 }

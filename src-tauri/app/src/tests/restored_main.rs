@@ -302,3 +302,25 @@ fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
     let status = dead.call(json!({ "call": "set-daily-backup", "folder": drive.0 }));
     assert_eq!(status["replaced"], true);
 }
+
+#[test]
+fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing_in_the_window() {
+    let drive = TestFolder::new();
+    let former = main_computer();
+    let successor = restore(&ask(&former, "backup"));
+    go_on(&successor);
+    let choose = json!({ "call": "set-daily-backup", "folder": drive.0 });
+    successor.call(choose.clone());
+    assert_eq!(former.call(choose)["replaced"], true);
+    assert_eq!(ask(&successor, "daily-backup")["replaced"], Value::Null);
+
+    let define = |number: &str, guarded: bool| {
+        let review = former.call(json!({ "call": "review", "payloads": [product_payload(number)] }));
+        let sign = json!({ "call": "sign", "review": review["review"], "draft": null, "guarded": guarded });
+        former.app().call(sign)
+    };
+    assert_eq!(define("A", true).unwrap_err()["code"], "backup-successor");
+    define("B", false).unwrap();
+    assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
+    define("A", true).unwrap();
+}

@@ -12,6 +12,12 @@ calls!(
         daily::status(workspace)
     }
 
+    /// Go on with this computer although `daily-backup` says `replaced`, as after a trial of restoring.
+    fn keep_main_computer(workspace: &Workspace) -> Result<DailyBackup> {
+        daily::take_over(workspace)?;
+        daily::status(workspace)
+    }
+
     /// Choose the folder of the daily backups, and write today's.
     fn set_daily_backup(
         workspace: &Workspace,

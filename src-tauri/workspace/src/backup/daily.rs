@@ -1,9 +1,9 @@
 //! Writes a backup each day, on closing and after a new key, into a folder that the user has chosen.
 
-use super::origin::{Origin, shows_successor};
+use super::origin::Origin;
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
-use super::{drive, losses, passphrase_file};
+use super::{drive, losses, passphrase_file, successor};
 use crate::open_ledger::Workspace;
 use crate::{keys, protection};
 use base::background::BackgroundTask;
@@ -51,13 +51,22 @@ pub fn load(store: &LocalStore) -> DailyBackup {
 pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
     let stored = load(&workspace.local_store);
     // A damaged ledger must not hide why the backup has failed.
-    let has_successor = |folder: &str| matches!(shows_successor(workspace, Path::new(folder)), Ok(true));
+    let has_successor = matches!(
+        successor::check(workspace, stored.folder.as_deref().map(Path::new)),
+        Ok(true)
+    );
     Ok(DailyBackup {
-        replaced: stored.folder.as_deref().is_some_and(has_successor).then_some(true),
+        replaced: has_successor.then_some(true),
         losses: losses::load(&workspace.local_store)?,
         passphrase_file: passphrase_file(workspace),
         ..stored
     })
+}
+
+/// Notes a person's word that the firm goes on with this computer. Its backups tell any other.
+pub fn take_over(workspace: &Workspace) -> Result<()> {
+    let folder = load(&workspace.local_store).folder;
+    successor::take_over(workspace, folder.as_deref().map(Path::new))
 }
 
 fn save(workspace: &Workspace, state: &DailyBackup) -> Result<DailyBackup> {
@@ -167,7 +176,7 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     losses::announce(workspace, &lacking);
     store.put(NAMESPACE, REVISION_KEY, &saved)?;
     // A successor whose data folder has the same path uses the same names.
-    if !shows_successor(workspace, folder)? {
+    if !successor::check(workspace, Some(folder))? {
         rotation.prune(&to, &lacking)?;
     }
     Ok(true)

@@ -1,8 +1,8 @@
 //! Notes in a daily backup which computer wrote it, so that the right one is proposed from a shared folder.
 
-use super::search::subfolders;
 use crate::keys;
 use crate::open_ledger::Workspace;
+use crate::reads::preference;
 use base::error::{Result, UserError};
 use ledger::Hash;
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,8 @@ use std::path::Path;
 
 /// Neither encrypted nor checked, since it only guides a choice.
 const FILE: &str = "origin.json";
+pub(super) const NAMESPACE: &str = "settings";
+pub(super) const TOOK_OVER_KEY: &str = "took-over";
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Origin {
@@ -19,11 +21,14 @@ pub(super) struct Origin {
     /// How many root keys the firm has had. A replaced computer never learns of the next.
     root_keys: usize,
     pub(super) is_colleague: bool,
+    /// When a person last said that the firm goes on with this computer, in milliseconds.
+    #[serde(default)]
+    pub(super) took_over: Option<i64>,
 }
 
 impl Origin {
     /// None until the firm is registered.
-    fn of(workspace: &Workspace) -> Result<Option<Self>> {
+    pub(super) fn of(workspace: &Workspace) -> Result<Option<Self>> {
         let party = workspace.party();
         let Some(state) = keys::party_state(workspace, &party)? else {
             return Ok(None);
@@ -34,6 +39,7 @@ impl Origin {
             firm: Hash::of(format!("{} {party}", workspace.node.network()).as_bytes()),
             root_keys: state.keys.iter().filter(|mandate| mandate.holder.is_none()).count(),
             is_colleague: is_own_ledger && workspace.node.is_light()?,
+            took_over: preference(&workspace.local_store, NAMESPACE, TOOK_OVER_KEY)?,
         }))
     }
 
@@ -52,17 +58,9 @@ impl Origin {
     pub(super) fn is_superseded_by(&self, other: &Self) -> bool {
         self.firm == other.firm && self.root_keys < other.root_keys
     }
-}
 
-/// Whether a backup in the folder shows that another computer has taken over from this only validator. Any other node
-/// learns of a new root key from the ledger.
-pub(super) fn shows_successor(workspace: &Workspace, folder: &Path) -> Result<bool> {
-    if workspace.node.is_light()? || workspace.node.validators_of(u64::MAX)?.validators().len() > 1 {
-        return Ok(false);
+    /// A takeover with the passphrase keeps the root key, so its time counts first.
+    pub(super) fn is_replaced_by(&self, other: &Self) -> bool {
+        self.firm == other.firm && (self.took_over, self.root_keys) < (other.took_over, other.root_keys)
     }
-    let Some(own) = Origin::of(workspace)? else {
-        return Ok(false);
-    };
-    let mut others = subfolders(folder).into_iter().filter_map(|path| Origin::read(&path));
-    Ok(others.any(|other| own.is_superseded_by(&other)))
 }

@@ -2,6 +2,7 @@
 
 use super::compose::Signer;
 use super::edits;
+use crate::backup::successor;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
 use crate::roles::guard::require_role;
@@ -68,6 +69,7 @@ pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
 /// records are then stored in the outbox and pending.
 pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
+    successor::require_none(workspace)?;
     import_history::note(workspace, &records)?;
     if workspace.network().is_none() {
         require_role(workspace, &records)?;
@@ -98,6 +100,7 @@ pub struct Submission {
 
 impl Submission {
     pub fn start(workspace: &Workspace, records: Vec<Record>) -> Result<Self> {
+        successor::require_none(workspace)?;
         require_role(workspace, &records)?;
         Ok(Self {
             ids: records.iter().map(Record::id).collect(),

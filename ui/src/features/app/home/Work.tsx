@@ -18,6 +18,7 @@ import { RowStates } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 import { isMainComputer } from "../../../shared/takeover";
 import { FirstSale } from "./FirstSale";
+import { ReplacedComputerNotice } from "./ReplacedComputer";
 
 const RECENT_ROWS = 8;
 /** From this height on, a firm has something to lose. */
@@ -183,13 +184,7 @@ export function BackupNotice() {
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
   const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
-  if (data.replaced) {
-    return (
-      <Banner tone="refused" title={t("restored.replaced")} id="home-replaced">
-        {t("restored.replaced-why")}
-      </Banner>
-    );
-  }
+  if (data.replaced) return <ReplacedComputerNotice />;
   if (data.failed) {
     return (
       <Banner tone="refused" title={t("backups.failed")} id="home-backup">
