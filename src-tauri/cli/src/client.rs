@@ -90,11 +90,13 @@ impl Client {
         let session = self.request("session")?;
         super::clock::warn_of_jump(context, &session);
         // Only for a person: a scheduled script would mail it on every run.
-        if let Some(path) = session["exposed_folder"]
-            .as_str()
-            .filter(|_| std::io::stderr().is_terminal())
-        {
-            context.eprint("terminal.exposed-folder", &[("path", path)]);
+        if std::io::stderr().is_terminal() {
+            if let Some(path) = session["exposed_folder"].as_str() {
+                context.eprint("terminal.exposed-folder", &[("path", path)]);
+            }
+            if let Some(path) = session["synchronised_folder"].as_str() {
+                context.eprint("synchronised-folder.why", &[("path", path)]);
+            }
         }
         let folder = context.folder()?;
         match session["stage"].as_str() {

@@ -84,6 +84,7 @@ export function DailyBackupSection({ title, hint }: { title?: string; hint?: str
       </SubmitForm>
       <ErrorBanner error={mutation.error} />
       {staysOnComputer(data) && <SameDriveWarning folder={data.folder} />}
+      {data.folder && !data.on_same_drive && <Hint>{t("backups.built-in")}</Hint>}
       {data.failed && (
         <Banner tone="refused" title={t("backups.failed")}>
           {errorMessage(t, data.failed)}

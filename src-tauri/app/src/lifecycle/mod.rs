@@ -7,6 +7,7 @@ pub mod closing;
 mod disclosed_goods;
 mod firm_sync;
 mod folder_access;
+mod folder_place;
 mod health;
 pub(crate) mod lock;
 pub mod lost_data;

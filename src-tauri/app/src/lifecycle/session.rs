@@ -4,7 +4,7 @@ use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
-use super::{folder_access, health, lock, restored_main};
+use super::{folder_access, folder_place, health, lock, restored_main};
 use crate::sample;
 use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -403,6 +403,7 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
     fill_from_workspace(&workspace, &mut session)?;
     session.protection = lock::status(app, false).filter(|_| !session.sample);
     session.exposed_folder = folder_access::exposed_folder(app)?;
+    session.synchronised_folder = folder_place::synchronised_folder(&workspace);
     Ok(session)
 }
 

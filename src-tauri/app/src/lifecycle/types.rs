@@ -96,6 +96,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub exposed_folder: Option<String>,
+    /// The data folder, if it is in a synchronised folder or on a network drive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub synchronised_folder: Option<String>,
     /// Present after the firm's main computer was restored from a backup, until the user closes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

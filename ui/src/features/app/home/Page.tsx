@@ -11,6 +11,7 @@ import { replaceRoute, useRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { ExposedFolderNotice } from "./ExposedFolder";
 import { Figures } from "./Figures";
+import { SynchronisedFolderNotice } from "./SynchronisedFolder";
 import { PAGE_ENTRIES, TaskList } from "./Tasks";
 import { BackupNotice, ColleagueOffer, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 import "./home.css";
@@ -42,6 +43,7 @@ export function HomePage() {
       </PageHead>
       <QueryStatus query={home} />
       <LossesNotice />
+      <SynchronisedFolderNotice />
       <ExposedFolderNotice />
       <BackupNotice />
       <div className="sr-home">
