@@ -24,6 +24,7 @@ use systems::parties::records::{Profile, Registered};
 use systems::parties::view::PartyView;
 use systems::shared::goods::LocalText;
 use workspace::backup::{self, losses};
+use workspace::firm_data::time_zone;
 use workspace::keys::ROOT_KEY_NAME;
 use workspace::local::trusted_networks::PinnedNetwork;
 use workspace::local::{drafts, settings};
@@ -412,6 +413,8 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     let genesis = workspace.node.genesis();
     session.sample = workspace.is_sample();
     session.time_zone = Some(node::time_zone::firm_zone().name().to_owned());
+    // Locked keys tell no role; the call then asks for the passphrase.
+    session.time_zone_fixed = matches!(time_zone::may_choose(workspace), Ok(false)).then_some(true);
     session.party = Some(identity.party.to_string());
     session.party_view = party_view(workspace, &identity.party)?;
     if let Some(own) = mandates::own_key(workspace)? {

@@ -35,6 +35,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub time_zone: Option<String>,
+    /// True if this computer's role may not change it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub time_zone_fixed: Option<bool>,
     /// did:key of the key in use.
     pub key: Option<String>,
     /// The key's authority for the firm; null while locked.

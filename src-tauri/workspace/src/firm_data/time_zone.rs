@@ -93,7 +93,7 @@ pub fn apply(workspace: &Workspace) -> Result<()> {
 }
 
 /// Whether this computer has the root key or the role that covers everything.
-fn may_choose(workspace: &Workspace) -> Result<bool> {
+pub fn may_choose(workspace: &Workspace) -> Result<bool> {
     if !workspace.is_alliance() {
         return Ok(true);
     }

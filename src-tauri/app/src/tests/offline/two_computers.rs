@@ -324,6 +324,7 @@ fn role_of_logistics_books_and_voids_no_money() {
     assert_eq!(refusal_of_void(&second), Some(json!("shared.mandate")));
     let keep_zone = json!({ "call": "change-time-zone", "zone": node::time_zone::firm_zone().name() });
     assert_eq!(call_error_code(second.app(), keep_zone.clone()), "time-zone-role");
+    assert_eq!(second.call(json!({ "call": "session" }))["time_zone_fixed"], true);
     first.call(keep_zone);
 
     let partner = first.subject("partner", "C-2");

@@ -4,7 +4,7 @@ import type { OptionsFilter } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Hint, SecondaryButton, Section } from "../../../components/Blocks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
@@ -27,10 +27,19 @@ const filterZones: OptionsFilter = ({ options, search }) =>
 export function TimeZoneSection() {
   const { t } = useLocale();
   const client = useQueryClient();
-  const stored = useSession().time_zone ?? computerZone();
+  const session = useSession();
+  const stored = session.time_zone ?? computerZone();
   const [chosen, setChosen] = useState<string | null>(null);
   const change = useCallMutation<"change-time-zone">(() => client.invalidateQueries());
   const zone = chosen ?? stored;
+  if (session.time_zone_fixed) {
+    return (
+      <Section title={t("settings.time-zone")} id="time-zone">
+        <Paragraph>{stored}</Paragraph>
+        <Hint>{t("errors.time-zone-role")}</Hint>
+      </Section>
+    );
+  }
   return (
     <Section title={t("settings.time-zone")} id="time-zone">
       <Hint>{t("settings.time-zone-why")}</Hint>

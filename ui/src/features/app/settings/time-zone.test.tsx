@@ -24,6 +24,12 @@ it("counts days in the session's zone, and changes it on request", async () => {
   expect(requestsOf(transport, "change-time-zone")).toEqual([{ call: "change-time-zone", zone: "Europe/Berlin" }]);
 });
 
+it("only names the zone to a role that cannot change it", async () => {
+  renderApp({ ...READY_SESSION, time_zone: "Asia/Shanghai", time_zone_fixed: true }, "#/settings");
+  await screen.findByText(/Change it on the main computer/);
+  expect(screen.queryByTestId("settings-time-zone")).toBeNull();
+});
+
 it("finds a zone by city, country or offset", () => {
   const zones = ["Asia/Shanghai", "Asia/Hong_Kong", "Europe/Berlin", "Europe/Warsaw"];
   const found = (search: string) => zones.filter((zone) => matchesZone(zone, search));
