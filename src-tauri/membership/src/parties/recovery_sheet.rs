@@ -15,11 +15,12 @@ use zeroize::Zeroizing;
 /// Width of a QR code's quiet zone, in modules (ISO/IEC 18004:2024, 5.3.8).
 const QUIET_ZONE: usize = 4;
 
-const STYLESHEET: &str = "@page{size:A4;margin:12mm 14mm}@media print{body{padding:0!important;font-size:9.5pt!important}}*{box-sizing:border-box}\
+const STYLESHEET: &str = "@page{size:A4;margin:12mm 14mm}@media print{body{padding:0!important;font-size:9pt!important;line-height:1.25!important}}\
+*{box-sizing:border-box}\
 body{font:10.5pt/1.4 system-ui,'Noto Sans','Noto Sans CJK SC','Microsoft YaHei',sans-serif;color:#111;background:#fff;\
-margin:0 auto;max-width:182mm;padding:4mm 0}h1{font-size:18pt;margin:0 0 1mm}h2{font-size:11.5pt;margin:5mm 0 1.5mm}\
+margin:0 auto;max-width:182mm;padding:4mm 0}h1{font-size:18pt;margin:0 0 1mm}h2{font-size:11.5pt;margin:3mm 0 1mm}\
 p{margin:0 0 2mm}.secret{border:1.5pt solid #b00020;border-radius:2mm;padding:2mm 4mm;font-weight:600}\
-dl{display:grid;grid-template-columns:34mm 1fr;gap:1mm 4mm;margin:4mm 0}dt{color:#555}dd{margin:0;overflow-wrap:anywhere}\
+dl{display:grid;grid-template-columns:46mm 1fr;gap:1mm 4mm;margin:4mm 0}dt{color:#555}dd{margin:0;overflow-wrap:anywhere}\
 .mono{font-family:ui-monospace,'DejaVu Sans Mono',Consolas,monospace;font-size:9pt}\
 .both{display:grid;grid-template-columns:1fr 58mm;gap:6mm;align-items:start}\
 .words{display:grid;grid-template-columns:repeat(3,1fr);gap:1.5mm 3mm;margin:0;padding:0;list-style:none;counter-reset:n}\
