@@ -18,7 +18,9 @@ import { MainInvitation } from "./MainInvitation";
 function AwaitedColleagues() {
   const { t } = useTranslation();
   const keys = useCall({ call: "keys" }).data?.keys ?? [];
-  const names = keys.filter((key) => key.holder === "clerk" && !key.revoked).map((key) => key.name ?? key.label);
+  const names = keys
+    .filter((key) => key.holder === "clerk" && !key.revoked)
+    .map((key) => key.name ?? key.translated_label ?? key.label);
   return names.length ? <Paragraph>{t("restored.awaited", { names: names.join(", ") })}</Paragraph> : null;
 }
 

@@ -3,7 +3,6 @@
 use crate::alliance::page::current_invitation;
 use crate::parties::mandates::require_root;
 use base::error::Result;
-use base::i18n;
 use base::replies::GeneratedFile;
 use ledger::{Hash, PublicKey, SecretKey, Subject, Time};
 use node::{Applicant, DeviceTicket, Invitation, Purpose};
@@ -17,7 +16,7 @@ use systems::{Payload, RuleSet, State};
 use ts_rs::TS;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
-use workspace::query::clerks;
+use workspace::query::clerks::{self, numbered_label, translated_label};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::roles::ColleagueRole;
@@ -126,16 +125,17 @@ pub(crate) fn left(workspace: &Workspace, firm: &PartyState, rules: RuleSet) -> 
     Ok(grants_left(firm, &largest, rules).saturating_sub(open(workspace)?.len()))
 }
 
-fn numbered_label(language: i18n::Language, number: usize) -> String {
-    i18n::translate(language, "colleagues.label", &[("number", &number.to_string())])
-}
-
 /// Checks that the rules would grant the mandate, and returns the invitation's file.
 pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Result<GeneratedFile> {
     let exclusive = workspace.extension::<Exclusive>();
     let _exclusive = exclusive.0.lock();
     let (mut taken, language) = (used_labels(workspace)?, settings::language(&workspace.local_store)?);
     taken.extend(open(workspace)?.into_iter().map(|invitation| invitation.label));
+    // Readers see the labels in one language, so a number is taken in all.
+    let taken: Vec<String> = taken
+        .iter()
+        .filter_map(|label| translated_label(language, label))
+        .collect();
     let label = |number: usize| numbered_label(language, number);
     let number = (2..taken.len() + 2).find(|number| !taken.contains(&label(*number)));
     let (number, secret) = (number.unwrap_or(taken.len() + 2), Hash(node::random()?));

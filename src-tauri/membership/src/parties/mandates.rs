@@ -11,6 +11,7 @@ use systems::Payload;
 use systems::parties::records::Holder;
 use systems::parties::state::{Mandate, PartyState};
 use workspace::keys::{ROOT_KEY_NAME, is_suspect, local_keys, party_state};
+use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::{clerks, timeline};
 use workspace::roles::ColleagueRole;
@@ -134,11 +135,13 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
     for mandate in known {
         names.extend(clerks::name(workspace, &mandate.key)?.map(|name| (mandate.key, name)));
     }
+    let language = settings::language(&workspace.local_store)?;
     let line = |mandate: &Mandate| KeyLine {
         key: mandate.key.to_string(),
         fingerprint: fingerprint(&mandate.key),
         holder: mandate.holder,
         label: mandate.label.clone(),
+        translated_label: clerks::translated_label(language, &mandate.label),
         name: names.get(&mandate.key).cloned(),
         role: mandate.holder.and(ColleagueRole::with_kinds(&mandate.kinds)),
         kinds: mandate.kinds.clone(),

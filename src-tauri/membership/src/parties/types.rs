@@ -46,6 +46,10 @@ pub struct KeyLine {
     pub holder: Option<Holder>,
     /// Its display name; empty for root keys.
     pub label: String,
+    /// A numbered label, such as "Computer 2", in the user's language.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub translated_label: Option<String>,
     /// The person who works with it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -5,7 +5,7 @@ use crate::open_ledger::Workspace;
 use crate::records::details::{self, Change, Details, Merge};
 use crate::records::shape::Shape;
 use base::error::{ErrorCode, Result};
-use base::i18n;
+use base::i18n::{self, Language};
 use ledger::{PublicKey, Record, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -114,6 +114,36 @@ fn holder(workspace: &Workspace, firm: &PartyState, key: &PublicKey) -> Result<O
             "colleagues.main",
             &[],
         )),
-        other => other.map(|one| one.label.clone()).filter(|label| !label.is_empty()),
+        Some(other) if !other.label.is_empty() => {
+            let language = settings::language(&workspace.local_store)?;
+            Some(translated_label(language, &other.label).unwrap_or_else(|| other.label.clone()))
+        }
+        _ => None,
     })
+}
+
+/// The public label of a colleague's computer.
+pub fn numbered_label(language: Language, number: usize) -> String {
+    i18n::translate(language, "colleagues.label", &[("number", &number.to_string())])
+}
+
+/// A numbered label in the reader's language; `None` for one that a person has typed.
+pub fn translated_label(language: Language, label: &str) -> Option<String> {
+    let number: usize = label.rsplit(' ').next()?.parse().ok()?;
+    let numbered = [Language::En, Language::Zh, Language::De].map(|signed_in| numbered_label(signed_in, number));
+    numbered
+        .iter()
+        .any(|one| one == label)
+        .then(|| numbered_label(language, number))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_numbered_labels_are_translated() {
+        assert_eq!(translated_label(Language::De, "电脑 12").as_deref(), Some("Rechner 12"));
+        assert_eq!(translated_label(Language::De, "Gate 2"), None);
+    }
 }

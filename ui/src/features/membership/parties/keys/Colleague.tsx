@@ -130,7 +130,10 @@ function EditForm({ line }: { line: KeyLine }) {
   const save = useCallMutation<"colleague-save">(back);
   return (
     <SubmitForm onSubmit={() => save.mutate({ call: "colleague-save", key: line.key, name, role })}>
-      <PageHead title={line.label || t("colleagues.main")} subtitle={t("colleagues.edit-why")} />
+      <PageHead
+        title={line.translated_label || line.label || t("colleagues.main")}
+        subtitle={t("colleagues.edit-why")}
+      />
       <ErrorBanner error={save.error} />
       <NameInput name={name} set={setName} />
       {line.holder && <RoleInput value={role} set={setRole} />}

@@ -81,7 +81,7 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
   return (
     <li className="sr-key" data-testid={`key-${key.fingerprint.replaceAll(" ", "-")}-${key.height}`}>
       <div className="sr-key-head">
-        <strong>{joinParts(key.name, key.label) || t("keyring.former-root")}</strong>
+        <strong>{joinParts(key.name, key.translated_label ?? key.label) || t("keyring.former-root")}</strong>
         <StateChip state={key.standing} />
         {props.inUse && <StateChip state="in-use" />}
         {key.holder && <Soft>{t(`values.holder.${key.holder}`)}</Soft>}
