@@ -179,7 +179,8 @@ fn a_damaged_block_is_not_served() {
         r#"UPDATE bodies SET body = CAST(replace(body, 'Lamp', 'Lamb') AS BLOB)
             WHERE first = (SELECT first FROM blocks WHERE height = {first} + 1);
         UPDATE blocks SET certificate = CAST(replace(certificate, '"round":0', '"round":1') AS BLOB)
-            WHERE height = {first} + 3"#
+            WHERE height = {first} + 3;
+        UPDATE subjects SET state = CAST(replace(state, 'H87', 'KGM') AS BLOB) WHERE changed = {first} + 4"#
     );
     let write = move |driver: &mut Driver| Ok(driver.chain.store.connection.execute_batch(&damage)?);
     firm.node.with_driver(write).unwrap();
@@ -202,6 +203,7 @@ fn a_damaged_block_is_not_served() {
     };
     assert_eq!(page(0).unwrap().unwrap().page.records.len(), 1);
     assert!(matches!(page(1), Err(NodeError::Damaged { .. })));
+    assert!(matches!(page(4), Err(NodeError::Damaged { .. })));
     let evidence = firm.node.evidence(&firm.product(1), Vec::new());
     assert!(matches!(evidence, Err(NodeError::Damaged { .. })));
 }

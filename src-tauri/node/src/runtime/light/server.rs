@@ -237,7 +237,12 @@ fn prove_subjects(snapshot: &Snapshot<'_>, known: &[Known], requester: Requester
                     || NodeError::damaged(crate::store::LEDGER_FILE, format!("the state of {}", known.subject));
                 let bytes = store.state_bytes(&known.subject)?.ok_or_else(damaged)?;
                 let state = ledger::State::parse(&bytes).map_err(|_| damaged())?;
-                Some((row.index_value(state.hash()), state))
+                let value = row.index_value(state.hash());
+                // A reader would take a damaged state for a lie, and stop asking this validator.
+                if !proof.verify_presence(&head.header.index_root, &known.subject.index_key(), &value.hash()) {
+                    return Err(damaged());
+                }
+                Some((value, state))
             }
         };
         Ok(ProvedSubject {
