@@ -278,6 +278,7 @@ impl Workspace {
     /// Closes the ledger so that its folder can be deleted or reopened. Calls in progress can still read; their other
     /// requests fail with `node.stopped`.
     pub fn close(&self) {
+        self.node.interrupt_reader_rebuild();
         let tasks = std::mem::take(&mut *self.background.lock());
         tasks.into_iter().for_each(BackgroundTask::stop);
         if let Some(network) = self.network() {

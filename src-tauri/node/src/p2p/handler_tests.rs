@@ -77,6 +77,9 @@ fn readers_are_refused_only_while_a_rebuild_runs() {
         assert!(rebuild.join().unwrap().is_err());
     });
     assert!(busy_routes(&handler).is_empty());
+    node.interrupt_reader_rebuild();
+    let interrupted = node.read(|store| node.reader_index.update(store));
+    assert!(matches!(interrupted, Err(crate::NodeError::Stopped)));
     node.close();
     let _still_open = std::fs::remove_dir_all(&path);
 }

@@ -15,7 +15,7 @@ use ledger::Record;
 use parking_lot::Mutex;
 use rusqlite::{Connection, OptionalExtension, params};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use systems::access;
 use tracing::warn;
 
@@ -37,6 +37,7 @@ pub struct ReaderIndex {
     indexed: AtomicU64,
     /// The records that the running update has yet to index.
     backlog: AtomicU64,
+    is_closing: AtomicBool,
     pub block_trees: BlockTrees,
     pub(super) offer_states: OfferStates,
 }
@@ -58,6 +59,7 @@ impl ReaderIndex {
             newest_segment: Mutex::default(),
             indexed: AtomicU64::new(0),
             backlog: AtomicU64::new(0),
+            is_closing: AtomicBool::new(false),
             block_trees: BlockTrees::default(),
             offer_states: OfferStates::default(),
         }
@@ -76,6 +78,11 @@ impl ReaderIndex {
     /// Whether a query would wait for seconds or more.
     pub fn is_rebuilding(&self) -> bool {
         self.backlog.load(Ordering::Relaxed) > LONG_UPDATE_RECORDS
+    }
+
+    /// Ends a rebuild after its present transaction. The next start goes on from there.
+    pub fn interrupt_rebuild(&self) {
+        self.is_closing.store(true, Ordering::Relaxed);
     }
 
     /// Indexes all stored records.
@@ -125,6 +132,9 @@ impl ReaderIndex {
         let count = record_count(store)?;
         while index.next < count {
             self.backlog.store(count - index.next, Ordering::Relaxed);
+            if self.is_rebuilding() && self.is_closing.load(Ordering::Relaxed) {
+                return Err(NodeError::Stopped);
+            }
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
             let (mut next, mut last) = (index.next, None);

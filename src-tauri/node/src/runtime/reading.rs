@@ -73,6 +73,11 @@ impl Node {
         }
     }
 
+    /// Call this before stopping the network for good, or that waits for a rebuild of the index of readers.
+    pub fn interrupt_reader_rebuild(&self) {
+        self.reader_index.interrupt_rebuild();
+    }
+
     /// How many records the index of readers has taken in. A request waits for the rest.
     #[must_use]
     pub fn records_indexed_for_readers(&self) -> u64 {
