@@ -6,7 +6,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
-use membership::alliance::readiness::{Readiness, ReadinessStatus, readiness};
+use membership::alliance::readiness::{Readiness, ReadinessStatus, validator_readiness};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Registry;
@@ -50,7 +50,7 @@ fn health_response(workspace: &Workspace) -> Response {
 }
 
 fn ready_response(workspace: &Workspace) -> Response {
-    match readiness(workspace) {
+    match validator_readiness(workspace) {
         Ok(found) if found.status == ReadinessStatus::Ready => Json(found).into_response(),
         Ok(found) => (StatusCode::SERVICE_UNAVAILABLE, Json(found)).into_response(),
         Err(error) => halted_response(&error.code),
@@ -110,7 +110,7 @@ fn metrics_response(workspace: &Workspace) -> Response {
         }
     }
     // A ledger that cannot be read must not hide the other gauges.
-    if let Ok(found) = readiness(workspace) {
+    if let Ok(found) = validator_readiness(workspace) {
         register_readiness(&mut registry, found);
     }
     let mut text = String::new();

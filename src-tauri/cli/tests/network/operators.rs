@@ -54,6 +54,7 @@ fn add_fifth(alliance: &Alliance) -> NodeProcess {
     run_json(&split_args(&join));
     let fifth = NodeProcess::start(&["validator", "--data", &data, "--metrics-port", "0"]);
     wait_for_status(&data, "it listens", |status| status["listen"].is_string());
+    assert_says(&http_get(&fifth, "/ready", None).1, "not-a-validator");
     let first = answer(alliance, 1, "Fifth", "admit", "Fifth");
     assert_says(&first, "Fifth · Admission · Open: 1 of the 2 votes needed.");
     assert_says(

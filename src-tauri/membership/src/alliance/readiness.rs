@@ -1,6 +1,7 @@
 //! Whether records can be confirmed, as seen from this node. The status, the window, the log, the metrics and the
 //! readiness route all report this answer.
 
+use super::local_state::read_validator_file;
 use super::validators::{current_validators, is_reachable, is_sole_validator, quorum_weight};
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -27,6 +28,8 @@ pub enum ReadinessStatus {
     NotVoting,
     /// A quorum is reachable, but no block of the last two minutes is here.
     Stale,
+    /// Only in a validator's monitoring: it was voted out, or is not voted in yet.
+    NotAValidator,
 }
 
 /// Whether records can be confirmed, with the validators' weights.
@@ -87,6 +90,17 @@ pub fn readiness(workspace: &Workspace) -> Result<Readiness> {
     })
 }
 
+/// The readiness of a server that is run as a validator. Outside the set it serves nobody, however well the others do.
+pub fn validator_readiness(workspace: &Workspace) -> Result<Readiness> {
+    let mut found = readiness(workspace)?;
+    let set = current_validators(&workspace.node)?;
+    let is_outside = read_validator_file(&workspace.path)?.is_some_and(|own| set.get(&own.vote).is_none());
+    if is_outside && found.status != ReadinessStatus::Halted {
+        found.status = ReadinessStatus::NotAValidator;
+    }
+    Ok(found)
+}
+
 /// Writes each change of the readiness to the log.
 #[derive(Default)]
 pub struct ReadinessLog {
@@ -117,7 +131,7 @@ impl ReadinessLog {
             }
             ReadinessStatus::Stale => tracing::warn!("a quorum is reachable, but there is no recent block"),
             // The node logs a halt with its reason, and a locked node has nothing to report.
-            ReadinessStatus::Halted | ReadinessStatus::Offline => {}
+            ReadinessStatus::Halted | ReadinessStatus::Offline | ReadinessStatus::NotAValidator => {}
         }
         Ok(())
     }
