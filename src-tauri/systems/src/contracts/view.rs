@@ -170,6 +170,10 @@ pub struct ContractClaimView {
     pub share: Bps,
     /// Its status.
     pub stage: ClaimStage,
+    /// While it is open or disputed: the part of `share` that earlier claims have made due, unless that is met.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub due_before: Option<Bps>,
     /// Both settled on it.
     pub settled: bool,
     /// Last moment to dispute it.
@@ -430,16 +434,19 @@ fn claim_view(
         Payload::ContractClaimed(record) if history.record.id() == claim.record => Some(record.share),
         _ => None,
     });
+    let stage = match state.outstanding_share(term) {
+        Bps(0) => ClaimStage::Met,
+        _ if worth.disputed => ClaimStage::Disputed,
+        _ if worth.until <= at => ClaimStage::Due,
+        _ => ClaimStage::Open,
+    };
+    let is_undecided = matches!(stage, ClaimStage::Open | ClaimStage::Disputed);
     Some(ContractClaimView {
         record: claim.record.to_string(),
         claimed: claimed.unwrap_or(claim.share),
         share: worth.share,
-        stage: match state.outstanding_share(term) {
-            Bps(0) => ClaimStage::Met,
-            _ if worth.disputed => ClaimStage::Disputed,
-            _ if worth.until <= at => ClaimStage::Due,
-            _ => ClaimStage::Open,
-        },
+        stage,
+        due_before: (is_undecided && claim.before > term.met).then_some(claim.before),
         settled: claim.settled.is_some(),
         until: claim.until.to_string(),
         reason,

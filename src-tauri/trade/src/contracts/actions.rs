@@ -163,6 +163,19 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
 /// Message code, column, share and deadline.
 pub(super) type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
 
+/// The note about what stays due while the rest of a higher claim is open or disputed.
+pub(super) fn due_part_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
+    let outstanding = Bps(clause.claim.as_ref()?.due_before?.0.saturating_sub(clause.met.0));
+    Some(due_note(outstanding, owes))
+}
+
+const fn due_note(outstanding: Bps, owes: bool) -> ClauseNote {
+    match owes {
+        true => ("claim-due", HomeColumn::Now, outstanding, None),
+        false => ("claim-unmet", HomeColumn::Waiting, outstanding, None),
+    }
+}
+
 /// The most urgent note about a clause. A growing amount is only watched, since each new claim has its own waiting
 /// period.
 pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
@@ -173,14 +186,13 @@ pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote>
         return Some(("claim-possible", HomeColumn::Now, stopped.share, None));
     }
     if let Some(claim) = open_claim(clause) {
-        let outstanding = Bps(claim.share.0.saturating_sub(clause.met.0));
+        let outstanding = Bps(claim.share.0.saturating_sub(claim.due_before.unwrap_or(clause.met).0));
         let until = Some(claim.until.clone());
         return Some(match (claim.stage, owes) {
             (ClaimStage::Disputed, _) => ("claim-disputed", HomeColumn::Watch, outstanding, None),
             (ClaimStage::Open, true) => ("claim-received", HomeColumn::Now, outstanding, until),
             (ClaimStage::Open, false) => ("claim-made", HomeColumn::Waiting, outstanding, until),
-            (_, true) => ("claim-due", HomeColumn::Now, outstanding, None),
-            (_, false) => ("claim-unmet", HomeColumn::Waiting, outstanding, None),
+            _ => due_note(outstanding, owes),
         });
     }
     match (&clause.clause.owes, open_deadline(clause), more) {

@@ -80,30 +80,33 @@ fn contract_notes(derivation: &Derivation<'_>, view: &ContractView) -> Result<Ve
     for (index, clause) in (0_u8..).zip(&view.clauses) {
         // A referred claim has the entry of its dispute.
         let note = actions::clause_note(clause, clause.debtor == us).filter(|_| !actions::is_referred(clause));
-        let Some((code, column, share, until)) = note else {
-            continue;
-        };
-        let penalty = claimed
-            .iter()
-            .find(|penalty| penalty.source.clause == index && penalty.covered() > 0);
-        let amount = match penalty {
-            Some(penalty) => match share.of(penalty.value.amount) - penalty.covered() {
-                left @ 1.. => money(left, penalty),
-                _ => continue,
-            },
-            None => values::share_of_value(share, value.as_ref()),
-        };
-        notes.push(HomeNote {
-            code,
-            column,
-            party: party.clone(),
-            values: vec![
-                ("clause", clause.title.clone()),
-                ("share", wording::share_text(share)),
-                ("amount", amount),
-            ],
-            until,
-        });
+        let penalty = claimed.iter().find(|penalty| penalty.source.clause == index);
+        // A set-off covers the part that is due first.
+        let mut covered = penalty.map_or(0, Penalty::covered);
+        for (code, column, share, until) in actions::due_part_note(clause, clause.debtor == us)
+            .into_iter()
+            .chain(note)
+        {
+            let mut amount = values::share_of_value(share, value.as_ref());
+            if let Some(penalty) = penalty.filter(|_| covered > 0) {
+                covered -= share.of(penalty.value.amount);
+                if covered >= 0 {
+                    continue;
+                }
+                amount = money(-covered, penalty);
+            }
+            notes.push(HomeNote {
+                code,
+                column,
+                party: party.clone(),
+                values: vec![
+                    ("clause", clause.title.clone()),
+                    ("share", wording::share_text(share)),
+                    ("amount", amount),
+                ],
+                until,
+            });
+        }
     }
     Ok(notes)
 }

@@ -66,6 +66,7 @@ fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
         debtor: clause.clause.debtor(),
         steps: evaluation.lines.clone(),
         claimed_before: Bps(0),
+        is_earlier_part: false,
         share,
         outstanding: Bps(share.0.saturating_sub(clause.met.0)),
         status,
@@ -75,7 +76,7 @@ fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
     let now = &clause.now;
     let mut lines = match &clause.claim {
         None => vec![line(now, now.outcome.share, ClaimStatus::Running)],
-        Some(claim) => vec![claim_entry(claim, line)],
+        Some(claim) => claim_entries(claim, line),
     };
     if let (Some(claim), Some(_)) = (&clause.claim, &now.claim_as_of) {
         let before = claim.share.max(clause.met);
@@ -90,7 +91,8 @@ fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
     lines
 }
 
-fn claim_entry(claim: &ContractClaimView, line: impl Fn(&ExplainedOutcome, Bps, ClaimStatus) -> Claim) -> Claim {
+/// One entry, or two if earlier claims have made a part of it due.
+fn claim_entries(claim: &ContractClaimView, line: impl Fn(&ExplainedOutcome, Bps, ClaimStatus) -> Claim) -> Vec<Claim> {
     let status = match claim.stage {
         ClaimStage::Open => ClaimStatus::Open,
         ClaimStage::Due => ClaimStatus::Due,
@@ -98,8 +100,24 @@ fn claim_entry(claim: &ContractClaimView, line: impl Fn(&ExplainedOutcome, Bps, 
         ClaimStage::Met => ClaimStatus::Met,
     };
     let until = (status == ClaimStatus::Open).then_some(&claim.until);
-    Claim {
+    let whole = Claim {
         until: until.and_then(|until| until.parse().ok()),
         ..line(&claim.reckoned, claim.share, status)
-    }
+    };
+    let Some(due) = claim.due_before else {
+        return vec![whole];
+    };
+    let rest = Bps(claim.share.0.saturating_sub(due.0));
+    vec![
+        Claim {
+            is_earlier_part: true,
+            ..line(&claim.reckoned, due, ClaimStatus::Due)
+        },
+        Claim {
+            claimed_before: due,
+            share: rest,
+            outstanding: rest,
+            ..whole
+        },
+    ]
 }

@@ -40,6 +40,8 @@ pub struct Claim {
     pub steps: Vec<LocalText>,
     /// The share claimed earlier; this entry covers what has accrued since.
     pub claimed_before: Bps,
+    /// Whether it is the part of the next entry's claim that was due before.
+    pub is_earlier_part: bool,
     /// The result, as a share of the contract's value.
     pub share: Bps,
     /// The share that is still unpaid.
@@ -82,7 +84,8 @@ impl Penalties {
             f.labelled_cell("as-of", f.date_time(source.time)),
         ]);
         sheet.add_table(self.claims_table(f));
-        for claim in &self.claims {
+        // The part of a claim that was due before shares the calculation of the rest.
+        for claim in self.claims.iter().filter(|claim| !claim.is_earlier_part) {
             sheet.add_heading(f.translate("clause-number", &[("number", &claim.clause.to_string())]));
             sheet.add_text(f.localize(&claim.text));
             let steps = claim.steps.iter();

@@ -310,6 +310,7 @@ fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
         claimed: Bps(100),
         share: Bps(100),
         stage: ClaimStage::Met,
+        due_before: None,
         settled: false,
         until: view.by.clone(),
         reason: None,
@@ -324,6 +325,18 @@ fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
     assert_eq!(
         lines,
         [(ClaimStatus::Met, 0, 100, 0), (ClaimStatus::Running, 100, 150, 150)]
+    );
+
+    let late = &mut view.clauses[0];
+    let higher = late.claim.as_mut().unwrap();
+    higher.share = Bps(250);
+    higher.stage = ClaimStage::Disputed;
+    higher.due_before = Some(Bps(150));
+    let pdf = pdf::penalties_pdf(&firm, &view).unwrap().content;
+    let lines = pdf.claims.iter().filter(|claim| claim.clause == 1);
+    assert_eq!(
+        Vec::from_iter(lines.map(|claim| (claim.status, claim.outstanding.0))),
+        [(ClaimStatus::Due, 50), (ClaimStatus::Disputed, 100)]
     );
 }
 

@@ -103,6 +103,7 @@ pub(super) fn penalties() -> Penalties {
             ),
             local_text("2 × 0.5% = 1%", "2 × 0.5% = 1%", "2 × 0,5 % = 1 %"),
         ],
+        is_earlier_part: false,
         claimed_before: Bps(if status == ClaimStatus::Running { 50 } else { 0 }),
         share: Bps(share),
         outstanding: Bps(outstanding),

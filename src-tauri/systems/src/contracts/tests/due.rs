@@ -4,8 +4,9 @@
 use super::abuse::goods_receipt;
 use super::lifecycle::{
     CONTRACT, accepted_contract, advance_days, arrival_correction, carried_by_c, claim_step, contract_state,
-    dispute_step, late_delivery_clause, one_off_clause, run_contract_scenario, scenario_from_parts, step,
+    current_view, dispute_step, late_delivery_clause, one_off_clause, run_contract_scenario, scenario_from_parts, step,
 };
+use crate::contracts::view::ClaimStage;
 use crate::shared::subject_state::SubjectState;
 use crate::testing::{Step, day};
 use serde_json::{Value, json};
@@ -21,6 +22,12 @@ fn assert_due(clause: &Value, cases: Vec<DueCase>) {
         ));
         let due = contract_state(&world).contract().unwrap().due(0, world.time());
         assert_eq!(due.map(|due| due.share.0), share, "{promise}");
+        let shown = current_view(&world).clauses.remove(0);
+        let total = shown.claim.and_then(|claim| match claim.stage {
+            ClaimStage::Due => Some(claim.share),
+            _ => claim.due_before,
+        });
+        assert_eq!(total.map(|total| total.0 - shown.met.0), share, "shown: {promise}");
     }
 }
 

@@ -441,7 +441,7 @@ fn amount_due_is_exposed_to_other_systems() {
 }
 
 /// The current view of the contract, built from its full history.
-fn current_view(world: &World) -> ContractView {
+pub(super) fn current_view(world: &World) -> ContractView {
     let subject = world.subject(CONTRACT);
     let about = world
         .history

@@ -123,7 +123,8 @@ function useCallableClauses(view: GuaranteeView | null): Array<CallableShare & {
   const contract = useContract(view?.contract);
   if (!view || !contract) return [];
   return contract.clauses.flatMap((clause, place) => {
-    const due = clause.claim?.stage === "due" && clause.debtor === view.debtor ? clause.claim.share : 0;
+    if (!clause.claim || clause.debtor !== view.debtor) return [];
+    const due = clause.claim.stage === "due" ? clause.claim.share : (clause.claim.due_before ?? 0);
     const called = view.calls.find((call) => call.clause === place)?.upto ?? 0;
     const share = Math.min(due - Math.max(called, clause.met), view.left);
     return share > 0 ? [{ clause: place, met: clause.met, share, title: f.local(clause.title) }] : [];

@@ -436,7 +436,8 @@ describe("guarantee", () => {
     left: 700,
     calls: [{ record: RECORD, clause: 0, share: 300, upto: 300, open: 300 }],
   };
-  const clause = { title: { en: "Late" }, debtor: OTHER_PARTY, met: 100, claim: { stage: "due", share: 900 } };
+  const partlyDue = { stage: "disputed", share: 1_200, due_before: 900 };
+  const clause = { title: { en: "Late" }, debtor: OTHER_PARTY, met: 100, claim: partlyDue };
   const contract = { type: "contract", clauses: [clause] } as unknown as View;
   const open = (request: Call) =>
     request.call === "open" && request.subject === CONTRACT

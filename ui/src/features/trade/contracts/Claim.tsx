@@ -74,6 +74,9 @@ export function ClaimPanel({
         )}
         {claim.reason && claim.stage === "disputed" && ` · ${t(`values.reason.${claim.reason}`)}`}
       </Paragraph>
+      {claim.due_before !== undefined && (
+        <Paragraph>{t("contracts.due-before", { share: amount(claim.due_before - clause.met) })}</Paragraph>
+      )}
       {clause.referral?.awarded ? (
         <Paragraph>{t("disputes.awarded-of", { share: amount(claim.share), before: amount(claim.claimed) })}</Paragraph>
       ) : (
