@@ -455,7 +455,14 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
     });
     let invoice = seller.subject("invoice", "1");
     let accepted = json!({ "finance": first, "invoice": invoice, "offer": offer, "lender": bank.party });
+    let again = json!({ "number": "1B", "invoice": invoice, "lenders": [bank.party] });
+    confirm(seller, "credit.finance-asked", again, json!({}));
     confirm(seller, "credit.finance-accepted", accepted, json!({}));
+    let mut unanswered = list;
+    unanswered["chip"] = json!("asked");
+    seller.wait_until(&unanswered, "the other request lapses", |page| {
+        page["rows"][0]["status"] == "lapsed"
+    });
     bank.call(limit(&json!({ "party": seller.party }), Some(1_300_000)));
 
     let second = firms.request("2");

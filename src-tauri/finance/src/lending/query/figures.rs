@@ -161,6 +161,7 @@ impl Figures {
 }
 
 /// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
+/// It has lapsed once its invoice is paid, due or pledged under another request.
 pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     if row.r#type != "finance" {
         return Ok(());
@@ -174,8 +175,15 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     let is_seller = subject.owner() == Some(us);
     let mut offers = finance.offers.iter();
     let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
+    let invoice = or_mark_row(pending.try_state(&finance.invoice), row)?;
+    let obstacle = invoice
+        .as_deref()
+        .and_then(State::invoice)
+        .and_then(|invoice| invoice.financing_obstacle(now));
     if finance.declined.contains(&us) {
         "declined".clone_into(&mut row.status);
+    } else if obstacle.is_some() && row.status == "asked" {
+        "lapsed".clone_into(&mut row.status);
     } else if is_offered && finance.stage == FinanceStage::Asked {
         "offered".clone_into(&mut row.status);
     }

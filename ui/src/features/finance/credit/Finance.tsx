@@ -60,6 +60,7 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
   const isSeller = view.seller === party;
   const isOffered = requested && view.offers.some((offer) => !offer.over && (isSeller || offer.lender === party));
   const closed = requested && view.obstacle !== null && !hasDeclined;
+  const stage = closed ? "lapsed" : isOffered ? "offered" : view.stage;
   // The assessment would add the invoice to an exposure that may hold it already.
   const isPledgedElsewhere = view.obstacle === "credit.invoice-pledged";
   const isOpen = !["repaid", "ended"].includes(view.stage) && !hasDeclined;
@@ -74,7 +75,7 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
         subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
         status={
           <>
-            <StateChip state={isDeclined ? "declined" : isOffered ? "offered" : view.stage} subjectType="finance" />
+            <StateChip state={isDeclined ? "declined" : stage} subjectType="finance" />
             {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
           </>
         }
