@@ -282,6 +282,14 @@ fn every_firm_named_on_a_shipment_is_screened() {
             is_listed
         );
     }
+    let shipments = ["S1", "S2"].map(|number| firm.subject("shipment", number));
+    let input = json!({ "shipments": shipments, "action": { "edit": { "eta": "2099-01-05T22:59:59.999Z" } } });
+    let preview = firm.call(json!({ "call": "bulk-preview", "input": input }));
+    assert_eq!(
+        preview["sanctions"][0]["values"]["screened"], "Dandong Lanxiu Trade",
+        "{preview}"
+    );
+    assert_eq!(preview["sanctions"][1], Value::Null);
 }
 
 #[test]

@@ -32,6 +32,7 @@ import { kindName, voidedPayload } from "./payload";
 import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { replaceRoute } from "./route";
+import { SanctionsWarnings } from "./SanctionsHits";
 import { useSession } from "./session";
 import {
   awaitedShipments,
@@ -338,9 +339,7 @@ export function ReviewScreen(props: ReviewProps) {
           <RestatedLink problem={p} />
         </Banner>
       ))}
-      {sanctionsWarnings(review).map((effect, n) => (
-        <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
-      ))}
+      <SanctionsWarnings effects={sanctionsWarnings(review)} />
       {isAboutGoods(review) && <ConcernList concerns={reviewConcerns(review)} except={props.isInSummary} />}
       {recallWarnings(review).map((effect, n) => (
         <Banner

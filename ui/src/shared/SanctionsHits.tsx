@@ -2,7 +2,7 @@
 
 import { Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { SanctionsHit } from "../api/generated";
+import type { SanctionsHit, SigningEffect } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import {
   Banner,
@@ -129,4 +129,12 @@ export function SanctionsHitList({ hits, here }: { hits: SanctionsHit[]; here?: 
 export function SanctionsHits({ subject, names }: { subject?: string; names?: string[] }) {
   const { data, error } = useCall({ call: "sanctions-screen", names: names ?? null, subject: subject ?? null });
   return data ? <SanctionsHitList hits={data.hits} here={subject} /> : <ErrorBanner error={error} />;
+}
+
+/** The hits of which a review or the preview of a batch warns. */
+export function SanctionsWarnings({ effects }: { effects: SigningEffect[] }) {
+  const { t, f } = useLocale();
+  return effects.map((effect, n) => (
+    <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
+  ));
 }

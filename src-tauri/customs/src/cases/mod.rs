@@ -39,7 +39,7 @@ pub(crate) use filings::find_filing;
 pub use rule_files::packs;
 
 use crate::sanctions::query::CLEARANCES_NAMESPACE;
-use crate::sanctions::warnings::sanctions_warnings;
+use crate::sanctions::warnings::{batch_warnings, sanctions_warnings};
 use base::error::Result;
 use base::i18n::translate;
 use case::check;
@@ -127,6 +127,14 @@ impl BusinessSystem for Customs {
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sanctions_warnings(signing)
+    }
+
+    fn sanctions_hits(
+        &self,
+        workspace: &Workspace,
+        changes: &[(Payload, PrivateValues)],
+    ) -> Result<Vec<SigningEffect>> {
+        batch_warnings(workspace, changes)
     }
 
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {

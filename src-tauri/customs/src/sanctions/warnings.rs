@@ -2,7 +2,7 @@
 
 use super::named_firms::NamedFirms;
 use super::query::screen_firms;
-use super::types::SanctionsHit;
+use super::types::{SanctionsHit, SanctionsScreening};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -14,6 +14,7 @@ use systems::shared::amendment::Lifecycle;
 use trade::billing::query::invoice::TRANSFER_FIELD;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
@@ -115,13 +116,31 @@ pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<Sig
     let screening = screen_firms(signing.workspace, |firms, pending| {
         add_concerned(firms, pending, signing.payload, signing.private)
     })?;
+    Ok(open_hit_warnings(screening))
+}
+
+/// Like [`sanctions_warnings`], for all records of a batch together.
+pub(crate) fn batch_warnings(
+    workspace: &Workspace,
+    changes: &[(Payload, PrivateValues)],
+) -> Result<Vec<SigningEffect>> {
+    let screening = screen_firms(workspace, |firms, pending| {
+        changes
+            .iter()
+            .try_for_each(|(payload, private)| add_concerned(firms, pending, payload, Some(private)))
+    })?;
+    Ok(open_hit_warnings(screening))
+}
+
+fn open_hit_warnings(screening: SanctionsScreening) -> Vec<SigningEffect> {
     let warning = |hit: SanctionsHit| {
         effect_message("consequence.sanctions-hit", [])
             .with_value("screened", hit.name)
             .with_value("listed", hit.listed)
             .with_value("list", hit.list)
     };
-    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    let mut hits = screening.open_hits();
+    let mut seen = BTreeSet::new();
     hits.retain(|hit| seen.insert(hit.name.clone()));
-    Ok(hits.into_iter().map(warning).collect())
+    hits.into_iter().map(warning).collect()
 }

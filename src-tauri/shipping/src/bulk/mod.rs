@@ -165,6 +165,11 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         BulkAction::Cancel { reason } => plan::cancel(shipment, &us, reason.clone())?,
         BulkAction::Restore {} => plan::restore(shipment, &us)?,
     };
+    for payload in &mut step.payloads {
+        if let Payload::ShipmentCorrected(corrected) = payload {
+            crate::corrections::cited::complete_correction(workspace, corrected, &BTreeSet::new())?;
+        }
+    }
     if let Some(eta) = step.eta {
         containers::align_etas(workspace, shipment, eta, &mut step)?;
     }
@@ -247,14 +252,23 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
 /// What an action would do to each shipment. Nothing is stored.
 pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
     let prepared = prepare(workspace, input)?;
-    let mut payloads = Vec::new();
-    for (_, (record, _)) in &prepared.records {
-        payloads.push(Payload::parse(record.kind(), record.body_json())?);
+    let mut changes: Vec<Change> = Vec::new();
+    for (_, (record, salted)) in prepared.records {
+        let fields = salted
+            .into_iter()
+            .map(|(name, _, sealed)| (name, sealed["value"].clone()));
+        changes.push((Payload::parse(record.kind(), record.body_json())?, fields.collect()));
     }
+    let mut sanctions = Vec::new();
+    for system in workspace.systems {
+        sanctions.extend(system.sanctions_hits(workspace, &changes)?);
+    }
+    let payloads = Vec::from_iter(changes.into_iter().map(|(payload, _)| payload));
     Ok(BulkPreview {
         lines: prepared.lines,
         fingerprint: prepared.fingerprint,
         concerns: goods::concerns::review::of_payloads(workspace, &payloads),
+        sanctions,
     })
 }
 

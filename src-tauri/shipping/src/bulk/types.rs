@@ -197,6 +197,10 @@ pub struct BulkPreview {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<SigningEffect>>", optional)]
     pub concerns: Vec<SigningEffect>,
+    /// Likewise the firms that resemble an entry of a sanctions list.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SigningEffect>>", optional)]
+    pub sanctions: Vec<SigningEffect>,
 }
 
 /// What an action does to one shipment.

@@ -145,6 +145,15 @@ pub trait BusinessSystem: Sync {
         Ok(Vec::new())
     }
 
+    /// The open sanctions hits of a batch that has a preview of its own, as a review warns of them.
+    fn sanctions_hits(
+        &self,
+        workspace: &Workspace,
+        changes: &[(Payload, PrivateValues)],
+    ) -> Result<Vec<SigningEffect>> {
+        Ok(Vec::new())
+    }
+
     /// Warnings about all records of a review. Queries see the state after a correction, and before any other review.
     fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
         Vec::new()

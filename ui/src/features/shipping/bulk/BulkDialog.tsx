@@ -16,6 +16,7 @@ import { Dialog, FieldError } from "../../../shared/controls";
 import { Fields } from "../../../shared/form/Fields";
 import { joinParts } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
+import { SanctionsWarnings } from "../../../shared/SanctionsHits";
 import { useSigning } from "../../../shared/signing";
 import { type ActionName, assemble, fieldsOf, initialValues, VESSEL_FIELDS } from "./actions";
 import { Preview } from "./Preview";
@@ -72,6 +73,7 @@ function useBulk(props: DialogProps, draft: BulkDraft, typed: BulkAction | undef
   return {
     lines,
     concerns,
+    sanctions: shown?.sanctions ?? [],
     count,
     isReady,
     sign,
@@ -113,6 +115,7 @@ function BulkForm(props: DialogProps & { draft: BulkDraft }) {
           data-testid="field-reported"
         />
       )}
+      <SanctionsWarnings effects={bulk.sanctions} />
       <ConcernList concerns={bulk.concerns} />
       {bulk.lines ? (
         <Preview lines={bulk.lines} leftOut={leftOut} setLeftOut={setLeftOut} />
