@@ -7,6 +7,7 @@ use super::wording::{cell_text, worded};
 use super::{cases, sanctions, table_check};
 use crate::cases::case::risk_points;
 use crate::checks::{self, Finding, FindingLevel};
+use crate::packs::Packs;
 use crate::risk::table::{Declarations, Field};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use base::convert::decode_base64;
@@ -74,11 +75,11 @@ impl Stored {
     }
 
     /// Takes in a table's lines, and returns whether they contradict the earlier ones.
-    fn add(&mut self, table: &str, later: Declarations) -> bool {
+    fn add(&mut self, table: &str, later: Declarations, packs: &Packs) -> bool {
         let before = self.merged().0;
         let mut lines = before.clone();
         let changes = merge(&mut lines, &later);
-        self.findings = findings(&lines);
+        self.findings = findings(&lines, packs);
         if lines != before || !self.is_in(table) {
             self.tables.push((table.to_owned(), later));
         }
@@ -100,7 +101,7 @@ pub(super) fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
 }
 
 /// The checks of a filing that need no other document.
-fn findings(lines: &Declarations) -> Vec<RiskReason> {
+fn findings(lines: &Declarations, packs: &Packs) -> Vec<RiskReason> {
     let line = |row: usize| DeclaredLine {
         tariff: lines.tariff(row),
         description: lines.text(row, Field::Goods).map(str::to_owned),
@@ -113,10 +114,11 @@ fn findings(lines: &Declarations) -> Vec<RiskReason> {
         lines: (0..lines.rows.len().min(MAX_CHECKED_LINES)).map(line).collect(),
         ..DeclarationDocument::default()
     };
-    let found = checks::check(&TradeDocuments {
+    let documents = TradeDocuments {
         declaration: Some(declaration),
         ..TradeDocuments::default()
-    });
+    };
+    let found = checks::check_with_packs(&documents, packs);
     // What a table leaves out is not missing from the declaration.
     let applies = |finding: &Finding| match finding.check {
         "description" => lines.position(Field::Goods).is_some(),
@@ -170,6 +172,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         decided: 0,
         unknown: unknown.map(|column| column.name).collect(),
     };
+    let packs = crate::cases::packs(workspace)?;
     let mut entries = Vec::new();
     for (key, (number, lines)) in found {
         let mut stored = known.remove(&key).unwrap_or_default();
@@ -179,7 +182,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         }
         opened.added += 1;
         opened.known += usize::from(!stored.tables.is_empty());
-        if stored.add(name, lines) {
+        if stored.add(name, lines, &packs) {
             opened.changed.push(number.clone());
         }
         stored.number = number;
@@ -192,6 +195,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
 
 /// Takes back what a table said of declarations that have no decision. Those of other tables too stay, as these had them.
 pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
+    let packs = crate::cases::packs(workspace)?;
     let (mut removed, mut restored, mut decided) = (Vec::new(), Vec::new(), 0);
     for (key, mut stored) in all(workspace)?.into_iter().filter(|(_, stored)| stored.is_in(name)) {
         stored.tables.retain(|(table, _)| table != name);
@@ -200,7 +204,7 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclara
         } else if stored.tables.is_empty() {
             removed.push(key);
         } else {
-            stored.findings = findings(&stored.merged().0);
+            stored.findings = findings(&stored.merged().0, &packs);
             restored.push((key, json!(stored)));
         }
     }

@@ -4,7 +4,7 @@ use super::{MRN, list_call, numbers};
 use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use crate::tests::customs::risk::history;
-use base::convert::encode_base64;
+use base::convert::{decode_base64, encode_base64};
 use base::i18n::Language;
 use customs::risk::table::{Declarations, Field};
 use customs::risk::{self, TrainOptions};
@@ -131,4 +131,30 @@ fn numbers_are_written_as_the_language_does() {
     assert_eq!(cell_text(&Field::Net.into(), "1234567.5", Language::En), "1,234,567.5");
     assert_eq!(cell_text(&Field::Tariff.into(), "6302.60", Language::De), "6302.60");
     assert_eq!(figure("-125", 0, Language::De), "-125");
+}
+
+#[test]
+fn tables_are_checked_with_our_own_rule_pack() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = call_ok(
+        &app,
+        json!({ "call": "customs-rules-file", "part": "pack", "language": "en" }),
+    );
+    let content = decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
+    let mut pack: Value = serde_json::from_slice(&content).unwrap();
+    pack["words"]["vague"][0]["words"]
+        .as_array_mut()
+        .unwrap()
+        .push(json!("towels"));
+    let file = encode_base64(pack.to_string().as_bytes());
+    call_ok(
+        &app,
+        json!({ "call": "customs-rules-change", "part": "pack", "file": file }),
+    );
+    call_ok(
+        &app,
+        open_call("a.csv", b"Declaration;HS code;Description\nA1;630260;towels\n"),
+    );
+    assert_eq!(find(&app, "")["reasons"][0]["points"], 8);
 }
