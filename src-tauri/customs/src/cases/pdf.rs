@@ -6,12 +6,14 @@ use super::report::{CustomsCase, Origin};
 use super::trade_documents::parse_record_id;
 use crate::cases;
 use crate::trade_documents::TradeDocuments;
+use crate::valuation::{Basis, Valuation};
 use ::goods::concerns::types::ConcernKind;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use systems::Payload;
 use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::money::{Money, minor_digits};
 use trade::papers::report_data::{PdfData, letterhead, subject_number};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
@@ -76,6 +78,7 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
                 .transpose()?,
             shipment: consignment.shipment.number.clone(),
             values: values.transpose()?.flatten(),
+            customs_value: customs_value(&documents),
             persons: persons.transpose()?.flatten(),
             findings: finding_texts(workspace, &subject, &documents)?,
             origins: lot_origins,
@@ -84,6 +87,13 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
         record: None,
         source_records,
     })
+}
+
+fn customs_value(documents: &TradeDocuments) -> Option<(Basis, Money)> {
+    let valuation = Valuation::from_declared(documents.declaration.as_ref()?)?;
+    let amount = valuation.value?.to_minor(minor_digits(&valuation.currency).into())?;
+    let currency = valuation.currency;
+    Some((valuation.basis, Money { amount, currency }))
 }
 
 /// What stands against the goods, then the findings.

@@ -2,6 +2,7 @@
 //! reason.
 
 use crate::trade_documents::{NamedParty, Persons};
+use crate::valuation::Basis;
 use ledger::{Hash, Subject, Time};
 use print::format::LocaleFormat;
 use print::letterhead::Letterhead;
@@ -10,7 +11,7 @@ use print::report::{DocumentSource, SourceRecord};
 use systems::customs::records::FilingLine;
 use systems::customs::view::{FilingDecisionView, FilingView};
 use systems::shared::goods::{LocalText, Place};
-use systems::shared::money::Prices;
+use systems::shared::money::{Money, Prices};
 use systems::view::Row;
 
 /// A customs case.
@@ -26,6 +27,8 @@ pub struct CustomsCase {
     pub shipment: String,
     /// The declared values; `None` if they are not disclosed to us.
     pub values: Option<Prices>,
+    /// The FOB value or that at the EU border; `None` under H7, or while a cost is missing.
+    pub customs_value: Option<(Basis, Money)>,
     /// The declared exporter and consignee; `None` if they are not disclosed to us.
     pub persons: Option<Persons>,
     /// The risk findings.
@@ -88,6 +91,13 @@ impl CustomsCase {
         ]);
         sheet.add_heading(f.message("declared-goods"));
         sheet.add_table(self.goods_table(f));
+        if let Some((basis, value)) = &self.customs_value {
+            let label = match basis {
+                Basis::Fob => "value-fob",
+                Basis::EuBorder => "value-eu-border",
+            };
+            sheet.add_text(f.labelled_cell(label, f.money(value.amount, &value.currency)));
+        }
         if !self.findings.is_empty() {
             sheet.add_heading(f.message("findings"));
             let finding = |text: &LocalText| vec![f.localize(text).into()];
@@ -151,7 +161,7 @@ impl CustomsCase {
         Section::table(columns, rows).with_total_rows(count)
     }
 
-    /// The total rows; freight is part of the customs value.
+    /// The total rows, with the invoiced freight.
     fn total_rows(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
         let lines = &self.filing.declaration.lines;
         let row = |name: Cell, value: Cell| {

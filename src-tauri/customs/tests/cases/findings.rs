@@ -63,6 +63,16 @@ fn ship_and_draft(
     draft
 }
 
+fn printed_customs_value(trade: &TradeFixture, filing: &str) -> i64 {
+    use workspace::query::{view_types::View, views::load_view};
+    let firm = trade.app.workspace().unwrap();
+    let Some(View::Filing(view)) = load_view(&firm, &filing.parse().unwrap()).unwrap() else {
+        panic!("no filing")
+    };
+    let case = customs::cases::pdf::case_pdf(&firm, &view).unwrap().content;
+    case.customs_value.unwrap().1.amount
+}
+
 fn submit_filing(trade: &TradeFixture, draft: &Value) -> String {
     trade.submit(
         &trade.seller,
@@ -294,6 +304,8 @@ fn messages_have_statutory_units_and_fob_values() {
         (read.deviations, checks::check(&read.consignments[0])),
         (vec![], vec![])
     );
+
+    assert_eq!(printed_customs_value(&trade, &filing), 36_733);
 
     // The product's next consignment reuses the saved units, even if the caller sends none.
     let next = submit_filing(&trade, &ship_and_draft(&trade, "P-2", &goods, Some("FOB"), "cn9610"));

@@ -129,6 +129,13 @@ pub(super) fn customs_case() -> CustomsCase {
             freight: 0,
             lines: vec![1_234_567; 4],
         }),
+        customs_value: Some((
+            customs::valuation::Basis::EuBorder,
+            systems::shared::money::Money {
+                amount: 5_120_000,
+                currency: "EUR".to_owned(),
+            },
+        )),
         persons: Some(Persons {
             exporter: Some(NamedParty {
                 name: Some("Zhao Minghua 赵明华".to_owned()),
