@@ -179,6 +179,11 @@ fn goods_from_a_warehouse_in_the_eu_are_not_declared() {
     assert_eq!(on_home(), [true, true]);
     set(&shop, &Subject::party(&shop.workspace().party()), "scope", "export");
     assert_eq!(on_home(), [true, false]);
+
+    shop.call(json!({ "call": "parcels-unship", "orders": orders[..2], "force": true }));
+    let warnings = shop.call(json!({ "call": "parcels-ship", "orders": orders[..2] }))["warnings"].to_string();
+    assert_eq!(warnings.matches("two warehouses").count(), 1, "{warnings}");
+    assert_eq!(exceptions(&write(&shop, &orders[..1], "new")), ["inside-eu BREMEN"]);
 }
 
 #[test]
@@ -202,6 +207,11 @@ fn two_shops_never_share_an_order_number() {
     declare(&shop, &orders[1..], "new");
     let later = files(&write(&shop, &orders, "amend"), "CEB303").concat();
     assert_has(&later, &["orderNo>LUMA-1001<", "orderNo>1001<"]);
+    shop.call(json!({ "call": "parcels-erase", "orders": [orders[1]] }));
+    assert_has(
+        &files(&write(&shop, &orders[..1], "new"), "CEB303").concat(),
+        &["orderNo>LUMA-1001<"],
+    );
 }
 
 fn choose_h1(shop: &ShopFixture) {

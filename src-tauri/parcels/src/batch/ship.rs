@@ -3,7 +3,7 @@
 use super::packing;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
-use crate::declare::route::packing_country;
+use crate::declare::route::{mixes_warehouses, packing_country};
 use crate::orders::refunds;
 use crate::papers::unprinted;
 use crate::unknown_lots::in_stock;
@@ -216,6 +216,9 @@ impl Plan {
         let pending = PendingView::new(run.workspace);
         for (order, contents) in &self.parcels {
             let mut texts = BTreeSet::new();
+            if mixes_warehouses(&pending, &self.home, contents)? {
+                texts.insert(run.text("parcel-customs.mixed-warehouses", &[]));
+            }
             for content in contents {
                 let key = match self.stock.doubt(&content.subject) {
                     Some(Doubt::Expired) => "parcel-batch.takes-expired",

@@ -45,11 +45,12 @@ pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> 
                     report.forceable.push(order.order.clone());
                 }
                 Some(shipment) => {
-                    let readdressed = match order.new_address() {
+                    let mut changes = match order.new_address() {
                         Some(address) => trade::consumers::readdress(&pending, order, address)?,
                         None => Vec::new(),
                     };
-                    signed.push((order, void(workspace, shipment, readdressed)));
+                    changes.extend(crate::declare::forget_sent_from(&pending, &order.order)?);
+                    signed.push((order, void(workspace, shipment, changes)));
                 }
             }
         }

@@ -25,7 +25,7 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details::{self, Details, DetailsReader, Merge};
+use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 
 const TYPES: &[&str] = &["order"];
@@ -205,6 +205,15 @@ pub(super) fn set_sent_from(workspace: &Workspace, orders: &[String], country: O
     change_all(workspace, chosen, |declared, country| declared.sent_from = country)
 }
 
+/// A corrected country is that of one packing, so it ends with that.
+pub(crate) fn forget_sent_from(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Change>> {
+    let mut declared = ParcelDeclared::read(pending, order)?;
+    if declared.sent_from.take().is_none() {
+        return Ok(None);
+    }
+    details::change(pending.workspace, order, &declared).map(Some)
+}
+
 /// Adds the numbers of parcels that we have yet to declare, or that China's customs have rejected or hold.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     if PARCEL_UNDECLARED.targets(workspace, "")?.is_empty() {
@@ -237,7 +246,7 @@ impl BusinessSystem for ParcelCustoms {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let order = consumers::derive::derived_order(derivation)?;
-        let Some(order) = order.filter(|order| order.shipment.is_some() && order.consumer.is_some()) else {
+        let Some(order) = order.filter(|order| order.shipment.is_some()) else {
             return Ok(());
         };
         let mut declared = ParcelDeclared::read(derivation.pending, &order.order)?;
@@ -246,8 +255,8 @@ impl BusinessSystem for ParcelCustoms {
                 derivation.relate(receipts::QUOTED_AS, number);
             }
         }
-        // A parcel that has arrived was declared by somebody.
-        if order.stage != ParcelStage::Shipped {
+        // A parcel that has arrived was declared by somebody, and one whose consumer is erased can no longer be.
+        if order.stage != ParcelStage::Shipped || order.consumer.is_none() {
             return Ok(());
         }
         let open = receipts::open(derivation.workspace, &order.order)?;

@@ -20,6 +20,7 @@ mod sheet;
 pub mod status;
 pub mod types;
 
+pub(crate) use declared::forget_sent_from;
 pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, add_home_entries, is_declared};
 pub use route::Route;
 

@@ -9,7 +9,7 @@ use formats::gazetteer::{country_of, known_country};
 use formats::tax_numbers::{is_eu_member, vat_state};
 use goods::concerns::read_lot_details;
 use ledger::Subject;
-use systems::logistics::records::Packed;
+use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::Place;
 use systems::{Payload, State};
 use trade::consumers::types::ConsumerOrder;
@@ -195,6 +195,18 @@ pub(crate) fn packing_country<'a>(
     }
     let warehouse = common_warehouse(lots, &|lot| eu_warehouse(pending, lot))?;
     Ok(warehouse.unwrap_or_else(|| home.to_owned()))
+}
+
+/// Whether a firm outside the EU would pack lots that lie inside it together with others.
+pub(crate) fn mixes_warehouses(pending: &PendingView<'_>, home: &str, contents: &[Content]) -> Result<bool> {
+    if contents.len() < 2 || is_in_eu(home) {
+        return Ok(false);
+    }
+    let mut in_eu = 0;
+    for content in contents {
+        in_eu += usize::from(eu_warehouse(pending, &content.subject)?.is_some());
+    }
+    Ok((1..contents.len()).contains(&in_eu))
 }
 
 /// The member state of the last lot, if all of them lie in the EU.

@@ -28,7 +28,12 @@ pub(super) fn matching(workspace: &Workspace, receipt: &CustomsReceipt) -> Resul
     };
     // Most remarks are plain words, and need no look at the order.
     if kept.info.contains(|c: char| c.is_ascii_digit()) {
-        let numbers = consumers::require(&PendingView::new(workspace), order)?.numbers;
+        let parcel = consumers::require(&PendingView::new(workspace), order)?;
+        // An erased tracking number cannot be found in the remark.
+        if parcel.consumer.is_none() {
+            kept.info.clear();
+        }
+        let numbers = parcel.numbers;
         for number in numbers.tracking.iter().chain(&numbers.last_mile_tracking) {
             kept.info = kept.info.replace(number.as_str(), "…");
         }
