@@ -577,6 +577,7 @@ error_codes! {
     PartnerFileOtherRecipient = "partner-file.other-recipient",
     PartnerFileOtherSender = "partner-file.other-sender",
     PartnerFileProduct = "partner-file.product",
+    PartnerFileReceiptWithdrawn = "partner-file.receipt-withdrawn",
     PartnerFileSameLedger = "partner-file.same-ledger",
     PartnerMailGone = "partner-mail.gone",
     PartnerMailNeedsFile = "partner-mail.needs-file",

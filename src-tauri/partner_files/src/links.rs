@@ -53,6 +53,9 @@ pub(super) struct Link {
     pub serials: Vec<(String, u32)>,
     /// The hash of its goods receipt.
     pub receipt: Option<Hash>,
+    /// Our orders and shipments for which that receipt states quantities.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub counted: BTreeSet<(Subject, Subject)>,
     /// The notes of the exceptions that we raised for that receipt.
     pub findings: Vec<String>,
     /// Its thread of an order, or those that it states for a shipment.

@@ -8,7 +8,7 @@ use base::i18n::translate;
 use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{ExceptionCode, ExceptionRaised, ExceptionResolved};
 use systems::marketplace::records::{Received, ReceivedLine};
 use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
@@ -285,6 +285,34 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
     Ok(())
 }
 
+/// Voids the receipts of these orders and shipments, which the sender no longer states. One that has to stay is tried
+/// again with the next file.
+fn void_withdrawn(
+    intake: &mut Intake<'_>,
+    ours: &Subject,
+    withdrawn: BTreeSet<(Subject, Subject)>,
+    link: &mut Link,
+) -> Result<()> {
+    let workspace = intake.workspace;
+    for pair in withdrawn {
+        let (order, shipment) = &pair;
+        let has_own_file = shipment != ours && intake.stored_link(shipment)?.counted.contains(&pair);
+        let receipts = signed(workspace, order, shipment)?;
+        if has_own_file || receipts.is_empty() {
+            continue;
+        }
+        let mut newest_first = receipts.iter().rev();
+        let voided = newest_first.try_for_each(|(record, _)| intake.plan.take_back(workspace, record));
+        if intake.or_warn(order, voided)? {
+            let warning = ErrorCode::PartnerFileReceiptWithdrawn.with("number", number_of(order));
+            intake.report.warnings.push(warning);
+        } else {
+            link.counted.insert(pair);
+        }
+    }
+    Ok(())
+}
+
 /// Plans what follows from the sender's receipt, and returns whether that is new.
 pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<bool> {
     // Plain evidence says nothing of a receipt.
@@ -304,8 +332,10 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
             shipments.push(further.clone());
         }
     }
+    let counted_before = std::mem::take(&mut link.counted);
     for count in receipt.counts() {
         for received in as_ours(intake, &shipments, count, &mut short)? {
+            link.counted.insert((received.order.clone(), received.shipment.clone()));
             let known = counted(
                 intake.workspace,
                 &received.order,
@@ -316,6 +346,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
             }
         }
     }
+    void_withdrawn(intake, ours, &counted_before - &link.counted, link)?;
     if is_new {
         let raised = raise(intake, ours, receipt, &short, link);
         if intake.or_warn(ours, raised)? {

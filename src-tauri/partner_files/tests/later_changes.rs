@@ -197,7 +197,7 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
     let lines = |count| json!([{ "product": sale.buyer.subject("product", "LAMP"), "received": pieces(count) }]);
     let at = json!({ "time": sale.buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
     let mut receipt = json!({ "order": purchase, "shipment": sale.inbound, "lines": lines(90), "at": at });
-    sale.buyer.sign("marketplace.received.1", receipt.clone(), json!({}));
+    let first = sale.buyer.sign("marketplace.received.1", receipt.clone(), json!({}));
     let notes = [
         "Missing at receipt: 1 of 2 packages.",
         "The buyer accepted less than was shipped: LAMP 90/100",
@@ -212,6 +212,15 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
     sale.buyer.sign("marketplace.received.1", receipt, json!({}));
     assert_eq!(sale.answer(), json!(["shipment changed", 100, [notes[0]]]));
     assert_eq!(affected(), pieces(100));
+    sign(
+        &sale.buyer,
+        &sale.buyer.call(json!({ "call": "review-void", "record": first })),
+    );
+    assert_eq!(
+        sale.answer(),
+        json!(["shipment changed, partner-file.receipt-withdrawn", 0, [notes[0]]])
+    );
+    assert_eq!(sale.answer(), json!(["shipment same", 0, [notes[0]]]));
 }
 
 #[test]
