@@ -37,6 +37,7 @@ mod senders;
 pub mod serial_search;
 mod serials;
 mod shipments;
+mod third_firms;
 pub mod types;
 
 use base::convert::{decode_base64, parse_anchor};

@@ -31,6 +31,9 @@ pub(super) struct Link {
     pub is_source: bool,
     /// The hash of each value as the partner last stated it, or else as we first sent it.
     pub stated: BTreeMap<String, Hash>,
+    /// The hashes of the names of a shipment's consignor and consignee, where these are third firms.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub third_firms: Option<[Option<Hash>; 2]>,
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,

@@ -8,7 +8,7 @@ use super::late_lots::Cause;
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{late_lots, late_shipments, lots, numbers, order_threads, receipts};
+use super::{late_lots, late_shipments, lots, numbers, order_threads, receipts, third_firms};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -328,7 +328,7 @@ fn follow(
                 ..Link::default()
             };
             link.restate(shipment.plan.clone());
-            (Outcome::New, create(intake, shipment, others)?, link)
+            (Outcome::New, create(intake, shipment, others.clone())?, link)
         }
         Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
         Some((ours, mut link)) => (amend(intake, &ours, shipment, &mut link)?, ours, link),
@@ -343,6 +343,9 @@ fn follow(
         note_events(intake, &ours, shipment, &mut link);
     }
     let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
+    if !shipment.cancelled {
+        has_news |= third_firms::follow(intake, &ours, &others, &mut link)?;
+    }
     if !intake.file.is_plain {
         link.order_threads.clone_from(&shipment.order_threads);
         has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;

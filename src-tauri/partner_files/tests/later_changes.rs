@@ -527,3 +527,20 @@ fn a_forwarders_file_that_comes_first_is_linked_to_the_order() {
     let orders = |shipment: &Value| open(buyer, shipment)["view"]["plan"]["orders"].take();
     assert_eq!(orders(&take(buyer, &notice)["entries"][0]["id"]), orders(&sale.inbound));
 }
+
+#[test]
+fn a_forwarders_job_follows_another_consignee() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let forwarder = firm("Silk Freight", "CN");
+    let shipment = json!(plan(&seller, "S-1", &partner(&seller, "B", "Rhein Import", "DE"), None));
+    let to_forwarder = partner(&seller, "F", "Silk Freight", "CN");
+    let update = || take(&forwarder, &send(&seller, &shipment, &to_forwarder));
+    let job = update()["entries"][0]["id"].take();
+    let mut amendment = open(&seller, &shipment)["amendment"]["body"].take();
+    amendment["details"]["consignee"] = json!({ "partner": partner(&seller, "W", "Weser Handel", "DE") });
+    seller.sign("logistics.shipment-amended.1", amendment, json!({}));
+    assert_eq!(outcomes(&update()), "shipment changed, partner-file.changes-ours");
+    let consignee = open(&forwarder, &job)["view"]["consignee"]["partner"].take();
+    assert_eq!(open(&forwarder, &consignee)["row"]["name"]["en"], "Weser Handel");
+    assert_eq!(outcomes(&update()), "shipment same");
+}
