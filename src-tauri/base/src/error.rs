@@ -577,6 +577,8 @@ error_codes! {
     PartnerFileOtherRecipient = "partner-file.other-recipient",
     PartnerFileOtherSender = "partner-file.other-sender",
     PartnerFileProduct = "partner-file.product",
+    PartnerFileProductCode = "partner-file.product-code",
+    PartnerFileProductMass = "partner-file.product-mass",
     PartnerFileReceiptWithdrawn = "partner-file.receipt-withdrawn",
     PartnerFileSameLedger = "partner-file.same-ledger",
     PartnerMailGone = "partner-mail.gone",

@@ -4,14 +4,14 @@ use super::advice::Product;
 use super::intake::Intake;
 use super::share_a_name;
 use super::types::PartnerFileProduct;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::articles::units_fit;
 use goods::supply_chain::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::amendment::Lifecycle;
 use systems::supply_chain::records::ProductDefined;
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{amendment, names};
@@ -60,6 +60,34 @@ fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<
     )
 }
 
+/// Where a supplier's customs data contradict ours. A file never changes our product.
+fn differences(workspace: &Workspace, theirs: &Product, number: &str) -> Result<Vec<UserError>> {
+    let state = workspace.pending_state(&own_subject(workspace, "product", number)?)?;
+    let Some(State::Product(ours)) = state.as_deref() else {
+        return Ok(Vec::new());
+    };
+    let mut found = Vec::new();
+    if let Some((stated, own)) = theirs.hs.as_ref().zip(ours.hs.as_ref())
+        && stated != own
+    {
+        let warning = ErrorCode::PartnerFileProductCode.with("number", number);
+        found.push(warning.with("value", stated).with("ours", own));
+    }
+    if let Some((stated, own)) = theirs.net_grams.zip(ours.net_grams)
+        && stated != own
+        && theirs.unit == ours.unit
+    {
+        let warning = ErrorCode::PartnerFileProductMass.with("number", number);
+        found.push(warning.with("value", stated).with("ours", own));
+    }
+    Ok(found)
+}
+
+/// Whether a warning is one of [`differences`]. These return with every file, so they do not hold one up.
+pub(super) fn is_difference(warning: &UserError) -> bool {
+    warning.code == ErrorCode::PartnerFileProductCode || warning.code == ErrorCode::PartnerFileProductMass
+}
+
 pub(super) fn take(
     intake: &mut Intake<'_>,
     mut ours: Vec<CatalogProduct>,
@@ -71,6 +99,8 @@ pub(super) fn take(
     let (catalog, mut defined) = (Catalog::new(&ours), BTreeMap::new());
     let before = BTreeMap::from_iter(Articles::read(workspace, &intake.partner)?.0);
     let mut articles = before.clone();
+    let is_supplier =
+        !file.advice.lots.is_empty() || file.advice.order.as_ref().is_some_and(|order| order.sender_sells);
     for product in &file.advice.products {
         let theirs = names::number_of(&product.id);
         let decided = chosen
@@ -92,6 +122,8 @@ pub(super) fn take(
                 number.clone(),
                 (definition(workspace, product, &number)?, PrivateValues::new()),
             );
+        } else if is_supplier {
+            intake.report.warnings.extend(differences(workspace, product, &number)?);
         }
         intake
             .products

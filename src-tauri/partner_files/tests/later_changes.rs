@@ -544,3 +544,23 @@ fn a_forwarders_job_follows_another_consignee() {
     assert_eq!(open(&forwarder, &consignee)["row"]["name"]["en"], "Weser Handel");
     assert_eq!(outcomes(&update()), "shipment same");
 }
+
+#[test]
+fn a_file_names_customs_data_that_contradict_ours() {
+    let sale = Sale::new(json!({}));
+    for (firm, code, grams) in [(&sale.buyer, "940521", 800), (&sale.seller, "940529", 950)] {
+        let mut amendment = open(firm, &json!(firm.subject("product", "LAMP")))["amendment"].take();
+        amendment["body"]["details"]["hs"] = json!(code);
+        amendment["body"]["details"]["net_grams"] = json!(grams);
+        firm.sign(
+            amendment["kind"].as_str().unwrap(),
+            amendment["body"].clone(),
+            json!({}),
+        );
+    }
+    let outcome = sale.update();
+    assert!(
+        outcome.ends_with("partner-file.product-code, partner-file.product-mass"),
+        "{outcome}"
+    );
+}

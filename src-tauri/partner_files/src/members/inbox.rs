@@ -102,7 +102,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
         .entries
         .iter()
         .any(|entry| entry.kind != "lot" && entry.outcome == PartnerFileOutcome::New);
-    match report.warnings.is_empty() && (is_ordered || !adds) {
+    match report.warnings.iter().all(crate::products::is_difference) && (is_ordered || !adds) {
         true => take(workspace, about, &file, None).map(|_| None),
         false => Ok(Some(report)),
     }
