@@ -57,6 +57,7 @@ export function CertificateDialog({ goods, standard, edited, close }: Certificat
       {...{ entry, withdrawal, close }}
     >
       {goods.length > 1 && <Hint>{f.pair(t("conformity.goods"), goods.map((one) => one.number).join(", "))}</Hint>}
+      {!sample && edited && <Hint>{t("conformity.scan-again")}</Hint>}
       {!sample && <FilePicker attachments={files} set={setFiles} />}
     </EntryDialog>
   );
