@@ -3,6 +3,7 @@
 use super::book::{ASSEMBLED, Book, Channel, Day, Place, RETAILERS, TODAY};
 use super::clerk::Clerk;
 use super::forms::date;
+use super::steps::Receipt;
 use crate::answers::{figures, same, whole};
 use crate::office::{Outcome, items};
 use serde_json::{Value, json};
@@ -103,6 +104,19 @@ pub fn impact(clerk: &Clerk, lot: usize, subject: &Value) -> Outcome<Value> {
         None => json!({ "subjects": [subject] }),
     };
     clerk.office.call(json!({ "call": "recall-impact", "scope": scope }))
+}
+
+/// A recall by the day of a receipt covers the lots that it brought.
+pub fn recall_by_day(clerk: &Clerk, book: &Book, receipt: &Receipt) -> Outcome {
+    let Some(day) = date(receipt.day) else { return Ok(()) };
+    let scope = json!({ "from": day, "to": day, "received": true });
+    let impact = clerk.office.call(json!({ "call": "recall-impact", "scope": scope }))?;
+    for line in receipt.lines.iter().filter(|line| line.accepted > 0) {
+        let number = book.carton_number(line.lot);
+        let is_covered = items(&impact["lots"]).any(|lot| lot["goods"]["number"] == number);
+        same(("recall by the day of receipt", line.lot), is_covered, true)?;
+    }
+    Ok(())
 }
 
 fn reached_at(book: &Book, source: usize, place: Place) -> i64 {

@@ -1,5 +1,6 @@
 //! Takes the steps of a purchase. The channels differ in what the supplier does, not in the importer's forms.
 
+use super::answers::recall_by_day;
 use super::book::{Book, Channel, Day, Purchase, TODAY};
 use super::clerk::{Clerk, IMPORTER, supplier_article};
 use super::forms::{date, order_input, packing_row, route, time};
@@ -151,6 +152,7 @@ impl Clerk {
         if let Some(new) = shipments.find(|one| self.received.values().all(|known| known != *one)) {
             self.received.insert(receipt.delivery, new.clone());
         }
+        recall_by_day(self, book, receipt)?;
         same(
             "the purchase lists its receipt",
             self.received.contains_key(&receipt.delivery),

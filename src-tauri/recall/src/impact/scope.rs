@@ -6,22 +6,27 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use goods::supply_chain::articles::our_product;
+use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::counts::Stock;
 use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::making;
 use goods::supply_chain::recall_types::RecallScope;
-use goods::supply_chain::stock;
+use goods::supply_chain::{receipts, stock};
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
+use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
 use systems::shared::places::localised_name;
 use systems::shared::reservation::expand;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::RowFilter;
-use workspace::query::names::subject_of;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 
 /// The goods with which a recall starts.
 #[derive(Default)]
@@ -35,12 +40,46 @@ pub(super) struct Faulty {
     pub(super) possible: BTreeSet<Subject>,
 }
 
-/// The sender and the day of each delivery of a lot to us.
-type Receipts = BTreeMap<Subject, Vec<(Subject, NaiveDate)>>;
+/// A delivery to us.
+#[derive(Clone)]
+struct Arrival {
+    /// Resolved, so that merged partners and the member behind a partner are one firm.
+    sender: PartyRef,
+    /// Those of its delivery and of our goods receipts; none while it is under way.
+    days: Vec<NaiveDate>,
+}
+
+/// The deliveries of each lot.
+type Arrivals = BTreeMap<Subject, Vec<Arrival>>;
+
+impl Arrival {
+    fn of_shipment(snapshot: &Snapshot<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<Self> {
+        let pending = PendingView::new(snapshot.workspace);
+        let mut days = Vec::from_iter(snapshot.delivered_on(subject, shipment)?);
+        for receipt in if_here(receipts::read(&pending, subject))?.unwrap_or_default() {
+            days.push(booking_day(&receipt.at));
+        }
+        Ok(Self {
+            sender: names::resolve(snapshot.workspace, &shipment.consignor)?,
+            days,
+        })
+    }
+
+    /// Of a lot of ours that a goods receipt or a supplier's file has made. No packing names such a lot.
+    fn of_bought_lot(snapshot: &Snapshot<'_>, lot: &Subject) -> Result<Option<Self>> {
+        let pending = PendingView::new(snapshot.workspace);
+        if let Some(subject) = if_here(receipts::delivery_of(&pending, &Stock::new(lot, None)))?.flatten()
+            && let Some(shipment) = snapshot.shipment(&subject)?
+        {
+            return Self::of_shipment(snapshot, &subject, &shipment).map(Some);
+        }
+        Ok(None)
+    }
+}
 
 /// The conditions of a scope other than its subjects.
 struct Conditions {
-    supplier: Option<Subject>,
+    supplier: Option<PartyRef>,
     site: Option<String>,
     days: Option<[NaiveDate; 2]>,
     is_by_receipt: bool,
@@ -59,11 +98,19 @@ fn parse_day(text: Option<&String>, field: &str) -> Result<Option<NaiveDate>> {
     given(text).map(parse).transpose()
 }
 
-fn parse_supplier(snapshot: &Snapshot<'_>, text: &str) -> Result<Subject> {
-    let party = text.parse::<Party>().ok().map(|party| Subject::party(&party));
-    match party.or_else(|| text.parse().ok()) {
-        Some(firm) if type_of(&firm) == "party" => Ok(firm),
-        Some(firm) if type_of(&firm) == "partner" && snapshot.state(&firm)?.is_some() => Ok(firm),
+fn parse_supplier(snapshot: &Snapshot<'_>, text: &str) -> Result<PartyRef> {
+    let subject = text.parse::<Subject>().ok();
+    let member = subject
+        .as_ref()
+        .filter(|firm| type_of(firm) == "party")
+        .and_then(Subject::owner);
+    if let Some(party) = text.parse::<Party>().ok().or(member) {
+        return Ok(PartyRef::Party(party));
+    }
+    match subject {
+        Some(firm) if type_of(&firm) == "partner" && snapshot.state(&firm)?.is_some() => {
+            names::resolve(snapshot.workspace, &PartyRef::Partner(firm))
+        }
         _ => Err(ErrorCode::UnknownSubject.at("supplier").with("value", text)),
     }
 }
@@ -97,7 +144,7 @@ impl Conditions {
         self.supplier.is_none() && self.site.is_none() && self.days.is_none()
     }
 
-    fn admits(&self, snapshot: &Snapshot<'_>, subject: &Subject, receipts: &Receipts) -> Result<bool> {
+    fn admits(&self, snapshot: &Snapshot<'_>, subject: &Subject, packed: &Arrivals) -> Result<bool> {
         if self.is_empty() {
             return Ok(true);
         }
@@ -112,18 +159,24 @@ impl Conditions {
         let founding = founding.transpose()?.flatten();
         let made = lot.as_ref().map(|lot| making::made_on(lot.at, founding.as_ref()));
         let named = LotRecords::read(&PendingView::new(snapshot.workspace), subject)?.and_then(|records| records.maker);
-        let maker = named.or_else(|| making::maker(subject, None)).as_ref().map(subject_of);
-        let mut arrivals = receipts.get(subject).cloned().unwrap_or_default();
-        // A lot that we entered on its maker's behalf, without a shipment, came in on its own date.
-        if arrivals.is_empty() && snapshot.is_ours(subject) {
-            let bought = maker.clone().filter(|maker| *maker != Subject::party(&snapshot.us));
-            arrivals.extend(bought.zip(made));
+        let maker = named.or_else(|| making::maker(subject, None));
+        let maker = maker.map(|who| names::resolve(snapshot.workspace, &who)).transpose()?;
+        let mut arrivals = packed.get(subject).cloned().unwrap_or_default();
+        if snapshot.is_ours(subject) {
+            arrivals.extend(Arrival::of_bought_lot(snapshot, subject)?);
+            // A lot that we entered on its maker's behalf, without a shipment, came in on its own date.
+            if arrivals.is_empty()
+                && let Some(sender) = maker.clone().filter(|who| !snapshot.is_us(who))
+            {
+                let days = Vec::from_iter(made);
+                arrivals.push(Arrival { sender, days });
+            }
         }
         let is_within = |day: &NaiveDate| self.days.is_none_or(|[first, last]| (first..=last).contains(day));
         let is_by_maker = self.supplier.is_none() || self.supplier == maker;
-        arrivals.retain(|(sender, _)| is_by_maker || self.supplier.as_ref() == Some(sender));
+        arrivals.retain(|arrival| is_by_maker || self.supplier.as_ref() == Some(&arrival.sender));
         Ok(match self.is_by_receipt {
-            true => arrivals.iter().any(|(_, day)| is_within(day)),
+            true => arrivals.iter().flat_map(|arrival| &arrival.days).any(is_within),
             false => (is_by_maker || !arrivals.is_empty()) && made.as_ref().is_none_or(is_within),
         })
     }
@@ -141,8 +194,8 @@ fn listed(snapshot: &Snapshot<'_>, type_name: &str, query: RowQuery) -> Result<B
     Ok(confirmed.chain(snapshot.pending_subjects(type_name)).collect())
 }
 
-/// The deliveries to us, other than returns of what we had sent out.
-fn receipts(snapshot: &Snapshot<'_>) -> Result<Receipts> {
+/// What was packed for us, other than returns of what we had sent out.
+fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
     let query = RowQuery {
         filter: RowFilter {
             party: Some(Subject::party(&snapshot.us).to_string()),
@@ -150,13 +203,10 @@ fn receipts(snapshot: &Snapshot<'_>) -> Result<Receipts> {
         },
         ..RowQuery::default()
     };
-    let mut receipts = Receipts::new();
+    let mut arrivals = Arrivals::new();
     for subject in listed(snapshot, "shipment", query)? {
         let shipment = snapshot.shipment(&subject)?;
         let Some(shipment) = shipment.filter(|shipment| snapshot.is_us(&shipment.consignee)) else {
-            continue;
-        };
-        let Some(day) = snapshot.delivered_on(&subject, &shipment)? else {
             continue;
         };
         let mut lots = BTreeSet::new();
@@ -169,14 +219,15 @@ fn receipts(snapshot: &Snapshot<'_>) -> Result<Receipts> {
                 }
             }
         }
+        if lots.is_empty() || shipment.stage == Stage::Cancelled {
+            continue;
+        }
+        let arrival = Arrival::of_shipment(snapshot, &subject, &shipment)?;
         for lot in lots {
-            receipts
-                .entry(lot)
-                .or_default()
-                .push((subject_of(&shipment.consignor), day));
+            arrivals.entry(lot).or_default().push(arrival.clone());
         }
     }
-    Ok(receipts)
+    Ok(arrivals)
 }
 
 /// A lot itself, or the lot of an item.
@@ -280,11 +331,11 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         .products
         .iter()
         .any(|product| is_alliance || !snapshot.is_ours(product));
-    let needs_receipts = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
-    let receipts = needs_receipts.then(|| receipts(snapshot));
-    let receipts = receipts.transpose()?.unwrap_or_default();
+    let needs_arrivals = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
+    let arrivals = needs_arrivals.then(|| packed_for_us(snapshot));
+    let arrivals = arrivals.transpose()?.unwrap_or_default();
     let pending = PendingView::new(snapshot.workspace);
-    for subject in receipts.keys() {
+    for subject in arrivals.keys() {
         let product = snapshot
             .lot(subject)?
             .and_then(|lot| link(&lot.links, "product").cloned());
@@ -317,7 +368,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     }
     let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();
     for lot in candidates {
-        if !conditions.admits(snapshot, &lot, &receipts)? {
+        if !conditions.admits(snapshot, &lot, &arrivals)? {
             faulty.lots.remove(&lot);
             faulty.items.remove(&lot);
         }

@@ -136,6 +136,24 @@ impl Firm {
         self.add("supply-chain.corrected", body);
     }
 
+    /// Signs the review that a call prepares.
+    #[track_caller]
+    fn sign_call(&self, call: Value) {
+        let reply = self.machine.call(call);
+        let is_nested = reply["review"].is_object();
+        super::cases::sign_review(&self.machine, if is_nested { &reply["review"] } else { &reply });
+    }
+
+    /// Enters a sale or purchase under the number of its partner.
+    fn order(&self, purpose: &str, partner: &str, count: i64) -> String {
+        let line =
+            json!({ "product": { "known": self.own("product", "P") }, "quantity": pieces(count), "price": 10_000 });
+        let input = json!({ "purpose": purpose, "number": partner, "party": self.who(partner), "currency": "USD",
+            "lines": [line], "delivery": { "incoterm": "FOB", "place": self.site, "by": "2099-01-01T00:00:00.000Z" } });
+        self.sign_call(json!({ "call": "order-review", "input": input }));
+        self.own("order", partner)
+    }
+
     fn impact(&self, scope: Value) -> RecallImpact {
         serde_json::from_value(self.machine.call(json!({ "call": "recall-impact", "scope": scope }))).unwrap()
     }

@@ -2,7 +2,7 @@
 
 use super::{Firm, US};
 use crate::testing::call_error_code;
-use crate::testing::trade::place;
+use crate::testing::trade::{pieces, place};
 use recall::impact::types::{GapCode, HolderRole, ImpactStage};
 use serde_json::{Value, json};
 
@@ -61,6 +61,40 @@ fn scope_selects_goods_that_meet_all_its_conditions() {
     ] {
         let call = json!({ "call": "recall-impact", "scope": scope });
         assert_eq!(call_error_code(firm.machine.app(), call), code, "{scope}");
+    }
+}
+
+#[test]
+fn scope_follows_merged_suppliers_and_the_day_of_a_goods_receipt() {
+    let mut firm = Firm::new(&["Old", "New"]);
+    let [made, before, received, after] = [60, 12, 10, 8].map(|days| firm.go_back(days));
+    firm.go_back(3);
+    firm.make("TYPED", 10, Some("Old"));
+    firm.make("AFLOAT", 10, None);
+    let afloat = firm.take("subject", &firm.own("lot", "AFLOAT"), 10, None);
+    firm.ship("IN", ["Old", US], &[afloat], 1);
+    firm.sign();
+    let [old, new] = ["Old", "New"].map(|number| firm.own("partner", number));
+    firm.add("parties.partner-merged", json!({ "partner": old, "into": new }));
+    firm.sign();
+    let line = json!({ "product": firm.own("product", "P"), "number": "BOUGHT", "received": pieces(50),
+        "rejected": pieces(0) });
+    let input = json!({ "order": firm.order("purchase", "New", 50), "origin": "CN", "made_on": made, "day": received,
+        "lines": [line] });
+    firm.sign_call(json!({ "call": "review-goods-receipt", "input": input }));
+    for (scope, expected) in [
+        (json!({ "supplier": new }), "AFLOAT BOUGHT TYPED"),
+        (json!({ "supplier": old }), "AFLOAT BOUGHT TYPED"),
+        (json!({ "from": before, "to": after, "received": true }), "BOUGHT"),
+        (json!({ "to": before, "received": true }), ""),
+        (json!({ "from": after, "received": true }), "TYPED"),
+    ] {
+        let lots = firm.impact(scope.clone()).lots.into_iter();
+        assert_eq!(
+            Vec::from_iter(lots.map(|lot| lot.goods.number)).join(" "),
+            expected,
+            "{scope}"
+        );
     }
 }
 
