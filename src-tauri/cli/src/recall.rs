@@ -190,8 +190,9 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
             context.print("recall.signed", &[("number", &page.summary.number)]);
         }
     })?;
+    let has_letters = !page.holdings.customers.is_empty() || page.holdings.possible_customers().next().is_some();
     match &args.letters {
-        Some(_) if page.holdings.customers.is_empty() => context.eprint("errors.recall.no-customer", &[]),
+        Some(_) if !has_letters => context.eprint("errors.recall.no-customer", &[]),
         Some(path) => {
             let call = json!({ "call": "recall-paper", "id": page.summary.id, "paper": "letters" });
             save(&client, call, path)?;

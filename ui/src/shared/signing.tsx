@@ -53,10 +53,10 @@ export function containerWarnings(review: Review) {
   return effects.filter(({ code }) => /^consequence\.(container-elsewhere|delivers-)/.test(code));
 }
 
-/** What a review says of expired or possibly recalled lots that it takes or leaves out. */
+/** What a review says of doubtful lots that it takes, and of stock that it leaves out. */
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
-  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected|recalled)/.test(code));
+  return effects.filter(({ code }) => /^consequence\.stock-(expired|suspected|recalled|cargo)/.test(code));
 }
 
 /** What a review says of goods that it takes although they have left with their lot unknown. */

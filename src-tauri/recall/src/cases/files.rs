@@ -210,7 +210,14 @@ fn single_letter(
     id: &str,
     language: Option<Language>,
 ) -> Result<(String, Vec<u8>)> {
-    let customer = papers.page.holdings.customers.iter().find(|customer| customer.id == id);
+    let possible = holdings::possible_customers(workspace, &papers.page.holdings)?;
+    let customer = papers
+        .page
+        .holdings
+        .customers
+        .iter()
+        .chain(&possible)
+        .find(|customer| customer.id == id);
     let customer = customer.ok_or_else(|| ErrorCode::RecallHolder.at("customer").with("value", id))?;
     match <[_; 1]>::try_from(letter(workspace, papers, customer, language)?) {
         Ok([only]) => Ok(only),
@@ -239,13 +246,15 @@ pub(crate) fn paper(
     let language = language.map(parse_language).transpose()?;
     let page = page::read(workspace, &recall_cases::require(workspace, id)?.details.id)?;
     let (papers, number) = (papers(workspace, &page)?, &page.summary.number);
-    let (customers, chosen) = (page.holdings.customers.iter(), language.unwrap_or_default());
+    let possible = holdings::possible_customers(workspace, &page.holdings)?;
+    let customers = Vec::from_iter(page.holdings.customers.iter().chain(&possible));
+    let chosen = language.unwrap_or_default();
     let named = |kind: &str| file_name(kind, &format!("{number}-{}", chosen.tag()), "pdf");
     let (name, content) = match (paper, customer) {
         (RecallPaper::Notice, _) => (named("recall-notice"), papers.notice(Wording(chosen.tag()))?),
         (RecallPaper::Report, _) => (named("recall-report"), papers.report(chosen)?),
         (RecallPaper::Letters, Some(id)) => single_letter(workspace, &papers, id, language)?,
-        (RecallPaper::Letters, None) if page.holdings.customers.is_empty() => {
+        (RecallPaper::Letters, None) if customers.is_empty() => {
             return Err(ErrorCode::RecallNoCustomer.into());
         }
         (RecallPaper::Letters, None) => {

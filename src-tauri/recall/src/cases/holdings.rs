@@ -120,6 +120,16 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     })
 }
 
+/// The addressees of letters who have no goods of a known lot.
+pub(super) fn possible_customers(workspace: &Workspace, holdings: &RecallHoldings) -> Result<Vec<RecallHolding>> {
+    let mut found = Vec::new();
+    for mut holder in holdings.possible_customers().cloned() {
+        holder.lines.clear();
+        found.push(holding(workspace, holder)?);
+    }
+    Ok(found)
+}
+
 /// Our firm and its direct customers, without any progress.
 pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<RecallHoldings> {
     let us = PartyRef::Party(workspace.party());

@@ -151,7 +151,15 @@ impl RecallPapers<'_> {
     /// The letter to a customer, followed by the notice for its own customers. Neither shows what others received.
     pub(crate) fn letter(&self, customer: &RecallHolding, to: &Letterhead, language: Language) -> Result<Vec<u8>> {
         let (f, wording) = (&LocaleFormat::new(language), Wording(language.tag()));
-        let notice = self.notice_sheet(wording, &customer.lines);
+        let mut holders = self.page.holdings.possible_holders.iter().flatten();
+        let holder = holders.find(|holder| holder.id == customer.id);
+        let possible: &[ImpactLine] = holder.map(|holder| holder.lines.as_slice()).unwrap_or_default();
+        let products = BTreeSet::from_iter(possible.iter().map(|line| &line.goods.product));
+        let untraced = self
+            .untraced
+            .iter()
+            .filter(|line| products.contains(&line.goods.product));
+        let notice = self.notice_sheet(wording, customer.lines.iter().chain(untraced));
         if customer.is_shop.is_some() {
             return form::to_pdf(&notice, language, self.time, None);
         }
@@ -159,12 +167,18 @@ impl RecallPapers<'_> {
         let facts = f.labelled_cell("recall.number", self.page.summary.number.as_str());
         let facts = facts.with_lines_of(f.labelled_cell("date", f.local_date(self.time)));
         sheet.add_parties([to.to_cell(f), facts.aligned(Align::Right)]);
-        sheet.add_text(f.message("recall.opening"));
-        sheet.add_table(lines_table(f, &customer.lines));
+        if !customer.lines.is_empty() {
+            sheet.add_text(f.message("recall.opening"));
+            sheet.add_table(lines_table(f, &customer.lines));
+        }
         for amount in &super::holdings::amounts_held(customer) {
             let (quantity, name) = (quantity_text(f, &amount.affected), f.localize(&amount.name));
             let total = f.translate("recall.total", &[("name", name), ("quantity", &quantity)]);
             sheet.add_text(Cell::new(Style::Strong, total));
+        }
+        if !possible.is_empty() {
+            sheet.add_text(f.message("recall.opening-possible"));
+            sheet.add_table(lines_table(f, possible));
         }
         self.add_terms(&mut sheet, f);
         sheet.add_heading(f.message("recall.request"));

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Quantity};
 use ts_rs::TS;
+use workspace::query::parties::is_shop;
 use workspace::signing::types::Review;
 
 /// The terms proposed for a common risk.
@@ -108,6 +109,14 @@ pub struct RecallHoldings {
 }
 
 impl RecallHoldings {
+    /// The companies that get a letter only because they may hold the goods.
+    pub fn possible_customers(&self) -> impl Iterator<Item = &ImpactHolder> {
+        let holders = self.possible_holders.iter().flatten();
+        holders
+            .filter(|holder| !holder.id.parse().is_ok_and(|partner| is_shop(&partner)))
+            .filter(|holder| self.customers.iter().all(|known| known.id != holder.id))
+    }
+
     /// The lots of which only single items are affected.
     pub(crate) fn partial_lots(&self) -> BTreeSet<&String> {
         let partial = self.lots.iter().filter(|lot| !lot.whole);

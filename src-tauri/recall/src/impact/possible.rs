@@ -9,14 +9,47 @@ use base::error::Result;
 use base::i18n::{Language, translate};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::goods::{LocalText, PartyRef, Unit};
+use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
 use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use trade::dispatches::unpacked::{self, UnpackedSale};
 use trade::packing::query::catalogue::plus;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::names::{self, number_of};
 use workspace::query::parties::is_shop;
 use workspace::query::pending::PendingView;
+
+/// The shipment, or the order or invoice that stands in for one.
+fn document(workspace: &Workspace, subject: &Subject) -> ImpactShipment {
+    ImpactShipment {
+        subject: subject.to_string(),
+        number: number_of(subject),
+        consignor: workspace.party().to_string(),
+        reference: None,
+        orders: Vec::new(),
+        containers: None,
+        destination: LocalText::default(),
+        day: None,
+        delivered: None,
+    }
+}
+
+fn sale_line(workspace: &Workspace, sale: &UnpackedSale, goods: &ImpactGoods) -> ImpactLine {
+    let none = || Quantity::from_millionths(0, sale.quantity.unit);
+    ImpactLine {
+        goods: goods.clone(),
+        stage: ImpactStage::Sold,
+        shipment: Some(document(workspace, &sale.subject)),
+        is_return: false,
+        received: sale.quantity.clone(),
+        returned: none(),
+        passed_on: none(),
+        used: none(),
+        written_off: None,
+        quantity: sale.quantity.clone(),
+        serials: Vec::new(),
+    }
+}
 
 fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit: Unit) -> ImpactLine {
     ImpactLine {
@@ -26,15 +59,9 @@ fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit
             UnknownLotCause::Elsewhere | UnknownLotCause::Unexplained => ImpactStage::Delivered,
         },
         shipment: Some(ImpactShipment {
-            subject: unknown.subject.to_string(),
-            number: number_of(&unknown.subject),
-            consignor: workspace.party().to_string(),
-            reference: None,
             orders: unknown.orders.iter().map(number_of).collect(),
-            containers: None,
-            destination: LocalText::default(),
             day: Some(day_of(unknown.at).to_string()),
-            delivered: None,
+            ..document(workspace, &unknown.subject)
         }),
         is_return: false,
         received: unknown.quantity(unknown.sent, unit),
@@ -101,8 +128,13 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
     // The recall of an overdrawn lot lists these customers as holders already.
     let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
     all.retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
-    let mut by_holder = BTreeMap::<&PartyRef, Vec<ImpactLine>>::new();
-    for product in BTreeSet::from_iter(all.iter().map(|unknown| &unknown.product)) {
+    let mut by_holder = BTreeMap::<PartyRef, Vec<ImpactLine>>::new();
+    for product in &products {
+        let shipped = Vec::from_iter(all.iter().filter(|unknown| unknown.product == *product));
+        let sold = unpacked::of_product(workspace, product)?;
+        if shipped.is_empty() && sold.is_empty() {
+            continue;
+        }
         let unit = pending
             .try_state(product)?
             .and_then(|state| Some(state.product()?.unit));
@@ -112,17 +144,29 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
             name: names::row(workspace, product)?.name,
             ..ImpactGoods::default()
         };
-        for unknown in all.iter().filter(|unknown| unknown.product == *product) {
+        for unknown in &shipped {
             let line = line(workspace, unknown, &goods, unit.unwrap_or(Unit::H87));
-            by_holder.entry(&unknown.holder).or_default().push(line);
+            by_holder
+                .entry(names::survivor(workspace, &unknown.holder)?)
+                .or_default()
+                .push(line);
         }
-        impact.gaps.push(ImpactGap {
-            code: GapCode::LotUnknown,
-            subject: goods.product,
-            number: goods.article,
-        });
+        for sale in &sold {
+            let line = sale_line(workspace, sale, &goods);
+            by_holder
+                .entry(names::survivor(workspace, &sale.holder)?)
+                .or_default()
+                .push(line);
+        }
+        let gap = |code| ImpactGap {
+            code,
+            subject: goods.product.clone(),
+            number: goods.article.clone(),
+        };
+        impact.gaps.extend(shipped.first().map(|_| gap(GapCode::LotUnknown)));
+        impact.gaps.extend(sold.first().map(|_| gap(GapCode::SoldUnpacked)));
     }
-    let holders = by_holder.into_iter().map(|(who, lines)| holder(workspace, who, lines));
+    let holders = by_holder.into_iter().map(|(who, lines)| holder(workspace, &who, lines));
     let mut holders = holders.collect::<Result<Vec<_>>>()?;
     holders.iter_mut().chain(&mut impact.holders).for_each(name_consumers);
     impact.possible_holders = Some(holders).filter(|holders| !holders.is_empty());

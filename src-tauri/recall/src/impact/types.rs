@@ -272,4 +272,6 @@ pub enum GapCode {
     PossiblySameLot,
     /// An affected lot does not carry the recall on the ledger.
     NotMarked,
+    /// An affected product was sold without a packing list.
+    SoldUnpacked,
 }

@@ -13,6 +13,7 @@ use super::roles::{
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{repacked, repeated};
 use crate::consumers::derive::is_consumer_order;
+use crate::dispatches::unpacked;
 use crate::sales::derive::sides;
 use crate::sales::facts;
 use crate::sales::outstanding::Outstanding;
@@ -258,6 +259,7 @@ impl Sale<'_> {
             return Ok(false);
         };
         let book = OrderBook::build(derivation.pending, derivation.subject, view.clone(), &found.records)?;
+        derivation.or_mark(unpacked::derive_order(derivation, &book))?;
         let balance = order_balance(derivation.pending, &book)?;
         let left = Outstanding::of_sale(derivation.workspace, derivation.row, view, balance.as_ref());
         if let Some(left) = derivation.or_mark(left)? {
@@ -366,6 +368,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
         }
     }
     let sheet = sheet?;
+    derivation.or_mark(unpacked::derive_invoice(derivation, &sheet))?;
     if derivation.is_ours() && !sheet.entries.is_empty() {
         super::net_sales::derive(derivation, &sheet)?;
     }

@@ -3,6 +3,7 @@
 pub(crate) mod excess;
 pub mod overdrawn;
 pub mod unknown;
+pub mod unpacked;
 
 use crate::packing::query::catalogue::plus;
 use base::convert::{parse_subject, saturating_u32};

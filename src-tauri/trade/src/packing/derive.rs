@@ -1,12 +1,13 @@
 //! Lists our shipments by consignee, so that a packing continues from the last one without a search.
 
-use crate::dispatches::unknown;
+use crate::dispatches::{unknown, unpacked};
 use base::error::Result;
 use systems::State;
 use systems::shared::goods::PartyRef;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::query::names::subject_of;
 use workspace::read_model::{Derivation, Role};
+use workspace::signing::types::SigningEffect;
 
 /// The active shipments that we have planned and send, by consignee, and all of them under [`ANYBODY`].
 pub(super) const SHIPPED_TO: Role = Role::new("shipped-to", &["shipment"]);
@@ -18,6 +19,10 @@ pub struct Packings;
 impl BusinessSystem for Packings {
     fn derived_types(&self) -> &'static [&'static str] {
         SHIPPED_TO.types
+    }
+
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        unpacked::warnings(signing)
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

@@ -20,6 +20,7 @@ import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
 import { NoticeBlock } from "./NoticeBlock";
+import { possibleCustomers } from "./PossibleHolders";
 import { OutdatedPassports, PagesWithRecall } from "./PublishedPages";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
 import { type IncludeLots, isUncertainLot } from "./UncertainLots";
@@ -171,8 +172,10 @@ function Notice({ page }: { page: RecallPage }) {
 }
 
 /** Holders are told first. While they are at work and after the end, the report is what is asked for. */
-function nextStep({ summary, holdings: { customers } }: RecallPage): "letters" | "mailing" | "close" | "report" {
+function nextStep({ summary, holdings }: RecallPage): "letters" | "mailing" | "close" | "report" {
   if (summary.status !== "open") return "report";
+  const { customers } = holdings;
+  if (customers.length === 0 && possibleCustomers(holdings).length > 0) return "letters";
   const awaited = customers.filter((one) => one.answer === "awaited");
   if (awaited.length > 0) return awaited.every((one) => one.is_shop) ? "mailing" : "letters";
   return customers.length > 0 && customers.every((one) => one.answer === "done") ? "close" : "report";
@@ -186,7 +189,7 @@ function RecallButtons(props: {
   const { t } = useLocale();
   const { page, papers, onEnd } = props;
   const [{ status }, next] = [page.summary, nextStep(page)];
-  const count = page.holdings.customers.filter((one) => !one.is_shop).length;
+  const count = page.holdings.customers.filter((one) => !one.is_shop).length + possibleCustomers(page.holdings).length;
 
   return (
     <>

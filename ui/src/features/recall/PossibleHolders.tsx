@@ -1,9 +1,38 @@
 // Shows who may hold recalled goods, because the lot of what they got is unknown.
 
-import type { ImpactHolder } from "../../api/generated";
+import type { ImpactHolder, RecallHoldings } from "../../api/generated";
 import { Banner, Link, PlainList } from "../../components/Blocks";
 import { joinParts, useLocale } from "../../shared/format";
-import { routeUrl } from "../../shared/route";
+import { routeUrl, subjectUrl } from "../../shared/route";
+
+/** Orders and invoices that are linked for one holder; the spreadsheet has all. */
+const MAX_SALES = 5;
+
+export const isShopHolder = ({ id }: ImpactHolder) => id.includes(":webshop.");
+
+/** The companies that get a letter only because they may hold the goods. */
+export const possibleCustomers = ({ customers, possible_holders = [] }: RecallHoldings) =>
+  possible_holders.filter((holder) => !isShopHolder(holder) && customers.every(({ id }) => id !== holder.id));
+
+/** Links to the sales without a packing list, and to the naming of lots for all else. */
+function Sources({ holder, product }: { holder: ImpactHolder; product: string }) {
+  const { t } = useLocale();
+  const all = holder.lines.flatMap(({ goods, shipment }) => (shipment && goods.product === product ? [shipment] : []));
+  const sales = isShopHolder(holder) ? [] : all.filter(({ subject }) => !subject.startsWith("shipment:"));
+  return (
+    <>
+      {sales.slice(0, MAX_SALES).map(({ subject, number }, n) => (
+        <span key={n}>
+          <Link href={subjectUrl(subject)}>{number}</Link>{" "}
+        </span>
+      ))}
+      {sales.length > MAX_SALES && "… "}
+      {(isShopHolder(holder) || sales.length < all.length) && (
+        <Link href={routeUrl(["parcels", "lots"], { product })}>{t("unknown-lots.open")}</Link>
+      )}
+    </>
+  );
+}
 
 export function PossibleHolders({ holders }: { holders: ImpactHolder[] | undefined }) {
   const { t, f } = useLocale();
@@ -11,11 +40,11 @@ export function PossibleHolders({ holders }: { holders: ImpactHolder[] | undefin
   return (
     <Banner tone="late" title={t("unknown-lots.possible-holders")} id="recall-possible">
       <PlainList>
-        {holders.flatMap(({ id, name, totals }) =>
-          totals.map((total) => (
-            <li key={`${id} ${total.product}`}>
-              {joinParts(f.local(name), total.article, f.local(total.name), f.quantity(total.quantity))}{" "}
-              <Link href={routeUrl(["parcels", "lots"], { product: total.product })}>{t("unknown-lots.open")}</Link>
+        {holders.flatMap((holder) =>
+          holder.totals.map((total) => (
+            <li key={`${holder.id} ${total.product}`}>
+              {joinParts(f.local(holder.name), total.article, f.local(total.name), f.quantity(total.quantity))}{" "}
+              <Sources holder={holder} product={total.product} />
             </li>
           )),
         )}

@@ -11,6 +11,7 @@ import { useLocale } from "../../shared/format";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { saveFile } from "../../shared/saving";
 import { AffectedLots, Holders } from "./Holdings";
+import { isShopHolder } from "./PossibleHolders";
 
 export const RECALL_KIND = "supply-chain.recalled";
 const PASSPORT_EFFECT = /^consequence\.recall-(passports|old-ledger|not-from-here)$/;
@@ -78,8 +79,7 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
   const { id, review, holdings } = props.prepared;
   const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
   const hasConsumers =
-    holdings.customers.some((holder) => holder.is_shop) ||
-    Boolean(holdings.possible_holders?.some(({ id }) => id.includes(":webshop.")));
+    holdings.customers.some((holder) => holder.is_shop) || Boolean(holdings.possible_holders?.some(isShopHolder));
   const [savesMailing, setSavesMailing] = useState(hasConsumers);
   const query = savesMailing ? { save: "mailing" } : undefined;
   const summary = (

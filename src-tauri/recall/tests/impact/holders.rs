@@ -1,0 +1,47 @@
+//! Tests that a recall reaches the holders whom no packing named while it was open.
+
+use super::super::cases::{assert_shows, file, start};
+use super::{Firm, US};
+use crate::testing::trade::{pieces, place};
+use serde_json::json;
+
+#[test]
+fn customers_without_a_packing_list_may_hold_the_goods_and_get_a_letter() {
+    let mut firm = Firm::new(&["Billed", "Cargo", "Closed", "Counter", "Waiting"]);
+    firm.make("LOT-77", 100, None);
+    firm.sign();
+    let leg = json!({ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" });
+    let plan = json!({ "number": "S1", "consignor": firm.who(US), "consignee": firm.who("Cargo"), "legs": [leg],
+        "orders": [firm.order("sale", "Cargo", 10)], "cargo": { "description": "Things", "packages": 1 } });
+    firm.add("logistics.shipment-planned", plan);
+    let review = firm.machine.call(json!({ "call": "review", "payloads": firm.waiting }));
+    assert!(review.to_string().contains("consequence.stock-cargo"), "{review}");
+    firm.sign();
+    let closed = firm.order("sale", "Closed", 20);
+    firm.sign_call(json!({ "call": "order-step-review", "orders": [closed], "step": "close", "reason": "Collected" }));
+    firm.order("sale", "Waiting", 5);
+    let line = json!({ "product": firm.own("product", "P"), "quantity": pieces(4), "price": 10_000 });
+    for input in [
+        json!({ "about": firm.order("sale", "Billed", 30), "number": "I1" }),
+        json!({ "about": firm.own("partner", "Counter"), "number": "I2", "currency": "USD", "lines": [line] }),
+    ] {
+        firm.sign_call(json!({ "call": "billing-review", "input": input }));
+    }
+
+    let scope = json!({ "subjects": [firm.own("lot", "LOT-77")] });
+    let holders = firm.impact(scope.clone()).possible_holders.unwrap();
+    let held = holders
+        .iter()
+        .map(|holder| (&holder.name.en, holder.totals[0].quantity.value));
+    assert_eq!(
+        json!(Vec::from_iter(held)),
+        json!([["Billed", 30], ["Cargo", 10], ["Closed", 20], ["Counter", 4]])
+    );
+    let letter = json!({ "call": "recall-paper", "id": start(&firm.machine, scope), "paper": "letters",
+        "customer": firm.own("partner", "Counter"), "language": "en" });
+    assert_shows(
+        &file(&firm.machine, letter),
+        &["may be affected", "I2", "LOT-77"],
+        &["Billed"],
+    );
+}

@@ -1,0 +1,147 @@
+//! Finds what was sold without a packing list: as described cargo, on an order that was closed without a shipment, or
+//! by an invoice alone. No record says how much of it has left, so recalls list it and the stock does not deduct it.
+
+use crate::billing::query::book::OrderBook;
+use crate::billing::types::InvoiceSheet;
+use crate::packing::query::shipped_of;
+use base::convert::parse_subject;
+use base::error::{Result, UserError};
+use goods::supply_chain::articles::our_product;
+use goods::supply_chain::stock::on_hand;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::logistics::state::Stage;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::view::OrderView;
+use systems::{Payload, State};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::read_model::{Derivation, Role};
+use workspace::signing::types::SigningEffect;
+
+/// Such sales by product, ranked by their line.
+const SOLD_UNPACKED: Role = Role::new("sold-unpacked", &["order", "invoice"]);
+
+/// The most that a customer can have got of one product in this way.
+#[derive(Serialize, Deserialize)]
+pub struct UnpackedSale {
+    /// The order, or an invoice that has none.
+    pub subject: Subject,
+    pub holder: PartyRef,
+    pub quantity: Quantity,
+}
+
+fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &UnpackedSale) -> Result<()> {
+    if sale.quantity.value > 0 {
+        let product = our_product(derivation.pending, product)?;
+        derivation.relate_ranked(SOLD_UNPACKED, product.as_str(), position, Some(json!(sale).to_string()));
+    }
+    Ok(())
+}
+
+fn has_cargo(pending: &PendingView<'_>, order: &OrderView) -> Result<bool> {
+    for tracked in &order.shipments {
+        if let Some(State::Shipment(state)) = pending.signed_state(&parse_subject(&tracked.subject)?)?.as_deref()
+            && state.stage != Stage::Cancelled
+            && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// A customer may keep credited goods, so only a withdrawn invoice is left out.
+fn stands(sheet: &InvoiceSheet) -> bool {
+    !sheet.void && !sheet.is_withdrawn()
+}
+
+/// The invoiced millionths by product. None if an invoice states no lines, since that may cover the whole order.
+fn invoiced(book: &OrderBook) -> Option<BTreeMap<String, i64>> {
+    let mut sums = BTreeMap::<String, i64>::new();
+    for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
+        for (product, amount) in sheet.billed.as_ref()?.part_of(book.subject.as_str())?.goods() {
+            let sum = sums.entry(product).or_default();
+            *sum = sum.saturating_add(amount);
+        }
+    }
+    Some(sums)
+}
+
+pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    let view = &book.view;
+    let is_all_sent = (view.closed && view.shipments.is_empty()) || has_cargo(derivation.pending, view)?;
+    // The rest of an open order that is being shipped here is only invoiced in advance.
+    let is_sold_by_invoice = !book.invoices.is_empty() && (view.closed || view.shipments.is_empty());
+    if view.void || !(is_all_sent || is_sold_by_invoice) {
+        return Ok(());
+    }
+    let billed = if is_all_sent { None } else { invoiced(book) };
+    for (position, line) in (0_i64..).zip(shipped_of(derivation.workspace, view)?.lines) {
+        let unit = line.ordered.unit;
+        let sold = match &billed {
+            Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
+            None => line.ordered.millionths_in(unit),
+        };
+        let sale = UnpackedSale {
+            subject: book.subject.clone(),
+            holder: view.buyer.clone(),
+            quantity: Quantity::from_millionths((sold - line.shipped.millionths_in(unit)).max(0), unit),
+        };
+        relate(derivation, &line.product, position, &sale)?;
+    }
+    Ok(())
+}
+
+pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<()> {
+    if !(derivation.is_ours() && sheet.order.is_empty() && stands(sheet)) {
+        return Ok(());
+    }
+    for (position, line) in (0_i64..).zip(sheet.billed.iter().flat_map(|billed| &billed.lines)) {
+        let sale = UnpackedSale {
+            subject: derivation.subject.clone(),
+            holder: sheet.buyer.clone(),
+            quantity: line.quantity.clone(),
+        };
+        relate(derivation, &parse_subject(&line.product)?, position, &sale)?;
+    }
+    Ok(())
+}
+
+/// All such sales of a product.
+pub fn of_product(workspace: &Workspace, product: &Subject) -> Result<Vec<UnpackedSale>> {
+    let mut sales = Vec::new();
+    for related in SOLD_UNPACKED.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
+        sales.push(serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?);
+    }
+    Ok(sales)
+}
+
+/// Warns of a shipment that only describes the goods of a sale, although we keep them in stock.
+pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let workspace = signing.workspace;
+    let Payload::ShipmentPlanned(plan) = signing.payload else {
+        return Ok(Vec::new());
+    };
+    let us = PartyRef::Party(workspace.party());
+    if plan.cargo.is_none() || plan.consignor != us {
+        return Ok(Vec::new());
+    }
+    let mut products = Vec::new();
+    for order in plan.orders.iter().flatten() {
+        if let Some(View::Order(view)) = PendingView::new(workspace).view(order)? {
+            for line in &view.lines {
+                products.push(parse_subject(&line.product)?);
+            }
+        }
+    }
+    if products.is_empty() || on_hand(workspace, &products)?.is_empty() {
+        return Ok(Vec::new());
+    }
+    Ok(vec![effect_message("consequence.stock-cargo", [])])
+}
