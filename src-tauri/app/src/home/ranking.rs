@@ -31,6 +31,7 @@ const CRITICAL: &[&str] = &[
     "parcels-recalled",
     "recall-received",
     "recall-unfounded",
+    "recall-late-holder",
     "recall-uncertain",
     "recall-awaited-shops",
     "recall-awaited",

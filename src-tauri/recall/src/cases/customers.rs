@@ -73,6 +73,10 @@ pub(super) fn remembered(workspace: &Workspace, id: &str) -> Result<Option<Vec<S
     if records_about(&workspace.node.outbox()?, &traced.subjects) != traced.waiting {
         return Ok(None);
     }
+    let height = workspace.height();
+    if height == traced.height {
+        return Ok(Some(traced.customers));
+    }
     for subject in &traced.subjects {
         if workspace
             .node
@@ -81,6 +85,12 @@ pub(super) fn remembered(workspace: &Workspace, id: &str) -> Result<Option<Vec<S
         {
             return Ok(None);
         }
+    }
+    // An idle ledger then costs no reads.
+    if let Some(stored) = workspace.extension::<Traces>().0.lock().get_mut(id)
+        && stored.height == traced.height
+    {
+        stored.height = height;
     }
     Ok(Some(traced.customers))
 }

@@ -1,7 +1,7 @@
 //! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
 
 use super::types::{RecallHolding, RecallHoldings, RecallPage, RecallTotals};
-use super::{holdings, page};
+use super::{file_answers, holdings, late_holders, page};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -291,7 +291,25 @@ fn send_if_changed(
     Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &hash)?)
 }
 
-/// Sends what has changed about our recalls. One that has ended is dealt with once more, and then left alone.
+/// A hash of all that calls for new mail about a recall that has ended.
+fn fingerprint(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<Value> {
+    let details = &case.details;
+    let mut reported = Vec::new();
+    for customer in &details.customers {
+        let mailed = answers.of(workspace, &details.id, customer)?.cloned();
+        reported.push(mailed.or_else(|| file_answers::of(case, customer)));
+    }
+    let late = late_holders::of_case(workspace, case, notices, answers)?;
+    // A partner that has become a member since is told too.
+    let met = twins::members_met(workspace)?;
+    let is_mailed = notices
+        .iter()
+        .any(|one| one.as_of.is_none() && Some(&one.id) == details.notice.as_ref());
+    let facts = json!([details.closing, case.progress, reported, late, met, is_mailed]);
+    Ok(json!(Hash::of(facts.to_string().as_bytes())))
+}
+
+/// Sends what has changed about our recalls. One that has ended is left alone while its [`fingerprint`] stays.
 fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
     let cases = recall_cases::all(workspace)?;
     if cases.is_empty() {
@@ -300,12 +318,7 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
     let (notices, answers) = (notices(workspace)?, Answers::read(workspace)?);
     for case in cases {
         let (id, status) = (&case.details.id, case.status());
-        // A partner that has become a member since is told of an ended recall too.
-        let is_mailed = |one: &Notice| one.as_of.is_none() && Some(&one.id) == case.details.notice.as_ref();
-        let ended = match twins::members_met(workspace)? {
-            0 => json!(status),
-            met => json!([status, met, notices.iter().any(is_mailed)]),
-        };
+        let ended = fingerprint(workspace, &case, &notices, &answers)?;
         if workspace.local_store.get(SENT_NAMESPACE, id)?.as_ref() == Some(&ended) {
             continue;
         }

@@ -10,6 +10,7 @@ pub mod extension;
 pub mod file_answers;
 pub mod files;
 mod holdings;
+mod late_holders;
 pub mod mail;
 mod met;
 pub mod page;

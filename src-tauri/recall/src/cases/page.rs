@@ -2,10 +2,10 @@
 
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
-use super::{customers, extension, file_answers, holdings, suspects, warnings};
+use super::{customers, extension, file_answers, holdings, late_holders, suspects, warnings};
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
 use crate::impact::{impact, impact_keeping_apart};
-use base::convert::saturating_u32;
+use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::recall_cases::{self, Case};
@@ -88,16 +88,21 @@ fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Recal
     })
 }
 
+pub(super) fn present_customers(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Vec<String>> {
+    if let Some(known) = customers::remembered(workspace, &case.details.id)? {
+        return Ok(known);
+    }
+    // A recall that cannot be traced stays on Home with its stored customers; its page shows the error.
+    if let Ok(holdings) = trace(workspace, case, notices) {
+        return Ok(customers::ids(&holdings));
+    }
+    Ok(case.details.customers.clone())
+}
+
 /// The present customers of an open recall, or those that were signed with its end.
 pub(super) fn customers_of(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Vec<String>> {
     if case.status() == RecallStatus::Open {
-        if let Some(known) = customers::remembered(workspace, &case.details.id)? {
-            return Ok(known);
-        }
-        // A recall that cannot be traced stays on Home with the customers of its start; its page shows the error.
-        if let Ok(holdings) = trace(workspace, case, notices) {
-            return Ok(customers::ids(&holdings));
-        }
+        return present_customers(workspace, case, notices);
     }
     Ok(case.details.customers.clone())
 }
@@ -179,6 +184,14 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
         let filed = file_answers::of(case, &holder.id);
         let reported = answers.of(workspace, &details.id, &holder.id)?.or(filed.as_ref());
         holdings::add_progress(holder, case.progress.get(&holder.id), reported);
+    }
+    let late = late_holders::of_case(workspace, case, notices, answers)?;
+    for holder in holdings.customers.iter().filter(|holder| late.contains(&holder.id)) {
+        holdings.gaps.push(ImpactGap {
+            code: GapCode::LateHolder,
+            subject: holder.id.clone(),
+            number: any_language(&holder.name).to_owned(),
+        });
     }
     Ok(RecallPage {
         summary: case_summary(workspace, case, notices, answers)?,

@@ -1,7 +1,7 @@
 //! Warns of goods that a recall covers or may cover: when they arrive, when they are used, and on Home.
 
-use super::mail::{self, Notice};
-use super::{extension, page, suspects};
+use super::mail::{self, Answers, Notice};
+use super::{extension, late_holders, page, suspects};
 use base::error::Result;
 use goods::supply_chain::lot_identity::{LotIndex, carton_number, same_lots};
 use goods::supply_chain::recall_cases;
@@ -112,12 +112,19 @@ fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> 
     Ok(false)
 }
 
-/// Adds an entry for each of our recalls that asks about lots.
+/// Adds an entry for each of our recalls that asks about lots, or has a new customer since its closing.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let notices = mail::notices(workspace)?;
+    let answers = Answers::read(workspace)?;
     for case in recall_cases::all(workspace)? {
+        let values = [
+            ("recall", case.details.id.clone()),
+            ("number", case.details.number.clone()),
+        ];
+        if !late_holders::of_case(workspace, &case, &notices, &answers)?.is_empty() {
+            home.now.push(home_entry("recall-late-holder", None, None, &values));
+        }
         if handles_any(workspace, &suspects::of_case(workspace, &case, &notices)?)? {
-            let values = [("recall", case.details.id), ("number", case.details.number)];
             home.watch.push(home_entry("recall-uncertain", None, None, &values));
         }
     }

@@ -179,6 +179,8 @@ pub enum ImpactStage {
     Delivered,
     /// Delivered back to the holder, who had sent it out.
     Returned,
+    /// Sold to a possible holder without a packing list; it may not have left.
+    Sold,
 }
 
 /// Goods of one lot that came to a holder in one way. `received` is the sum of the five amounts after it.
@@ -274,4 +276,6 @@ pub enum GapCode {
     NotMarked,
     /// An affected product was sold without a packing list.
     SoldUnpacked,
+    /// A customer was entered after the closing. The gap has its id and name.
+    LateHolder,
 }

@@ -1,6 +1,6 @@
 //! Tests that a recall reaches the holders whom no packing named while it was open.
 
-use super::super::cases::{assert_shows, file, start};
+use super::super::cases::{assert_shows, file, page, start};
 use super::{Firm, US};
 use crate::testing::trade::{pieces, place};
 use serde_json::json;
@@ -44,4 +44,34 @@ fn customers_without_a_packing_list_may_hold_the_goods_and_get_a_letter() {
         &["may be affected", "I2", "LOT-77"],
         &["Billed"],
     );
+}
+
+#[test]
+fn home_names_a_closed_recall_until_a_customer_that_was_entered_late_is_told() {
+    let mut firm = Firm::new(&["Early", "Late"]);
+    firm.go_back(9);
+    firm.make("L1", 100, None);
+    let goods = [firm.take("subject", &firm.own("lot", "L1"), 10, None)];
+    firm.ship("S1", [US, "Early"], &goods, 1);
+    firm.sign();
+    let id = start(&firm.machine, json!({ "subjects": [firm.own("lot", "L1")] }));
+    firm.sign_call(json!({ "call": "recall-end", "id": id, "note": "Done", "withdrawn": false }));
+    let is_on_home = |firm: &Firm| {
+        let home = firm.machine.call(json!({ "call": "home" }));
+        home.to_string().contains("recall-late-holder")
+    };
+    assert!(!is_on_home(&firm));
+
+    firm.ship("S2", [US, "Late"], &goods, 1);
+    firm.sign();
+    let holder = firm.own("partner", "Late");
+    assert!(is_on_home(&firm));
+    assert_eq!(
+        firm.machine.call(page(&id))["holdings"]["gaps"],
+        json!([{ "code": "late-holder", "subject": holder, "number": "Late" }])
+    );
+    let progress = json!({ "answer": "acknowledged", "recovered": [], "note": "" });
+    firm.machine
+        .call(json!({ "call": "recall-progress", "id": id, "holder": holder, "progress": progress }));
+    assert!(!is_on_home(&firm));
 }
