@@ -82,6 +82,27 @@ fn packable_amount(stock: &StockBalance) -> i64 {
     }
 }
 
+/// A lot of this product with single items that were never packed. No stock includes these.
+pub fn lot_with_unpacked_items(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Subject>> {
+    let workspace = pending.workspace;
+    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    for stock in model.stock_balances(product, true)? {
+        let state = pending.try_state(&stock.lot)?;
+        if stock.received_in.is_some() || !matches!(state.as_deref(), Some(State::Lot(lot)) if lot.singled > 0) {
+            continue;
+        }
+        for derived in workspace.node.derived_from(&stock.lot)? {
+            if let Some(State::Serial(item)) = pending.signed_state(&derived)?.as_deref()
+                && !item.void
+                && item.links.iter().all(|link| link.type_name() != "shipment")
+            {
+                return Ok(Some(stock.lot));
+            }
+        }
+    }
+    Ok(None)
+}
+
 /// Other firms' lots that are or were stock of these products.
 pub fn bought_lots(workspace: &Workspace, products: &BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
     let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;

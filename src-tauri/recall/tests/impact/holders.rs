@@ -75,3 +75,26 @@ fn home_names_a_closed_recall_until_a_customer_that_was_entered_late_is_told() {
         .call(json!({ "call": "recall-progress", "id": id, "holder": holder, "progress": progress }));
     assert!(!is_on_home(&firm));
 }
+
+#[test]
+fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
+    let mut firm = Firm::new(&["Shop"]);
+    let product = firm.own("product", "P");
+    firm.make("L1", 1, None);
+    let item = json!({ "serial": "1", "product": product, "lot": firm.own("lot", "L1") });
+    firm.add_event("supply-chain.serial-made", item);
+    firm.sign();
+    let order = firm.order("sale", "Shop", 1);
+    let mut input = firm.machine.call(json!({ "call": "packing-draft", "subject": order }))["input"].take();
+    input["legs"] = json!([{ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" }]);
+    input["rows"] = json!([{ "cartons": 1, "per_carton": "1", "product": product }]);
+    let warns = |firm: &Firm| {
+        let review = firm.machine.call(json!({ "call": "packing-review", "input": input }));
+        review.to_string().contains("consequence.stock-items-short")
+    };
+    assert!(warns(&firm));
+    let packed = firm.take("subject", &firm.own("item", "P.1"), 1, None);
+    firm.ship("BY-HAND", [US, "Shop"], &[packed], 0);
+    firm.sign();
+    assert!(!warns(&firm));
+}

@@ -17,7 +17,7 @@ use goods::supply_chain::blocking::CarriesRecalled;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::stock::on_hand;
+use goods::supply_chain::stock::{lot_with_unpacked_items, on_hand};
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
@@ -172,6 +172,8 @@ pub(super) const MADE_FOR_EXPIRED: &str = "consequence.stock-expired-short";
 pub(super) const MADE_FOR_SUSPECTED: &str = "consequence.stock-suspected-short";
 /// Likewise for a lot that was made after the packing.
 pub(super) const MADE_FOR_YOUNGER: &str = "consequence.stock-younger-short";
+/// Likewise for a lot whose pieces are single items.
+pub(super) const MADE_FOR_ITEMS: &str = "consequence.stock-items-short";
 const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
 
 /// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
@@ -202,6 +204,8 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
             warnings.push(effect_message(code, []).with_value("lot", number));
         }
         if is_short {
+            let with_items = lot_with_unpacked_items(pending, product)?;
+            warnings.extend(lot_warnings(pending, MADE_FOR_ITEMS, with_items.as_ref())?);
             warnings.extend(lot_warnings(
                 pending,
                 "consequence.stock-recalled-short",

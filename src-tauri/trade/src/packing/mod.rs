@@ -110,6 +110,8 @@ pub struct Unreviewed {
     pub recalled: BTreeSet<Subject>,
     /// The numbers of lots that were made after it, and in whose place it makes a new one.
     pub younger: Vec<String>,
+    /// Likewise of lots whose pieces are single items.
+    pub with_items: Vec<String>,
 }
 
 /// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
@@ -123,6 +125,7 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
         Vec::from_iter(warnings.filter_map(|warning| warning.values.get("lot").cloned()))
     };
     let younger = lots(changes::MADE_FOR_YOUNGER);
+    let with_items = lots(changes::MADE_FOR_ITEMS);
     // No review would say that these goods may be leaving under a new number.
     for warning in planned.left_out {
         if warning.code == changes::MADE_FOR_EXPIRED {
@@ -151,6 +154,7 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
         doubtful,
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
         younger,
+        with_items,
     })
 }
 

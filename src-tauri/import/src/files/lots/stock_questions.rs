@@ -115,6 +115,9 @@ fn warn_of_stock(
             .or_default()
             .insert(carton_number(&pending, lot)?);
     }
+    for lot in &packing.with_items {
+        warnings.entry("import.items-left").or_default().insert(lot.clone());
+    }
     // The file's other packings take stock too, so the quantity of this one decides nothing.
     let gone = in_stock::totals(workspace, None, |product| {
         input.rows.iter().any(|packed| packed.product == *product)
