@@ -3,7 +3,7 @@
 import { Button, Textarea } from "@mantine/core";
 import { useState } from "react";
 import { useCall, useRefreshingMutation } from "../api/hooks";
-import { ButtonRow, Facts, QuietButton, SecondaryButton, Section, SubmitForm } from "../components/Blocks";
+import { ButtonRow, Facts, QuietButton, SecondaryButton, Section, SubmitForm, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "./form/ConcurrentEdits";
 import { useLocale } from "./format";
@@ -64,6 +64,11 @@ export function ShippedSerials({ shipment }: { shipment: string }) {
   });
   return (
     <Section title={t("fields.series")} id="shipped-serials" actions={!isEditing && edit}>
+      {lines
+        .flatMap((line) => line.also_in ?? [])
+        .map(([number, serial], n) => (
+          <Warning key={n}>{t("serials.also-in", { number, serial })}</Warning>
+        ))}
       {!isEditing ? (
         <Facts items={facts} />
       ) : (

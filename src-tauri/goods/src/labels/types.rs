@@ -93,6 +93,10 @@ pub struct ShippedSerialsLine {
     pub count: u32,
     /// Each a serial number, or `FIRST..LAST`.
     pub runs: Vec<String>,
+    /// The numbers of the other shipments that have some of them, each with the first of these.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<(String, String)>>", optional)]
+    pub also_in: Vec<(String, String)>,
 }
 
 /// The barcode on a product label.

@@ -2,7 +2,7 @@
 
 use super::query;
 use super::series::excerpt;
-use super::shipped_query::ShippedSerials;
+use super::shipped_query::{ShippedSerials, repeated_elsewhere};
 use crate::labels::address::LabelData;
 use crate::labels::types::ShippedSerialsLine;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
@@ -62,7 +62,9 @@ pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<Shipped
     let line = |(lot, packed): (Subject, Option<u32>)| {
         let of_lot = entered.lots.iter().filter(|(known, _)| *known == lot);
         let runs: Vec<&(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
+        let serials = BTreeSet::from_iter(runs.iter().copied().flat_map(expand));
         Ok(ShippedSerialsLine {
+            also_in: repeated_elsewhere(workspace, &shipment, &lot, &serials)?,
             number: carton_number(&PendingView::new(workspace), &lot)?,
             lot: lot.to_string(),
             packed,

@@ -6,10 +6,12 @@ use formats::serial_ranges::{expand, run_text};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge, MergeRules, parse_merged};
 use workspace::records::merge::rows;
 use workspace::records::shape::{Rows, Shape};
@@ -75,6 +77,32 @@ pub(crate) fn shipments_of(workspace: &Workspace, lot: &Subject, serial: &str) -
             && (shipped(workspace, &shipment)?.get(lot)).is_some_and(|all| all.iter().any(|one| one == serial))
         {
             found.push(shipment);
+        }
+    }
+    Ok(found)
+}
+
+/// The numbers of a lot's other shipments that have some of these serial numbers, each with the first of them.
+pub(super) fn repeated_elsewhere(
+    workspace: &Workspace,
+    shipment: &Subject,
+    lot: &Subject,
+    serials: &BTreeSet<String>,
+) -> Result<Vec<(String, String)>> {
+    let mut found = Vec::new();
+    if serials.is_empty() {
+        return Ok(found);
+    }
+    workspace.node.wait_for_views();
+    for other in workspace.node.derived_from(lot)? {
+        if other.type_name() == "shipment" && other != *shipment {
+            let entered = if_here(shipped(workspace, &other))?.and_then(|mut by_lot| by_lot.remove(lot));
+            let repeated = entered.into_iter().flatten().find(|serial| serials.contains(serial));
+            if let Some(serial) = repeated
+                && names::row(workspace, &other)?.status != "cancelled"
+            {
+                found.push((number_of(&other), serial));
+            }
         }
     }
     Ok(found)

@@ -164,3 +164,24 @@ fn holders_are_customers_or_suppliers_and_doubts_are_named() {
     assert_eq!(facts("2026/11-A"), json!([null, "Test firm", "CN", made]));
     assert_eq!(facts("OUT"), json!(["Test firm", "Shop", "DE", made]));
 }
+
+#[test]
+fn a_serial_number_that_is_entered_for_two_shipments_is_pointed_out() {
+    let mut firm = Firm::new(&["Shop"]);
+    firm.make("L1", 20, None);
+    let lot = firm.own("lot", "L1");
+    let series = json!({ "count": 20, "range": { "prefix": "SN", "first": 1, "digits": 2 } });
+    firm.add("supply-chain.series-made", json!({ "lot": lot, "series": series }));
+    let goods = [firm.take("subject", &lot, 5, None)];
+    firm.ship("S1", [US, "Shop"], &goods, 0);
+    firm.ship("S2", [US, "Shop"], &goods, 0);
+    firm.sign();
+    for (number, text, expected) in [
+        ("S1", "SN01..SN05", Value::Null),
+        ("S2", "SN05..SN09", json!([["S1", "SN05"]])),
+        ("S2", "SN06..SN10", Value::Null),
+    ] {
+        let call = json!({ "call": "shipment-serials-save", "shipment": firm.own("shipment", number), "text": text });
+        assert_eq!(firm.machine.call(call)[0]["also_in"], expected, "{text}");
+    }
+}
