@@ -172,6 +172,8 @@ fn a_recall_covers_every_delivery_of_a_lot_and_no_namesake() {
         column(&dealer.listed("KX-9", true), "/quantity/value"),
         json!([100, 7, 5])
     );
+    let found = firm.call(json!({ "call": "stock-list", "search": " Po" }));
+    assert_eq!(column(&found["products"], "/number"), json!(["POT"]));
     deliver(firm, "S-1", &dealer.hansa, content(&first, 60));
     let shipment = deliver(firm, "S-2", &partner(firm, "C2", "Lumen", "FR"), content(&second, 30));
     assert_shows(&file(firm, pdf_call("packing-list", &shipment)), &["KX-9"], &["KX-9/"]);

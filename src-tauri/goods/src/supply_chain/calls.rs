@@ -119,11 +119,15 @@ calls!(
         /// Products to skip.
         #[ts(optional)]
         offset: Option<u32>,
+        /// A part of the number or name of the products.
+        #[ts(optional)]
+        search: Option<String>,
     ) -> Result<StockList> {
         let selection = Selection {
             day: parse_stock_day(workspace, day.as_deref())?,
             goods: subject.as_deref().map(parse_subject).transpose()?,
             with_spent: with_spent.unwrap_or_default(),
+            search: search.unwrap_or_default().trim().to_lowercase(),
         };
         stock_list::page(workspace, &selection, offset.unwrap_or_default())
     }

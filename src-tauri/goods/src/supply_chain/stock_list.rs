@@ -91,11 +91,18 @@ pub(super) struct Selection {
     pub goods: Option<Subject>,
     /// Whether the spent lots of a product are listed too. A lot that is asked for always is.
     pub with_spent: bool,
+    /// A part of the number or name of the products, in lower case.
+    pub search: String,
 }
 
 impl Selection {
     fn lot(&self) -> Option<&Subject> {
         self.goods.as_ref().filter(|goods| goods.type_name() == "lot")
+    }
+
+    fn matches(&self, pending: &PendingView<'_>, number: &str, product: &Subject) -> Result<bool> {
+        let has_part = |text: &str| text.to_lowercase().contains(&self.search);
+        Ok(has_part(number) || product_name(pending, product)?.texts().any(has_part))
     }
 
     fn balances(&self, workspace: &Workspace, past_day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
@@ -125,6 +132,14 @@ impl Selection {
         found.retain(|balance| seen.insert(Stock::new(&balance.lot, balance.received_in.as_ref())));
         Ok(found)
     }
+}
+
+fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalText> {
+    let state = pending.signed_state(product)?;
+    Ok(match state.as_ref().and_then(|state| state.product()) {
+        Some(facts) => facts.name.clone(),
+        None => names::row(pending.workspace, product)?.name,
+    })
 }
 
 fn listed_lot(
@@ -175,8 +190,13 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             .or_default()
             .push(balance);
     }
-    let total = saturating_u32(by_product.len() as u64);
     let pending = PendingView::new(workspace);
+    for ((number, product), balances) in std::mem::take(&mut by_product) {
+        if selection.matches(&pending, &number, &product)? {
+            by_product.insert((number, product), balances);
+        }
+    }
+    let total = saturating_u32(by_product.len() as u64);
     let listed = by_product.values().skip(offset).take(limit).flatten();
     let blocked = blocked_now(workspace, listed.map(|balance| &balance.lot))?;
     let recalled = recalled_at(workspace, blocked.iter(), workspace.clock.now())?;
@@ -188,11 +208,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
                 lots.extend(listed_lot(&pending, &shelf, &blocked, &recalled)?);
             }
         }
-        let state = pending.signed_state(&product)?;
-        let name = match state.as_ref().and_then(|state| state.product()) {
-            Some(facts) => facts.name.clone(),
-            None => names::row(workspace, &product)?.name,
-        };
+        let name = product_name(&pending, &product)?;
         products.push(ProductStock {
             product: product.to_string(),
             number,

@@ -1,6 +1,6 @@
 // The stock of all products by lot, now or at the end of a past day.
 
-import { Group } from "@mantine/core";
+import { Group, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ProductStock, StockList } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
@@ -60,8 +60,9 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
   );
 }
 
-function StockTable({ list: { day, products } }: { list: StockList }) {
+function StockTable({ list: { day, products }, search }: { list: StockList; search: string }) {
   const { t, f } = useLocale();
+  if (products.length === 0 && search) return <Hint>{t("stock.list.no-match", { search })}</Hint>;
   if (products.length === 0) return <Hint>{t("stock.list.empty", { date: f.date(day) })}</Hint>;
   const lots = products.flatMap((product) => product.lots);
   const places: Place[] = ["on_hand", ...OTHER_PLACES.filter((place) => lots.some((lot) => lot[place].value > 0))];
@@ -91,14 +92,25 @@ function StockTable({ list: { day, products } }: { list: StockList }) {
 
 export function StockListPage() {
   const { t, f } = useLocale();
-  const [{ text, offset }, setQuery] = useState({ text: "", offset: 0 });
+  const [{ text, search, offset }, setQuery] = useState({ text: "", search: "", offset: 0 });
   const day = parseDate(text)?.day;
-  const asked = useCall({ call: "stock-list", day, offset }, { keepPrevious: true });
+  const asked = useCall({ call: "stock-list", day, search, offset }, { keepPrevious: true });
   const file = useCallMutation<"stock-list-export">(({ name, content }) => saveFile(name, content));
   return (
     <>
       <Group align="end" justify="space-between" mb="sm">
-        <StockDayField label={t("stock.list.day")} text={text} set={(typed) => setQuery({ text: typed, offset: 0 })} />
+        <StockDayField
+          label={t("stock.list.day")}
+          text={text}
+          set={(typed) => setQuery({ text: typed, search, offset: 0 })}
+        />
+        <TextInput
+          mr="auto"
+          label={t("stock.list.search")}
+          value={search}
+          onChange={(event) => setQuery({ text, search: event.currentTarget.value, offset: 0 })}
+          data-testid="stock-list-search"
+        />
         <SecondaryButton
           size="sm"
           onClick={() => file.mutate({ call: "stock-list-export", day, language: f.language })}
@@ -110,12 +122,12 @@ export function StockListPage() {
         </SecondaryButton>
       </Group>
       <ErrorBanner error={file.error} />
-      {asked.data ? <StockTable list={asked.data} /> : <QueryStatus query={asked} />}
+      {asked.data ? <StockTable list={asked.data} search={search} /> : <QueryStatus query={asked} />}
       <Pager
         offset={offset}
         size={STOCK_PAGE_SIZE}
         total={asked.data?.total ?? 0}
-        onTurn={(next) => setQuery({ text, offset: next })}
+        onTurn={(next) => setQuery({ text, search, offset: next })}
       />
     </>
   );
