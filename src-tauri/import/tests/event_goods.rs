@@ -288,6 +288,24 @@ fn events_become_goods_contents_and_holders() {
 }
 
 #[test]
+fn a_recall_of_single_items_follows_shipping_events() {
+    let firm = firm();
+    take(&firm, &[made(1, amount(LAMP, "L1", 10))]);
+    let view = lot(&firm, "L1");
+    for serial in ["1", "2", "3"] {
+        let item = json!({ "serial": serial, "gtin": LAMP, "product": view["product"], "lot": view["subject"],
+            "place": view["place"], "at": { "time": "2026-01-02T00:00:00.000Z", "zone": "+08:00" } });
+        firm.sign("supply-chain.serial-made.1", item, json!({}));
+    }
+    take(&firm, &[moved(5, "shipping", json!({ "epcList": lamps(1..=2) }), SHOP)]);
+    let article = text(&view["product"]).rsplit(':').next().unwrap();
+    let items = [2, 3].map(|serial| firm.subject("item", &format!("{article}.{serial}")));
+    let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": items } }));
+    assert_eq!(holdings(&impact), [format!("GLN {SHOP} L1 1")]);
+    assert_eq!(impact["holders"][0]["lines"][0]["serials"], json!(["3"]));
+}
+
+#[test]
 fn recall_reaches_the_same_goods_when_events_arrive_in_reverse() {
     let firm = firm();
     name_weber(&firm);

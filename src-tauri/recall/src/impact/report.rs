@@ -1,6 +1,6 @@
 //! Turns the accounts of the affected lots into the lists of lots and holders.
 
-use super::balance::{Account, Balance, Carrier};
+use super::balance::{Account, Balance, Carrier, PIECE};
 use super::reach::{Reach, ReachedLot};
 use super::scope::Faulty;
 use super::snapshot::{Snapshot, link};
@@ -37,16 +37,20 @@ fn number_of(subject: &Subject) -> String {
 
 /// The serial numbers of the items that entered an account and did not leave it.
 fn held_serials(account: &Account, product: Option<&Subject>) -> Vec<String> {
+    let gone: HashSet<&Subject> = account.items_out.iter().collect();
+    serials_of(account.items_in.iter().filter(|item| !gone.contains(item)), product)
+}
+
+/// Sorted.
+fn serials_of<'a>(items: impl Iterator<Item = &'a Subject>, product: Option<&Subject>) -> Vec<String> {
     // An item's number is `ARTICLE.SERIAL`.
     let prefix = product.map(|product| format!("{}.", local_part(product)));
-    let gone: HashSet<&Subject> = account.items_out.iter().collect();
-    let held = account.items_in.iter().filter(|item| !gone.contains(item));
     let serial = |item: &Subject| {
         let number = local_part(item);
         let short = prefix.as_ref().and_then(|prefix| number.strip_prefix(prefix.as_str()));
         ledger::ids::decode(short.unwrap_or(number))
     };
-    let mut serials: Vec<String> = held.map(serial).collect();
+    let mut serials: Vec<String> = items.map(serial).collect();
     serials.sort();
     serials
 }
@@ -278,9 +282,20 @@ impl<'a> Report<'a> {
 
     /// Adds a line for each destination that EPCIS events give a lot, and returns their sum.
     fn add_event_deliveries(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> i64 {
-        let (events, mut total) = (self.events, 0_i64);
-        for delivery in events.deliveries(subject).iter().filter(|_| lot.is_whole) {
-            let line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
+        let events = self.events;
+        let product = lot.state.as_ref().and_then(|state| link(&state.links, "product"));
+        let single = (!lot.is_whole).then(|| serials_of(lot.items.iter(), product));
+        let mut total = 0_i64;
+        for delivery in events.deliveries(subject) {
+            let mut line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
+            if let Some(recalled) = &single {
+                line.serials.retain(|serial| recalled.binary_search(serial).is_ok());
+                if line.serials.is_empty() {
+                    continue;
+                }
+                line.quantity = Quantity::from_millionths(line.serials.iter().map(|_| PIECE).sum(), unit);
+                line.received.clone_from(&line.quantity);
+            }
             total = total.saturating_add(line.quantity.millionths_in(unit));
             self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
             match delivery.firm.clone() {
@@ -297,6 +312,15 @@ impl<'a> Report<'a> {
             }
         }
         total
+    }
+
+    /// Takes the items that only events have shipped out of a line of our stock.
+    fn remove_event_serials(&self, lot: &Subject, line: &mut ImpactLine) {
+        if line.stage == ImpactStage::Stock {
+            let deliveries = self.events.deliveries(lot).iter();
+            let shipped: HashSet<&String> = deliveries.flat_map(|delivery| &delivery.serials).collect();
+            line.serials.retain(|serial| !shipped.contains(serial));
+        }
     }
 
     fn add_line(&mut self, holder: PartyRef, line: ImpactLine) {
@@ -336,7 +360,7 @@ impl<'a> Report<'a> {
             sent -= gone;
             let is_awaited = shipment.is_none() && held > 0 && inbound::awaited_in(&self.pending, subject)?.is_some();
             let stage = if is_awaited { ImpactStage::InTransit } else { stage };
-            let line = ImpactLine {
+            let mut line = ImpactLine {
                 goods: goods.clone(),
                 stage,
                 is_return: account.is_return,
@@ -355,6 +379,7 @@ impl<'a> Report<'a> {
             written_off = written_off.saturating_add(lost);
             parts.extend(self.parts_of(shipment.as_ref(), account, stage, held));
             units += line.serials.len() as u64;
+            self.remove_event_serials(subject, &mut line);
             self.add_line(holder, line);
         }
         self.sums.add(&goods, lot.tier, unit, parts);
