@@ -56,6 +56,16 @@ it.each([
   expect(order.slice(order.indexOf("sign"))).toEqual(["sign"]);
 });
 
+it("edits an imported gross weight and signs only that private field", async () => {
+  const imported = { ...timelineEntry(definitionPayload, 0), private: { gross_kg: "1.2", origin: "CN" } };
+  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => ({ ...productDetail(), timeline: [imported] }) });
+  await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
+  expect(await screen.findByTestId("field-gross_kg")).toHaveValue("1.2");
+  await retype("field-gross_kg", "0.15");
+  await userEvent.click(screen.getByTestId("save"));
+  await expect.poll(() => requestsOf(transport, "review").at(-1)?.private).toEqual([{ gross_kg: "0.15" }]);
+});
+
 it("stays in the form when saving fails", async () => {
   const sign = () => Promise.reject({ code: "locked", field: null, values: {}, retry: false });
   const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail(), sign });

@@ -12,6 +12,7 @@ import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
 import { MassBalance } from "./MassBalance";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
+import { withPackingFacts } from "./packingFacts";
 import { serialNumberField } from "./SerialField";
 
 const PLACE_FIELD: Field = { path: "place", type: "place", site: true };
@@ -69,7 +70,7 @@ const productForm: Form = {
   start: () => ({ unit: "H87" }),
 };
 
-const amendProductForm = amendmentForm(productForm, "supply-chain.product-amended");
+const amendProductForm = withPackingFacts(amendmentForm(productForm, "supply-chain.product-amended"));
 
 const lotForm: Form = {
   kind: "supply-chain.lot-made",
