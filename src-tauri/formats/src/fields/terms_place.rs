@@ -1,9 +1,11 @@
-//! Maps a column such as `Place`, `Port` or `Ort` that follows the Incoterm to its named place.
+//! Finds the Incoterm's named place in a column such as `Ort` that follows it, or in that of the port which it names.
 
-use super::words;
+use super::{SheetKind, words};
 use crate::address::{AddressColumn, Part};
 use crate::incoterms;
 use crate::table::{Mapping, Table};
+use std::collections::BTreeSet;
+use systems::shared::order_terms::Incoterm;
 
 /// Whether a header says no more than that it is a place. SAP heads it `Incoterms 2`, and a repeated header has `(2)`.
 fn is_bare_place(header: &str) -> bool {
@@ -28,27 +30,36 @@ fn completes_address(headers: &[String], column: usize) -> bool {
     count(Part::City) == 1 && (count(Part::Postcode) > 0 || next.is_some_and(|next| next.part == Part::Street))
 }
 
+/// The port of loading or of discharge, if it is the one that all these terms name.
+fn named_port<'a>(headers: &'a [String], terms: &[Incoterm]) -> Option<&'a String> {
+    let port_of = |term: &Incoterm| match term {
+        Incoterm::FAS | Incoterm::FOB => Some("loading"),
+        Incoterm::CFR | Incoterm::CIF => Some("discharge"),
+        _ => None,
+    };
+    let port = port_of(terms.first()?)?;
+    let header = headers
+        .iter()
+        .find(|header| SheetKind::Shipments.fields_of(header).contains(&port));
+    header.filter(|_| terms.iter().all(|term| port_of(term) == Some(port)))
+}
+
 pub(super) fn map(table: &Table, mapping: &mut Mapping) {
+    let headers = &table.headers;
     let field_of = |header: &String| mapping.columns.get(header).map(String::as_str);
-    let Some(terms) = table
-        .headers
-        .iter()
-        .position(|header| field_of(header) == Some("incoterm"))
-    else {
+    let Some(column) = headers.iter().position(|header| field_of(header) == Some("incoterm")) else {
         return;
     };
-    let Some(header) = table.headers.get(terms + 1) else {
+    let cells = BTreeSet::from_iter(table.rows.iter().map(|(_, row)| row.text(column)));
+    let (terms, places): (Vec<_>, Vec<_>) = cells.into_iter().filter_map(incoterms::parse_cell).unzip();
+    if places.iter().any(Option::is_some) || mapping.columns.values().any(|field| field == "place") {
         return;
-    };
-    let mut stated = table
-        .rows
-        .iter()
-        .filter_map(|(_, row)| incoterms::parse_cell(row.text(terms)));
-    if is_bare_place(header)
+    }
+    let next = headers
+        .get(column + 1)
+        .filter(|header| is_bare_place(header) && !completes_address(headers, column + 1));
+    if let Some(header) = next.or_else(|| named_port(headers, &terms))
         && matches!(field_of(header), None | Some("city"))
-        && mapping.columns.values().all(|field| field != "place")
-        && !completes_address(&table.headers, terms + 1)
-        && stated.all(|(_, place)| place.is_none())
     {
         mapping.columns.insert(header.clone(), "place".to_owned());
     }

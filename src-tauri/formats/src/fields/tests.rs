@@ -132,6 +132,7 @@ fn a_place_after_the_incoterm_is_its_named_place() {
         ("Incoterm,Ort", "FOB Ningbo,Kassel", "incoterm city"),
         ("Incoterm,Ort,PLZ", "FOB,Kassel,34117", "incoterm city postcode"),
         ("Incoterm,Port of discharge", "FOB,Hamburg", "incoterm -"),
+        ("装货港,目的港,贸易术语", "宁波,汉堡,CIF", "- place incoterm"),
     ] {
         let text = format!("Customer,SKU,Qty,{headers}\nWeber,A-1,5,{cells}\n");
         let table = crate::table::read(text.as_bytes(), &crate::table::ReadOptions::default()).unwrap();
