@@ -3,6 +3,7 @@
 
 use super::changes::existing::field_label;
 use super::orders::customer_articles::CustomerArticles;
+use super::packing::ordered::PackedForOrders;
 use super::packing::totals::SignedFigures;
 use super::partners::completion::{self, Completion};
 use super::partners::matching::PartnerDirectory;
@@ -91,6 +92,7 @@ pub(super) struct Context<'a> {
     /// Opened for the first row of a lot.
     pub(super) lot_index: Option<LotIndex<'a>>,
     pub(super) packed: SignedFigures,
+    pub(super) packed_for_orders: PackedForOrders,
     /// By product, the millionths that the packing lists so far need.
     pub(super) stock_needed: BTreeMap<Subject, i64>,
     /// By customer, once an order has named it.
@@ -131,6 +133,7 @@ impl<'a> Context<'a> {
             purchases: BTreeMap::new(),
             lot_index: None,
             packed: SignedFigures::default(),
+            packed_for_orders: PackedForOrders::default(),
             stock_needed: BTreeMap::new(),
             customer_articles: BTreeMap::new(),
             catalog: Catalog::load(workspace, language)?,

@@ -198,4 +198,9 @@ fn the_preview_names_what_earlier_lists_leave_short() {
         note_values(&seen["report"], "import.stock-short"),
         ["50 × DV-100 (SO-1)"]
     );
+    let seen = look(&app, "packing", &lists.replace(",10,100", ",10,5000"), json!({}));
+    assert_eq!(
+        problems(&seen["report"]["doubtful"]),
+        ["3  import.over-order 1000 × DV-100"]
+    );
 }

@@ -1,5 +1,6 @@
 //! Reads the packing list of one shipment: a new shipment of an order, or one that is planned already.
 
+use super::ordered::PackedForOrders;
 use super::rows::{Line, read_lines};
 use super::{totals, weights};
 use crate::files::context::Context;
@@ -89,6 +90,11 @@ pub(in crate::files) fn read(
             number.clone().unwrap_or_else(|| group.id.clone()),
         );
         (input.number, input.legs) = (number.clone().unwrap_or_default(), legs);
+    }
+    // A stored packing is already deducted from what is open for the other lists.
+    match document.differences {
+        None => context.packed_for_orders.add(&draft, &list, group.first()),
+        Some(_) => PackedForOrders::default().add(&draft, &list, group.first()),
     }
     let needs_number = !is_planned && number.is_none();
     document.values = values;
