@@ -1,7 +1,7 @@
 // Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
 
 import { IconAlertTriangle } from "@tabler/icons-react";
-import type { CaseFile, FilingVersionView, FilingView, Prices } from "../../../api/generated";
+import type { CaseFile, Detail, FilingVersionView, FilingView, Prices } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, Link, PlainList, Section, Subline, TableHead } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
@@ -57,12 +57,48 @@ export function DeclaredLines({
   );
 }
 
-function FilingVersion({ version, names }: { version: FilingVersionView; names: SubjectNames }) {
+/** The values are private, so the view's own list of changes lacks them. */
+function ValueChanges({ before, after }: { before: Prices; after: Prices }) {
+  const { t, f } = useLocale();
+  const name = useCellName();
+  const money = ({ currency }: Prices, amount?: number) => (amount ? f.money({ amount, currency }) : t("common.none"));
+  const cells = Array.from({ length: Math.max(before.lines.length, after.lines.length) }, (_, n) => ({
+    label: name(`declaration.lines.${n}.total`),
+    old: money(before, before.lines[n]),
+    now: money(after, after.lines[n]),
+  }));
+  cells.push({ label: t("fields.freight"), old: money(before, before.freight), now: money(after, after.freight) });
+  return cells
+    .filter(({ old, now }) => old !== now)
+    .map(({ label, old, now }) => (
+      <li key={label}>
+        {label} <del>{old}</del> <ins>{now}</ins>
+      </li>
+    ));
+}
+
+/** The values of one version of a declaration, if they were disclosed to us. */
+export function declaredValues(detail: Detail, version: FilingVersionView | undefined): Prices | undefined {
+  const entry = detail.timeline.find((one) => one.id === version?.record);
+  return entry?.private?.values as Prices | undefined;
+}
+
+function FilingVersion({
+  version,
+  previous,
+  detail,
+}: {
+  version: FilingVersionView;
+  previous: FilingVersionView | undefined;
+  detail: Detail;
+}) {
+  const before = declaredValues(detail, previous);
+  const after = declaredValues(detail, version);
   const { t, f } = useLocale();
   const name = useCellName();
   const text = (path: string, value: string | null) => {
     if (value === null) return t("common.none");
-    if (value.startsWith("product:")) return <SubjectLink id={value} names={names} />;
+    if (value.startsWith("product:")) return <SubjectLink id={value} names={detail.names} />;
     if (path.endsWith("tariff")) return formatTariffCode(value);
     return path.endsWith("_grams") ? f.mass(Number(value)) : value;
   };
@@ -76,20 +112,26 @@ function FilingVersion({ version, names }: { version: FilingVersionView; names: 
             <ins>{text(change.path, change.after)}</ins>
           </li>
         ))}
+        {before && after && <ValueChanges before={before} after={after} />}
       </ul>
     </li>
   );
 }
 
-export function AmendmentList(props: { view: FilingView; names: SubjectNames }) {
+export function AmendmentList({ view, detail }: { view: FilingView; detail: Detail }) {
   const { t } = useLocale();
-  const later = props.view.versions.slice(1).reverse();
+  const later = view.versions.slice(1).reverse();
   if (!later.length) return null;
   return (
     <Section title={t("customs.versions")} id="versions">
       <PlainList>
-        {later.map((version) => (
-          <FilingVersion key={version.record} version={version} names={props.names} />
+        {later.map((version, n) => (
+          <FilingVersion
+            key={version.record}
+            version={version}
+            previous={later[n + 1] ?? view.versions[0]}
+            detail={detail}
+          />
         ))}
       </PlainList>
     </Section>

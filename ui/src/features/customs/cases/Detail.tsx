@@ -2,7 +2,7 @@
 // the same, apart from the officer's assessment.
 
 import { useTranslation } from "react-i18next";
-import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../../api/generated";
+import type { CaseFile, CustomsCase, Detail, FilingView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { DetailPage, DetailTop, Hint, PageHead, Section } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
@@ -22,7 +22,15 @@ import { FilingReceipts } from "../filings/Receipts";
 import { RulesDate } from "../filings/Rules";
 import { FilingAssessment } from "../worklist/Assessment";
 import { FilingNumbers } from "../worklist/Numbers";
-import { AmendmentList, CaseSerialWarnings, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
+import {
+  AmendmentList,
+  CaseSerialWarnings,
+  CaseStatus,
+  Certificates,
+  DeclaredLines,
+  declaredValues,
+  OriginSteps,
+} from "./Case";
 import { Correspondence } from "./Correspondence";
 import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
@@ -32,13 +40,6 @@ import { AgreedAspects, RiskFindings } from "./Findings";
 import { LandedCostPanel } from "./Landed";
 import { SettleConcerns } from "./SettleConcerns";
 import { ValuationSteps } from "./Valuation";
-
-/** The declared values, if they were disclosed to us. */
-function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
-  const newest = view.versions.at(-1)?.record;
-  const entry = detail.timeline.find((one) => one.id === newest);
-  return entry?.private?.values as Prices | undefined;
-}
 
 /** Only China's e-commerce system answers with receipts. */
 const hasReceipts = ({ declaration: { regime } }: FilingView) => regime.startsWith("cn") && regime !== "cn0110";
@@ -78,14 +79,14 @@ function DeclaredGoods({ detail, view, file }: { detail: Detail; view: FilingVie
   return (
     <>
       <Section title={t("fields.lines")} id="customs-lines">
-        <DeclaredLines view={view} values={declaredValues(detail, view)} names={detail.names} />
+        <DeclaredLines view={view} values={declaredValues(detail, view.versions.at(-1))} names={detail.names} />
       </Section>
       {file?.valuation && (
         <Section title={t("fields.valuation")} id="customs-valuation">
           <ValuationSteps valuation={file.valuation} />
         </Section>
       )}
-      <AmendmentList view={view} names={detail.names} />
+      <AmendmentList view={view} detail={detail} />
     </>
   );
 }
@@ -149,7 +150,7 @@ export function CustomsDetail({ detail }: DetailProps) {
           )
         }
       />
-      <CaseFigures view={view} values={declaredValues(detail, view)} customsCase={one} />
+      <CaseFigures view={view} values={declaredValues(detail, view.versions.at(-1))} customsCase={one} />
       <Concerns subject={view.subject} />
       {!locked && <SettleConcerns filing={view.subject} hasReleased={isAuthority && view.status === "released"} />}
       <AwaitingAction detail={detail} />

@@ -161,6 +161,18 @@ describe("a declaration that no authority received", () => {
   });
 });
 
+it("lists the values that an amendment has changed", async () => {
+  const detail = filingDetail();
+  const values = (amount: number) => ({ values: { currency: "EUR", freight: 500, lines: [amount] } });
+  const timeline = detail.timeline.flatMap((entry) => [
+    { ...entry, private: values(10_000) },
+    { ...entry, id: "b".repeat(64), private: values(12_000) },
+  ]);
+  const versions = timeline.map(({ id, claimed }) => ({ record: id, at: claimed, reason: null, changes: [] }));
+  openCase({ more: { open: () => ({ ...detail, timeline, view: { ...detail.view, versions } }) } });
+  expect(await screen.findByTestId("version")).toHaveTextContent(/Line 1.*Value \D+100\.00 \D+120\.00$/);
+});
+
 it("records the MRN from the form of a decision", async () => {
   const transport = renderApp(OFFICER_SESSION, `#/form/customs.decided?about=${encodeURIComponent(FILING)}`, {
     open: () => filingDetail("eu-h1"),
