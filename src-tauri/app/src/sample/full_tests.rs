@@ -62,6 +62,18 @@ fn assert_market(app: &App) {
     assert!(scores[0] > scores[1] && scores[1] > scores[2], "{scores:?}");
 }
 
+fn assert_search_hides_a_rivals_invoice(app: &App) {
+    for (firm, is_found) in [("jilin", true), ("lamps", false)] {
+        act_as(app, firm);
+        let found = call_ok(app, json!({ "call": "search", "text": "XR-0088", "limit": 9 }));
+        assert_eq!(
+            column(&found["rows"], "/type").contains(&json!("invoice")),
+            is_found,
+            "{firm}"
+        );
+    }
+}
+
 fn assert_officers_desk(app: &App) {
     act_as(app, "customs");
     let desk = call_ok(
@@ -78,6 +90,7 @@ fn the_full_sample_has_work_in_every_system() {
     call_ok(&app, json!({ "call": "load-sample", "full": true }));
     assert_exporters_work(&app);
     assert_market(&app);
+    assert_search_hides_a_rivals_invoice(&app);
     assert_officers_desk(&app);
     assert_eq!(follow_tour(&app, 1), ["thread.arrive"]);
 
