@@ -42,7 +42,8 @@ export function NavRail() {
   const { t } = useLocale();
   const { parts } = useRoute();
   const [expanded, setExpanded] = useState(false);
-  const [main, settings] = [useMainEntries(), named(["settings"])];
+  const main = useMainEntries();
+  const settings = named(["settings"]);
   const isUnderSettings = (entry: NavEntry) => settings.some((one) => isAt(one, entry.name));
   const others = NAV_ENTRIES.filter((entry) => !main.includes(entry) && !isUnderSettings(entry));
   const shown = others.filter((entry) => expanded || isAt(entry, parts[0] ?? ""));

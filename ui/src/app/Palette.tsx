@@ -97,10 +97,8 @@ function useHits(text: string, commands: Command[]) {
   );
   // A consolidation is moved on the board.
   if (/\d/.test(debouncedText) && rows.length > 1 && rows.every((row) => row.type === "shipment")) {
-    const [href, title] = [
-      routeUrl(["shipments"], { text: debouncedText }),
-      t("freight.on-board", { text: debouncedText }),
-    ];
+    const href = routeUrl(["shipments"], { text: debouncedText });
+    const title = t("freight.on-board", { text: debouncedText });
     const isNamed = rows[0]?.number.toLowerCase() === debouncedText.toLowerCase();
     hits.splice(Number(isNamed), 0, { ...HIT_DEFAULTS, key: "board", href, kind: t("search.page"), title });
   }

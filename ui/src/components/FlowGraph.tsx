@@ -127,7 +127,8 @@ const ARROW_DIRECTIONS: Record<string, [x: number, y: number]> = {
 export function nextNodeIndex(positions: NodePosition[], from: NodePosition, key: string): number {
   const [right, down] = ARROW_DIRECTIONS[key] ?? [0, 0];
   const distances = positions.map(({ x, y }) => {
-    const [across, along] = [(x - from.x) * right, (y - from.y) * down];
+    const across = (x - from.x) * right;
+    const along = (y - from.y) * down;
     if (across > 0) return across * 1e4 + Math.abs(y - from.y);
     return along > 0 && x === from.x ? along : Number.POSITIVE_INFINITY;
   });

@@ -149,7 +149,8 @@ function useTicking<R>({ ticks, rowAt, keyOf }: TableProps<R>) {
   return (index: number, extend: boolean) => {
     const row = rowAt(index);
     if (!ticks || !row) return;
-    const [key, from] = [keyOf(row), anchor.current];
+    const key = keyOf(row);
+    const from = anchor.current;
     const on = !ticks.ticked.has(key);
     const there = from && rowAt(from.index);
     // After another filter or order, the earlier row is elsewhere.

@@ -28,7 +28,8 @@ const SAMPLES = 50;
 function drawPoints(points: MapPoint[], samples: Coordinates[], { project, space }: MapCanvas) {
   const avoid = samples.map(project);
   const markers = points.map((point, n) => {
-    const [[x, y], radius] = [project(point), point.tone === "now" ? 11 : 6];
+    const [x, y] = project(point);
+    const radius = point.tone === "now" ? 11 : 6;
     space.reserve(x, y, radius);
     const rank = point.tone === "now" ? 0 : n === 0 || n === points.length - 1 ? 1 : 2;
     return { point, x, y, radius, rank, full: [point.name, ...(point.notes ?? [])] };

@@ -22,7 +22,8 @@ const NAVIGATION_KEYS = /^(Arrow|Page|Home$|End$)/;
  */
 function isHandledByTarget({ target, key }: KeyboardEvent, withModifier: boolean): boolean {
   if (!withModifier && isTyping(target)) return true;
-  const [enters, moves] = [key === "Enter", NAVIGATION_KEYS.test(key)];
+  const enters = key === "Enter";
+  const moves = NAVIGATION_KEYS.test(key);
   const selectors = [
     ...(enters && !withModifier ? ["a", "button", "summary", '[role="button"]'] : []),
     ...(moves ? ["aside"] : []),

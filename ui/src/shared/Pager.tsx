@@ -11,7 +11,8 @@ export function Pager(props: { offset: number; size: number; total: number; onTu
   const pages = Math.ceil(total / size);
   // The list may have shrunk.
   const page = Math.min(Math.floor(offset / size) + 1, pages);
-  const [first, last] = [(page - 1) * size + 1, Math.min(total, page * size)];
+  const first = (page - 1) * size + 1;
+  const last = Math.min(total, page * size);
   return (
     <Group gap="xs" my="xs">
       <Pagination

@@ -174,7 +174,8 @@ function PaperItems(props: PaperItemsProps) {
 /** `kinds` lists the documents available now; for an order, invoice or shipment, until the core has listed them. */
 export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly PdfKind[] }) {
   const { t, f } = useLocale();
-  const [single, set] = [useExport(), useExport()];
+  const single = useExport();
+  const set = useExport();
   const [draftOf, setDraftOf] = useState<string>();
   // Evidence is opt-in because it discloses more than the PDF does. A workbook cannot hold it.
   const [file, setFile] = useState<FileKind>("pdf");

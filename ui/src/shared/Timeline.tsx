@@ -67,7 +67,8 @@ export function ClockGap(props: { entry: TimelineEntry }) {
 function EntryTime({ entry }: { entry: TimelineEntry }) {
   const { t, f } = useLocale();
   const body = bodyOf(entry.payload);
-  const [at, zone] = [body.at as EventTime | undefined, useEventZone(placeOfTime("at", body))];
+  const at = body.at as EventTime | undefined;
+  const zone = useEventZone(placeOfTime("at", body));
   const happened = at?.time ?? entry.claimed;
   const local = at ? f.when(at, zone) : f.zoned(happened);
   // A day without a time reads the same in every zone.

@@ -176,7 +176,8 @@ function timeFormats(tag: string) {
     return whole ? dayOf(new Date(whole.day)) : dateTimeFormat(tag, { ...options, ...withYear(date) }).format(date);
   };
   const when = (stated: EventTime, timeZone?: string, fullDate = false) => {
-    const [whole, year] = [asDateOnly(stated.time), fullDate ? ({ year: "numeric" } as const) : undefined];
+    const whole = asDateOnly(stated.time);
+    const year = fullDate ? ({ year: "numeric" } as const) : undefined;
     if (whole) return dayOf(new Date(whole.day), year);
     // An event with only a date is stored at local midnight.
     if (shiftToLocal(stated).getTime() % 86_400_000 === 0) return dayOf(shiftToLocal(stated), year);

@@ -35,7 +35,8 @@ export function quorumMargin({ validators }: Pick<NetworkPage, "validators">): Q
   const unitWeight = validators[0]?.weight ?? 1;
   const weighed = validators.some((validator) => validator.weight !== unitWeight);
   const heaviest = validators.filter((v) => v.reached).sort((a, b) => b.weight - a.weight);
-  const [agree, all] = [totalWeight(heaviest), totalWeight(validators)];
+  const agree = totalWeight(heaviest);
+  const all = totalWeight(validators);
   const needed = Math.floor((all * 2) / 3) + 1;
   let remaining = agree;
   let spare = remaining < needed ? -1 : 0;

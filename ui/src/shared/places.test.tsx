@@ -148,7 +148,8 @@ describe("a day without a time", () => {
 
 describe("a shipment's departure", () => {
   it("is marked if only planned, and empty if unknown", () => {
-    const [date, planned] = ["2031-03-01", "2031-03-15"];
+    const date = "2031-03-01";
+    const planned = "2031-03-15";
     renderWithProviders(
       <p data-testid="days">
         <Departure date={date} />|<Departure planned={planned} />|<Departure planned={planned} departed="2031-03-16" />

@@ -62,6 +62,7 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   // With a choice of audience the dialog stays open after an error, since another choice may work.
   const unconfirmed = call &&
     (audiences.data || file?.warnings || (confirms && file?.disclosure)) && { call, file, audiences: audiences.data };
-  const [pending, error] = [audiences.isPending || mutation.isPending, audiences.error ?? mutation.error];
+  const pending = audiences.isPending || mutation.isPending;
+  const error = audiences.error ?? mutation.error;
   return { run, request, revise, chooseAudience, confirm, reset, unconfirmed, pending, error };
 }

@@ -34,7 +34,8 @@ interface MapFrameProps {
 }
 
 /** Pixels per radian: the closest fit, and from where the coarse outlines look angular. */
-const [MAX_FIT_SCALE, DETAIL_SCALE] = [1600, 700];
+const MAX_FIT_SCALE = 1600;
+const DETAIL_SCALE = 700;
 const MARGIN = 56;
 const EURASIA: LonLat[] = [
   [0, 55],
@@ -62,7 +63,8 @@ function fitProjection(places: Coordinates[], ways: MapWay[], width: number, hei
 function countryNames({ project, space }: MapCanvas, scale: number, language: string) {
   return COUNTRIES.flatMap((country) => {
     const name = country.names[language] ?? "";
-    const [[x, y], width] = [project(country), textWidth(name)];
+    const [x, y] = project(country);
+    const width = textWidth(name);
     const across = (Math.sqrt(country.area) * scale) / Math.cos((country.lat * Math.PI) / 180);
     if (across < Math.max(36, width * 0.8)) return [];
     const dy = [0, 20, -20].find(
@@ -120,7 +122,8 @@ function ZoomButtons({ zoomBy, reset }: { zoomBy(factor: number): void; reset():
 export function MapFrame({ label, places, ways, isPage = false, legend, children }: MapFrameProps) {
   const { i18n } = useTranslation();
   const measured = useElementSize<HTMLDivElement>();
-  const [width, height] = [measured.width || 900, measured.height || 380];
+  const width = measured.width || 900;
+  const height = measured.height || 380;
   const { zoom, zoomAt, reset, handlers, frame } = useZoom(isPage);
   const projection = useMemo(() => fitProjection(places, ways, width, height), [places, ways, width, height]);
   const scale = projection.scale() * zoom.k;

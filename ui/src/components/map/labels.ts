@@ -39,7 +39,8 @@ export class LabelSpace {
 
   /** A box for lines of text next to a marker, over as few of the points to `avoid` as possible. */
   beside(x: number, y: number, radius: number, lines: string[], avoid: Array<[number, number]> = []): Box | undefined {
-    const [width, height] = [Math.max(...lines.map(textWidth)) + 10, lines.length * LINE_HEIGHT + 5];
+    const width = Math.max(...lines.map(textWidth)) + 10;
+    const height = lines.length * LINE_HEIGHT + 5;
     const gap = radius + 2;
     const rows = [y + gap, y - gap - height];
     const corners = [

@@ -57,7 +57,8 @@ const found = new Map<string, LonLat[]>();
 export function seaRoute(from: LonLat, to: LonLat): LonLat[] {
   const known = found.get(`${from} ${to}`);
   if (known) return known;
-  const [start, goal] = [nearest(from), nearest(to)];
+  const start = nearest(from);
+  const goal = nearest(to);
   const isClose = geoDistance(from, to) <= geoDistance(from, start.at) + geoDistance(goal.at, to);
   const way = [from, ...(isClose ? [] : search(start, goal)), to];
   found.set(`${from} ${to}`, way);

@@ -9,7 +9,8 @@ interface Zoom {
   y: number;
 }
 const FITTED: Zoom = { k: 1, x: 0, y: 0 };
-const [MIN_ZOOM, MAX_ZOOM] = [0.25, 32];
+const MIN_ZOOM = 0.25;
+const MAX_ZOOM = 32;
 /** Pixels that a pointer moves before a click becomes a drag. */
 const DRAG_THRESHOLD = 4;
 
@@ -45,7 +46,8 @@ export function useZoom(takesWheel: boolean) {
       if (event.buttons !== 1) drag.current = null;
       if (!drag.current) return;
       const { x, y, from } = drag.current;
-      const [dx, dy] = [event.clientX - x, event.clientY - y];
+      const dx = event.clientX - x;
+      const dy = event.clientY - y;
       if (Math.hypot(dx, dy) < DRAG_THRESHOLD) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       setZoom({ k: from.k, x: from.x + dx, y: from.y + dy });

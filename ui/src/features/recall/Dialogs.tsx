@@ -75,7 +75,8 @@ function FieldsDialog({ fields, buttons, send, fieldOf, onClose, ...props }: Fie
 
 /** Confirms what a call has signed, and shows its effect. */
 function useSigned(label: string): (signed: SignResult) => void {
-  const [signing, client] = [useSigning(), useQueryClient()];
+  const signing = useSigning();
+  const client = useQueryClient();
   return (signed) => {
     signing.announce(label, signed);
     client.invalidateQueries();
@@ -116,7 +117,8 @@ export function ProgressDialog(props: { id: string; holder: RecallHolding; isOwn
   // Whoever enters progress has heard from the holder.
   const proposed = holder.answer === "awaited" ? "acknowledged" : holder.answer;
   const send = async (values: FormValues) => {
-    const [recovered, note] = [recoveredOf(holder, values), String(values.note ?? "")];
+    const recovered = recoveredOf(holder, values);
+    const note = String(values.note ?? "");
     const progress = { answer: values.answer as RecallAnswer, recovered, note };
     onSigned(await call({ call: "recall-progress", id, holder: holder.id, progress }));
   };

@@ -68,7 +68,8 @@ function scopeOf(values: FormValues): { scope: RecallScope | null; problems: Use
 }
 
 function assemble(values: FormValues) {
-  const [{ scope, problems }, wording] = [scopeOf(values), assembleBody([...WORDING, CONTACT], values)];
+  const { scope, problems } = scopeOf(values);
+  const wording = assembleBody([...WORDING, CONTACT], values);
   const missing = (field: string): UserError => ({ code: "required", field, values: {}, retry: false });
   if (!scope && problems.length === 0) problems.push(missing("subjects"));
   problems.push(...(values.hazard || values.reason ? wording.problems : [missing("risk")]));
@@ -171,7 +172,8 @@ function Inputs({ about, templates, values, problems, set, review }: InputsProps
   const [wording, setWording] = useState(() => Boolean(values.reason && !values.risk));
   const hasProblem = (fields: Field[]) =>
     problems.some((one) => fields.some(({ path }) => one.field?.startsWith(path)));
-  const [showsConditions, showsWording] = [conditions || hasProblem(CONDITIONS), wording || hasProblem(WORDING)];
+  const showsConditions = conditions || hasProblem(CONDITIONS);
+  const showsWording = wording || hasProblem(WORDING);
   const hasFewRemedies = values.hazard !== "quality" && ((values.remedies as string[] | undefined)?.length ?? 0) < 2;
   return (
     <div className="sr-stack">

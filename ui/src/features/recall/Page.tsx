@@ -188,7 +188,8 @@ function RecallButtons(props: {
 }) {
   const { t } = useLocale();
   const { page, papers, onEnd } = props;
-  const [{ status }, next] = [page.summary, nextStep(page)];
+  const { status } = page.summary;
+  const next = nextStep(page);
   const count = page.holdings.customers.filter((one) => !one.is_shop).length + possibleCustomers(page.holdings).length;
 
   return (
@@ -238,7 +239,8 @@ function RecallButtons(props: {
 
 function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
   const { t } = useLocale();
-  const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
+  const { id, status: stage } = page.summary;
+  const { customers, own } = page.holdings;
   const papers = usePapers(id);
   const { made, inLanguages } = papers;
   const [chosen, setHolder] = useState<RecallHolding | null>(null);

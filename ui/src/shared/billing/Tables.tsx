@@ -20,7 +20,8 @@ const PRICE_SCALE = 4;
 
 /** A unit price with at least the currency's decimals. */
 export function priceDigits(price: number, currency: string): { value: number; scale: number } {
-  let [value, scale] = [price, PRICE_SCALE];
+  let value = price;
+  let scale = PRICE_SCALE;
   while (scale > minorDigits(currency) && value % 10 === 0) [value, scale] = [value / 10, scale - 1];
   return { value, scale };
 }

@@ -13,7 +13,8 @@ export function AskConsent({ record, reason }: { record: string; reason?: string
   return (
     <Banner tone="late" title={t("consent.needed")} id="ask-consent">
       {firms.data.map(({ party, name, asked, declined }) => {
-        const [request, values] = [asked ?? declined, { party: f.local(name) }];
+        const request = asked ?? declined;
+        const values = { party: f.local(name) };
         if (!request) return <p key={party}>{t("consent.relies", values)}</p>;
         return (
           <p key={party}>

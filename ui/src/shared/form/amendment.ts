@@ -28,7 +28,8 @@ export function applyEdits(
   shape: Shape = AMENDMENT_SHAPE,
 ) {
   const asBody = (input: unknown) => assembleBody(fields, (input ?? {}) as FormValues).body;
-  const [before, entered] = [asBody(opened), asBody(values)];
+  const before = asBody(opened);
+  const entered = asBody(values);
   const merged = { ...mergeEdits(before, entered, newest, shape).merged };
   // The members of one field, such as a tariff code and its national digits, change together.
   const joined = fields.map(membersOf).filter((members) => members.length > 1);

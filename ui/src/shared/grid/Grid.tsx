@@ -189,7 +189,8 @@ export function Grid(props: GridProps) {
     errors.set(row, { ...errors.get(row), [key]: errors.get(row)?.[key] ?? errorMessage(t, problem) });
   }
   const paste = (event: ClipboardEvent) => {
-    const [cell, text] = [cellOf(event.target), event.clipboardData.getData("text/plain")];
+    const cell = cellOf(event.target);
+    const text = event.clipboardData.getData("text/plain");
     if (!cell || !isBlock(text)) return;
     event.preventDefault();
     if (props.onPaste?.(text, cell.row, cell.key)) return;

@@ -111,7 +111,8 @@ it("previews one change for the selected products and signs that review", async 
 });
 
 it("shows a shipment's hold before its place", async () => {
-  const [origin, destination] = [{ name: "Xi'an" }, { name: "Duisburg" }];
+  const origin = { name: "Xi'an" };
+  const destination = { name: "Duisburg" };
   const transport = { consignor: {}, consignee: {}, origin, destination, held: true } as RowTransport;
   const facts = { number: "XCA2612-041/02", place: { en: "Alashankou" }, exceptions: 1, pending: true, transport };
   const row = {

@@ -30,7 +30,8 @@ export function priceTimes(price: number, quantity: Decimal, currency: string): 
 
 /** A unit price without zeros beyond the currency's decimals. */
 export function priceDigits(price: number, currency: string): Decimal {
-  let [value, scale] = [price, PRICE_SCALE];
+  let value = price;
+  let scale = PRICE_SCALE;
   for (; scale > minorDigits(currency) && value % 10 === 0; scale -= 1) value /= 10;
   return { value, scale };
 }

@@ -61,7 +61,8 @@ class Facts {
 
   label(subject: string): SubjectLabel {
     const goods = this.goods(subject);
-    const [number, product] = [numberOf(subject), numberOf(textAt(goods, "product") ?? "")];
+    const number = numberOf(subject);
+    const product = numberOf(textAt(goods, "product") ?? "");
     // An item's number is its product's and its serial number.
     const isPrefixed = typeOf(subject) === "item" && number?.startsWith(`${product}.`);
     const own = isPrefixed ? number?.slice(`${product}.`.length) : number;
@@ -129,7 +130,8 @@ function inspectionEvents(facts: Facts, goods: string | null): readonly JourneyE
 }
 
 function describeRecall(facts: Facts, about: string, notice: Json): RecallSummary {
-  const [names, material] = [textsAt(notice, "names"), valueAt(notice, "material")];
+  const names = textsAt(notice, "names");
+  const material = valueAt(notice, "material");
   const own = [about, facts.lotOf(about), textAt(facts.goods(about), "product")];
   const isGoods = facts.goods(about) !== null;
   const scope = isGoods ? (names.some((one) => own.includes(one)) ? "own" : "input") : null;
@@ -156,7 +158,8 @@ export function summarizeAttested(disclosure: Disclosure): EvidenceSummary {
   const facts = new Facts(disclosure.facts);
   // A label's code stands for the goods that claimed it first.
   const about = asText(facts.list("claims")[0] ?? null) ?? disclosure.about;
-  const [goods, lot] = [facts.goods(about), facts.lotOf(about)];
+  const goods = facts.goods(about);
+  const lot = facts.lotOf(about);
   const product = typeOf(about) === "product" ? goods : facts.goods(textAt(goods, "product"));
   const shipment = facts.list("shipments").find((one) => textAt(one, "subject") === about);
   const lotSummary = lot === null || facts.goods(lot) === null ? null : describeLot(facts, lot, null);

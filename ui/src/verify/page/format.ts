@@ -69,7 +69,8 @@ export const dayText = (i18n: Translator, at: Moment): string => formatLocal(i18
 
 /** The local time at the place, with its offset. */
 export function momentText(i18n: Translator, at: Moment): string {
-  const [hours, minutes] = [Math.floor(Math.abs(at.offset) / 60), Math.abs(at.offset) % 60];
+  const hours = Math.floor(Math.abs(at.offset) / 60);
+  const minutes = Math.abs(at.offset) % 60;
   const offset = `${at.offset < 0 ? "−" : "+"}${hours}${minutes === 0 ? "" : `:${String(minutes).padStart(2, "0")}`}`;
   const time = formatLocal(i18n, at, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
   return `${time} UTC${at.offset === 0 ? "" : offset}`;

@@ -25,7 +25,8 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 
 /** The moment with the offset of the place; unchanged if that is not known, or if the moment stands for a whole day. */
 export function atPlace(at: Moment, place: Place | null): Moment {
-  const [timeZone, instant] = [ZONE_BY_COUNTRY[place?.country ?? ""], Date.parse(at.time)];
+  const timeZone = ZONE_BY_COUNTRY[place?.country ?? ""];
+  const instant = Date.parse(at.time);
   const isDay = [0, DAY_MS - 1].includes((instant + at.offset * MINUTE_MS) % DAY_MS);
   if (timeZone === undefined || isDay) return at;
   const wall = new Date(instant).toLocaleString("sv-SE", { timeZone, dateStyle: "short", timeStyle: "short" });

@@ -4,7 +4,8 @@ import type { ParcelData, Returns } from "./data";
 import type { Texts } from "./texts";
 
 export function acknowledgement({ text, tag }: Texts, data: ParcelData, requests: Returns["requests"]) {
-  const [{ parcel }, shop] = [data, data.parts?.[data.shop]];
+  const { parcel } = data;
+  const shop = data.parts?.[data.shop];
   const title = (index: number) => parcel.lines.find((line) => line.index === index)?.title ?? "";
   // Shop and consumer are in different zones, and both copies must read the same.
   const time = (at: string) =>

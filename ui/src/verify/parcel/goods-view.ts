@@ -49,7 +49,8 @@ function factsView({ text, local, country, day }: Texts, lot: Lot, goods: Verifi
 }
 
 export function lotView(texts: Texts, lot: Lot): HTMLElement {
-  const [{ text, local, day }, { goods, domain }] = [texts, lot];
+  const { text, local, day } = texts;
+  const { goods, domain } = lot;
   if (goods === null || goods.isVoid) return element("section", { class: "card" }, paragraph(text("unchecked"), "bad"));
   const picture = goods.pictureUrl(lot.passport?.picture);
   const contacts = ["maker", "responsible"].map((role) =>

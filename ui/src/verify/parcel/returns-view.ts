@@ -32,7 +32,8 @@ function formView({ text }: Texts, goods: Line[], returns: Returns, reasons: str
     reason.addEventListener("change", propose);
     return element("label", {}, element("span", {}, title), input);
   });
-  const [button, problem] = [element("button", { class: "action" }), element("p", { class: "bad", role: "alert" })];
+  const button = element("button", { class: "action" });
+  const problem = element("p", { class: "bad", role: "alert" });
   const label = () => button.replaceChildren(text(reason.value === "withdrawal" ? "form.confirm" : "form.send"));
   label();
   reason.addEventListener("change", label);
@@ -58,7 +59,8 @@ function formView({ text }: Texts, goods: Line[], returns: Returns, reasons: str
 
 function receiptView(texts: Texts, data: ParcelData, { requests, is_open }: Returns): HTMLElement | null {
   if (requests.length === 0) return null;
-  const [{ text, time }, { parcel }] = [texts, data];
+  const { text, time } = texts;
+  const { parcel } = data;
   const title = (index: number) => parcel.lines.find((line) => line.index === index)?.title ?? "";
   const entries = requests.map(({ at, reason, lines }) => {
     const goods = lines.map(([index, quantity]) => `${quantity} × ${title(index)}`);
@@ -72,7 +74,9 @@ function receiptView(texts: Texts, data: ParcelData, { requests, is_open }: Retu
 }
 
 export function returnsView(texts: Texts, data: ParcelData, lots: Lot[], send: Send): HTMLElement {
-  const [{ text }, { parcel, returns }, shop] = [texts, data, data.parts?.[data.shop]];
+  const { text } = texts;
+  const { parcel, returns } = data;
+  const shop = data.parts?.[data.shop];
   const days = Math.max(shop?.withdrawal_days ?? 0, parcel.can_withdraw ? LEGAL_DAYS : 0);
   const goods = (data.returnable ?? [])
     .filter(({ left }) => left > 0)

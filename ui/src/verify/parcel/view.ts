@@ -66,7 +66,8 @@ function headView({ text, time }: Texts, data: ParcelData | null, isRecalled: bo
 
 /** Replaces the content of `root`. */
 export function showParcel(root: ParentNode, page: Page): void {
-  const [{ data, lots, language, send }, texts] = [page, textsIn(page.language)];
+  const { data, lots, language, send } = page;
+  const texts = textsIn(page.language);
   const update = (change: Partial<Page>, focus: string) => {
     showParcel(root, { ...page, ...change });
     root.querySelector<HTMLElement>(focus)?.focus();

@@ -87,7 +87,8 @@ export function recallView(view: View, recall: Json): HTMLElement {
     ? translator.text("recall.material", { material: materialName(view, material) })
     : translator.local(reason);
   const offered = listAt(recall, "remedies").map((one) => translator.text(`remedy.${one}`));
-  const [remedies, contact] = [offered.filter(Boolean).join(translator.text("list-comma")), textAt(recall, "contact")];
+  const remedies = offered.filter(Boolean).join(translator.text("list-comma"));
+  const contact = textAt(recall, "contact");
   return element(
     "section",
     { class: "card recall" },
@@ -111,8 +112,10 @@ function pictureView({ translator, goods, data }: View): HTMLElement | null {
 
 function summaryFacts(view: View): readonly (readonly [string, string | null])[] {
   const { translator, goods } = view;
-  const [locode, at] = [textAt(goods.lot, "locode"), asMoment(valueAt(goods.lot, "at"))];
-  const [origin, country] = [textAt(goods.lot, "origin"), locode?.slice(0, 2) ?? null];
+  const locode = textAt(goods.lot, "locode");
+  const at = asMoment(valueAt(goods.lot, "at"));
+  const origin = textAt(goods.lot, "origin");
+  const country = locode?.slice(0, 2) ?? null;
   const town = locode && placeName(view, locode);
   const countryName = translator.country(country) ?? "";
   const place =

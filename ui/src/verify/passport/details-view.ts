@@ -34,7 +34,9 @@ export function materialsView(view: View): HTMLElement | null {
   const { translator, goods } = view;
   const distinct = new Map<string, HTMLElement>();
   for (const one of listAt(goods.lot, "materials")) {
-    const [name, hs, origin] = [materialName(view, one), textAt(one, "hs"), translator.country(textAt(one, "origin"))];
+    const name = materialName(view, one);
+    const hs = textAt(one, "hs");
+    const origin = translator.country(textAt(one, "origin"));
     distinct.set(joined(name, origin), row(name, hs && `HS ${hs}`, tag(origin)));
   }
   const isVoided = goods.notices.some((one) => textAt(one, "kind") === "voiding" && valueAt(one, "hidden") === true);
@@ -48,7 +50,8 @@ export function materialsView(view: View): HTMLElement | null {
 
 export function correctionsView({ translator, goods }: View): HTMLElement | null {
   const texts = goods.notices.flatMap((notice) => {
-    const [isOrigin, isHidden] = [textAt(notice, "corrects") === "origin", valueAt(notice, "hidden") === true];
+    const isOrigin = textAt(notice, "corrects") === "origin";
+    const isHidden = valueAt(notice, "hidden") === true;
     if (textAt(notice, "kind") !== "correction" || (isHidden && !isOrigin)) return [];
     const what = isOrigin ? (isHidden ? "origin-hidden" : "origin") : "details";
     return translator.text(`corrected.${what}`, { day: translator.day(textAt(notice, "since")) });
@@ -57,7 +60,9 @@ export function correctionsView({ translator, goods }: View): HTMLElement | null
 }
 
 function certificateRow({ translator }: View, terms: Json, source: string, isRevoked: boolean): HTMLElement {
-  const [from, until, today] = [textAt(terms, "valid_from"), textAt(terms, "valid_until"), new Date().toISOString()];
+  const from = textAt(terms, "valid_from");
+  const until = textAt(terms, "valid_until");
+  const today = new Date().toISOString();
   // A day is compared as a day, a time as a time.
   const isExpired = until !== null && until < today.slice(0, until.length);
   const status = isRevoked ? "revoked" : isExpired ? "expired" : from !== null && from > today ? "not-yet" : "valid";
@@ -96,7 +101,9 @@ export function certificatesView(view: View): HTMLElement | null {
   const inspections = goods.all
     .flatMap((one) => listAt(one, "inspections"))
     .map((one) => {
-      const [author, outcome, at] = [textAt(one, "author"), textAt(one, "outcome"), asMoment(valueAt(one, "at"))];
+      const author = textAt(one, "author");
+      const outcome = textAt(one, "outcome");
+      const at = asMoment(valueAt(one, "at"));
       const source = joined(scopeOf("inspections", one), translator.text("inspection.by", { firm: firm(author) }));
       if (outcome === "passed" && valueAt(one, "certificate") !== null)
         return stated(valueAt(one, "certificate"), source);
@@ -150,7 +157,8 @@ function claimText({ translator }: View, claim: Json): string {
 export function claimsView(view: View): HTMLElement | null {
   const { translator, goods } = view;
   const lines = goods.publications("claim").flatMap((one) => {
-    const [claim, material] = [valueAt(one, "value"), valueAt(one, "material")];
+    const claim = valueAt(one, "value");
+    const material = valueAt(one, "material");
     const title = translator.text(`claim.${textAt(claim, "kind")}`);
     return title === ""
       ? []

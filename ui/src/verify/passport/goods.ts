@@ -120,7 +120,8 @@ export function lotNumber(lot: Json): string | null {
   const published = cartonNumber(listAt(lot, "publications"));
   if (published !== null) return published;
   const article = decoded(textAt(lot, "product")?.split(":").at(-1) ?? "");
-  const [number, suffix] = [ownNumber(lot), ` (${article})`];
+  const number = ownNumber(lot);
+  const suffix = ` (${article})`;
   return number?.endsWith(suffix) ? number.slice(0, -suffix.length) : number;
 }
 

@@ -10,7 +10,8 @@ import { joined } from "./translator";
 type Stop = { readonly locode: string; readonly text: string; readonly isPlanned: boolean };
 type Point = readonly [x: number, y: number];
 
-const [WIDTH, HEIGHT] = [340, 170];
+const WIDTH = 340;
+const HEIGHT = 170;
 /** The grid has a bit for each square degree, from this latitude southwards. */
 const NORTH = 84;
 /** Degrees of latitude are drawn this much longer than those of longitude, which suits the middle latitudes. */
@@ -52,7 +53,8 @@ function mapView(view: View, made: readonly Stop[], routes: readonly (readonly S
     const values = [...places.values()].map((point) => point[axis]);
     return [(Math.min(...values) + Math.max(...values)) / 2, Math.max(...values) - Math.min(...values)];
   };
-  const [[centreX, spanX], [centreY, spanY]] = [extent(0), extent(1)];
+  const [centreX, spanX] = extent(0);
+  const [centreY, spanY] = extent(1);
   const scale = Math.min(DOT_PITCH, (WIDTH - 80) / spanX, (HEIGHT - 70) / (spanY * STRETCH));
   const at = (locode: string): Point[] => {
     const point = places.get(locode);

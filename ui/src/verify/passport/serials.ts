@@ -21,7 +21,8 @@ export function isInRange(series: Json, serial: string): boolean {
 }
 
 function isInList(series: Json, id: string, proof: LeafProof): boolean {
-  const [root, count] = [textAt(series, "root"), valueAt(series, "count")];
+  const root = textAt(series, "root");
+  const count = valueAt(series, "count");
   if (root === null || typeof count !== "number") return false;
   return isInHistory(bytesOf(id), proof.index, count, proof.path.map(bytesOf), bytesOf(root));
 }
@@ -30,7 +31,8 @@ function isInList(series: Json, id: string, proof: LeafProof): boolean {
 function auditPath(leaves: readonly Uint8Array[], at: number): Uint8Array[] {
   if (leaves.length < 2) return [];
   const split = 2 ** Math.ceil(Math.log2(leaves.length) - 1);
-  const [left, right] = [leaves.slice(0, split), leaves.slice(split)];
+  const left = leaves.slice(0, split);
+  const right = leaves.slice(split);
   return at < split
     ? [...auditPath(left, at), historyRoot(right)]
     : [...auditPath(right, at - split), historyRoot(left)];

@@ -9,7 +9,8 @@ import { evidenceInPdf, isPdf, MAX_ATTACHMENTS, MAX_PDF_BYTES } from "../page/pd
 import { readSample } from "./samples";
 
 const packingList = readSample("packing-list.pdf");
-const [lot, piece] = [readSample("lot.json"), readSample("piece.json")];
+const lot = readSample("lot.json");
+const piece = readSample("piece.json");
 
 const joinBytes = (...parts: (string | Uint8Array)[]) =>
   Uint8Array.from(Buffer.concat(parts.map((one) => Buffer.from(one))));

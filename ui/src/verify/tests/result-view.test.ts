@@ -131,7 +131,8 @@ test("shows none of a refused file's contents", () => {
 });
 
 test("formats places, times and quantities exactly and localised", () => {
-  const [en, de] = [new Translator("en"), new Translator("de")];
+  const en = new Translator("en");
+  const de = new Translator("de");
   for (const name of ["China", "中国", "CN"])
     expect(placeText(en, { name, locode: null, country: "CN" })).toBe("China");
   expect(placeText(en, { name: "Yiwu, China", locode: null, country: "CN" })).toBe("Yiwu, China");

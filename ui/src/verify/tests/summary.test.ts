@@ -88,12 +88,12 @@ test.each(["corrected", "corrected-for-buyer"] as const)("shows %s.json without 
 type Members = { [key: string]: PlainJson };
 const maker = new Signer("maker");
 const ownedSubject = (type: string, number: string) => `${type}:${maker.did}:${number}`;
-const [product, lot, other] = [ownedSubject("product", "P"), ownedSubject("lot", "L"), ownedSubject("lot", "M")];
-const [item, shipment, order] = [
-  ownedSubject("item", "P.7"),
-  ownedSubject("shipment", "S"),
-  ownedSubject("order", "O"),
-];
+const product = ownedSubject("product", "P");
+const lot = ownedSubject("lot", "L");
+const other = ownedSubject("lot", "M");
+const item = ownedSubject("item", "P.7");
+const shipment = ownedSubject("shipment", "S");
+const order = ownedSubject("order", "O");
 const LINKS = {
   [product]: [],
   [lot]: [product],

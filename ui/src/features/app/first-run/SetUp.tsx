@@ -62,7 +62,8 @@ function buildRequest(mode: SetUpMode, profile: Profile, passphrase: string, ext
   const given = (name: string) => extras[name]?.trim() || undefined;
   if (mode === "solo") return { call: "set-up", profile, passphrase } as const;
   if (mode === "found") {
-    const [name, address] = [given("network") ?? null, given("address") ?? ""];
+    const name = given("network") ?? null;
+    const address = given("address") ?? "";
     return { call: "found-network", name, profile, passphrase, address, open: extras.profile === "open" } as const;
   }
   const offer = { contact: given("contact"), validator: given("validator") };

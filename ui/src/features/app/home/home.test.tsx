@@ -130,7 +130,8 @@ it("does not say that nothing is due while the ledger is being read", async () =
 });
 
 it("keeps the first steps while there is no work, and tells two drafts apart", async () => {
-  const [kind, changed] = ["logistics.shipment-amended", "2026-03-01T08:00:00.000Z"];
+  const kind = "logistics.shipment-amended";
+  const changed = "2026-03-01T08:00:00.000Z";
   const drafts = ["a", "b"].map((id) => ({ id, kind, changed, form: { about: "shipment:did:key:z6:YT-1" } }));
   const now = drafts.map(({ id }) => ({ code: "draft", draft: id, values: { kind }, names: {} }));
   renderApp({ ...READY_SESSION, height: 20 }, "#/", {

@@ -167,7 +167,8 @@ const UNBOUNDED_RANGE: TimeRange = { from: "", to: "" };
 /** Inputs for the start (inclusive) and end (exclusive) of the time filter, in the local time zone. */
 function RangeFields({ range, set }: { range: TimeRange; set(range: TimeRange): void }) {
   const { t } = useLocale();
-  const [from, to] = [parseLocalTime(range.from), parseLocalTime(range.to)];
+  const from = parseLocalTime(range.from);
+  const to = parseLocalTime(range.to);
   const reversed = from !== null && to !== null && to <= from;
   const errorFor = (end: "from" | "to") => {
     if (range[end].trim() && !parseLocalTime(range[end])) return t("errors.not-a-time");

@@ -73,7 +73,8 @@ function useDescribeEffect(): (moved: SubjectEffect, brief?: boolean) => string 
     const changes = reported.filter((change): change is RowFieldChange => change !== undefined && !isRedundant(change));
     const describeChange = ({ what, before, after: now }: RowFieldChange) => {
       const nothing = t("moved.nothing");
-      const [was, is] = [formatChange(moved, what, before) || nothing, formatChange(moved, what, now) || nothing];
+      const was = formatChange(moved, what, before) || nothing;
+      const is = formatChange(moved, what, now) || nothing;
       if (brief && UNLABELLED_FIELDS.includes(what)) return is;
       if (brief && what === "place") return t("moved.goods-at", { place: is });
       const transition = `${was} → ${is}`;

@@ -179,7 +179,8 @@ it("records the MRN from the form of a decision", async () => {
     "filing-mrn": () => null,
     "mrn-save": () => ({}),
   });
-  const [field, mrn] = [await screen.findByTestId("field-mrn"), "24GB1FR25DIMDJF1M4"];
+  const field = await screen.findByTestId("field-mrn");
+  const mrn = "24GB1FR25DIMDJF1M4";
   fireEvent.change(field, { target: { value: mrn } });
   fireEvent.blur(field);
   await expect.poll(() => requestsOf(transport, "mrn-save")).toEqual([{ call: "mrn-save", id: FILING, mrn }]);

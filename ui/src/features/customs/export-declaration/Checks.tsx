@@ -45,7 +45,8 @@ export function Checks({ draft }: { draft: DeclarationDraft }) {
   const { t, f } = useLocale();
   const lines = useLines(draft);
   const all = [...draft.problems, ...draft.warnings];
-  const [missing, wrong] = [all.filter(isGap), all.filter((problem) => !isGap(problem))];
+  const missing = all.filter(isGap);
+  const wrong = all.filter((problem) => !isGap(problem));
   const later = draft.asked
     .filter(([box, need]) => need !== "required" && LATER_BOXES.includes(box) && !draft.form.boxes[box])
     .map(([box]) => t(`declaration.boxes.${box}`));

@@ -37,7 +37,8 @@ const LAST_12_MONTHS = "last";
 function Chart({ report: { months, total, currency } }: { report: SalesReport }) {
   const { t, f } = useLocale();
   // Credit notes can make a month negative.
-  const [top, bottom] = [Math.max(1, ...total.months), Math.min(0, ...total.months)];
+  const top = Math.max(1, ...total.months);
+  const bottom = Math.min(0, ...total.months);
   const percent = (amount: number) => `${(100 * amount) / (top - bottom)}%`;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it

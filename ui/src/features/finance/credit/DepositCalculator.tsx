@@ -34,7 +34,8 @@ const scaleOf = (name: CurveParameter): number => (name === "cost" ? 100 : 10_00
 
 function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
   const stated = Object.fromEntries(INPUT_NAMES.map((name) => [name, numbers[name] * scaleOf(name)])) as Inputs;
-  const [{ from, to }, scale] = [SLIDER_RANGES[dragged], scaleOf(dragged)];
+  const { from, to } = SLIDER_RANGES[dragged];
+  const scale = scaleOf(dragged);
   return useCall(
     { call: "promise", trade: { ...stated, worth: WHOLE }, dragged, from: from * scale, to: to * scale },
     { keepPrevious: true },
@@ -171,8 +172,10 @@ function DepositOutcome({ page, worth, detection }: { page: DepositModelPage; wo
   // The sum is worked out from its printed terms, so that a reader who checks it gets the same result.
   const part = (points: number) => (worth ? applyBasisPoints(worth, points).amount : points);
   const text = (amount: number) => (worth ? f.money({ ...worth, amount }) : f.share(amount));
-  const [gained, lost] = [part(WHOLE / 2), part(Math.round(Math.max(page.proposal.at_risk, 0) / 100))];
-  const [gain, loss] = [text(gained), text(lost)];
+  const gained = part(WHOLE / 2);
+  const lost = part(Math.round(Math.max(page.proposal.at_risk, 0) / 100));
+  const gain = text(gained);
+  const loss = text(lost);
   const sum = {
     gain,
     loss,

@@ -33,7 +33,8 @@ function parseAmount(text: unknown, currency: string): number | undefined {
 
 export function StepForm(page: FormPageProps) {
   const { t, f } = useLocale();
-  const [replaced, saved] = [useReplaced(), page.savedDraft as StoredDraft | null];
+  const replaced = useReplaced();
+  const saved = page.savedDraft as StoredDraft | null;
   const prefill = replaced
     ? ({ ...bodyOf(replaced.entry.payload), ...replaced.entry.private } as Body)
     : prefillOf(page);
@@ -41,12 +42,14 @@ export function StepForm(page: FormPageProps) {
   const day = at ? formatTimeInput(at.time, at.zone).split(" ")[0] : dateInputInDays(0).text;
   const loan = saved?.about ?? page.about ?? String(prefill.loan ?? "");
   const step = (saved?.values.step ?? prefill.step ?? "repayment-confirmed") as PageStep;
-  const [detail, query] = [useSubject(loan), useCall({ call: "loan", subject: loan })];
+  const detail = useSubject(loan);
+  const query = useCall({ call: "loan", subject: loan });
   // The proposed amount must not come from before the last repayment.
   const hasLoaded = useHasLoaded(query);
   if (detail.isLoadingError || query.isLoadingError) return <QueryError query={detail.isError ? detail : query} />;
   if (!detail.data || !query.data || !hasLoaded) return <LoadingSkeleton />;
-  const [{ row }, sheet] = [detail.data, query.data];
+  const { row } = detail.data;
+  const sheet = query.data;
   const currency = sheet.schedule?.amount.currency ?? "";
   const proposed = (prefill.amount as Money | undefined)?.amount ?? proposedAmount(step, sheet);
   const amount = proposed > 0 ? toMoneyInput({ amount: proposed, currency }).text : "";

@@ -10,11 +10,13 @@ import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 
 const SELLER = "did:key:z6MksellerSellerSellerSellerSellerSellerSellerSel";
 const BUYER = "did:key:z6MkbuyerBuyerBuyerBuyerBuyerBuyerBuyerBuyerBuyer";
-const [FINANCE, LOAN] = [`finance:${SELLER}:7`, `loan:${ME}:L-1`];
+const FINANCE = `finance:${SELLER}:7`;
+const LOAN = `loan:${ME}:L-1`;
 const session = { ...READY_SESSION, time: new Date().toISOString() };
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 const firmOf = (party: string, en: string) => ({ id: { party }, name: { en } });
-const [seller, buyer] = [firmOf(SELLER, "Jilin Textiles"), firmOf(BUYER, "Rheinbett")];
+const seller = firmOf(SELLER, "Jilin Textiles");
+const buyer = firmOf(BUYER, "Rheinbett");
 const exposure: LendingExposure = { firm: seller, currency: "EUR", total: 900_000, as_debtor: 0, limit: 1_000_000 };
 
 function detailOf(subject: string, view: View, kinds: string[] = []): Detail {

@@ -44,7 +44,8 @@ const FIELDS: Record<SupplierClaimKind, Field[]> = {
 };
 
 function readClaim(kind: SupplierClaimKind, read: Reader, file: string | undefined): SupplierClaimInput {
-  const [declared_by, isYes] = [read.text("declared_by"), (path: string) => read.text(path) === "yes"];
+  const declared_by = read.text("declared_by");
+  const isYes = (path: string) => read.text(path) === "yes";
   if (kind === "plots") {
     const period = { from: read.day("from") ?? "", until: read.day("until") ?? "" };
     const stated = { country: read.text("country") ?? "", deforestation_free: isYes("deforestation_free") };

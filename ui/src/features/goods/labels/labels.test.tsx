@@ -99,7 +99,8 @@ it("moves on to the next serial numbers only when the file is saved", async () =
 });
 
 it("warns of a material with only a Chinese name before it leads on to publishing", async () => {
-  const [detail, material] = [lotDetail(lotRow(0).subject), { ...lotRow(1), name: { zh: "铝灯体" } }];
+  const detail = lotDetail(lotRow(0).subject);
+  const material = { ...lotRow(1), name: { zh: "铝灯体" } };
   if (detail.view.type === "lot")
     detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
   renderApp(READY_SESSION, `#/subject/${encodeURIComponent(detail.row.subject)}`, {

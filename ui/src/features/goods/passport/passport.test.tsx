@@ -8,10 +8,8 @@ import { kindKeys } from "../../../shared/payload";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 
-const [TEXT, CONTACT] = [
-  { en: [], zh: [], de: [] },
-  { name: "", address: "", online: "" },
-];
+const TEXT = { en: [], zh: [], de: [] };
+const CONTACT = { name: "", address: "", online: "" };
 const LOT = lotRow(0).subject;
 const STATUS: PassportStatus = {
   product: `product:${ME}:P`,
@@ -62,7 +60,8 @@ it.each([
 });
 
 it("warns before publishing a material that has only a Chinese name", async () => {
-  const [detail, material] = [lotDetail(LOT), { ...lotRow(1), name: { zh: "铝灯体" } }];
+  const detail = lotDetail(LOT);
+  const material = { ...lotRow(1), name: { zh: "铝灯体" } };
   if (detail.view.type === "lot")
     detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
   detail.names = { ...detail.names, [material.subject]: material };

@@ -68,7 +68,8 @@ function nextStep({ row, view, actions }: Detail, { isOurs, isSpent }: Situation
 
 export function GoodsActions({ detail, after }: { detail: Detail; after?: ReactNode }) {
   const { t } = useLocale();
-  const [situation, recallUrl] = [useSituation(detail), useRecallUrl(detail)];
+  const situation = useSituation(detail);
+  const recallUrl = useRecallUrl(detail);
   const { recalled } = detail.row;
   const actions = detail.actions.filter(({ kind }) => applies(kind, detail, situation));
   const later = [MAKE_ITEM, RECALL, ...(recalled ? [MAKE_LOT, SHIP] : situation.isSpent ? [PROCESS, SHIP] : [])];

@@ -31,8 +31,11 @@ interface ReviewedFormProps {
 
 export function ReviewedForm({ page, detail, state, request, ...props }: ReviewedFormProps) {
   const [review, setReview] = useState<Review | null>(null);
-  const [{ kind }, { draft }, resubmits] = [page.form, state, page.resubmits ?? undefined];
-  const [formRef, label] = [useStepFocus(review ? null : kind), useRowLabel()];
+  const { kind } = page.form;
+  const { draft } = state;
+  const resubmits = page.resubmits ?? undefined;
+  const formRef = useStepFocus(review ? null : kind);
+  const label = useRowLabel();
   const submit = () =>
     state.submit(async () => {
       if (request) setReview((await call(request)) as Review);

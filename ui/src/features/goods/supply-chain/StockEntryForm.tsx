@@ -104,7 +104,8 @@ function parseLines(typed: Line[], rows: EntryRow[]) {
 
 function EntryForm({ page, detail, initial }: { page: FormPageProps; detail: Detail; initial: Values }) {
   const { t } = useLocale();
-  const [{ subject }, corrects] = [detail.row, useReplaced()?.corrects];
+  const { subject } = detail.row;
+  const corrects = useReplaced()?.corrects;
   const state = useCallForm(page.form.kind, { about: subject }, page.draft, initial);
   const { values, change } = state;
   const [query, setQuery] = useState({ search: "", offset: 0 });

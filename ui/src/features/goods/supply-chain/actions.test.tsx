@@ -7,7 +7,9 @@ import { subjectUrl } from "../../../shared/route";
 import { lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
 import { renderApp } from "../../../test/render";
 
-const [PROCESS, ITEM, SHIP] = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
+const PROCESS = "supply-chain.processed";
+const ITEM = "supply-chain.serial-made";
+const SHIP = "logistics.shipment-planned";
 const KINDS = [PROCESS, ITEM, SHIP, "supply-chain.inspected", "supply-chain.recalled", "supply-chain.recall-ended"];
 const lot = lotDetail(lotRow(0).subject);
 

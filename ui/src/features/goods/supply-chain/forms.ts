@@ -125,8 +125,10 @@ const serialForm: Form = {
 
 /** What we hold of the lot that is open. The balance of another firm's lot is not ours to use. */
 function firstInput(from: FormContext) {
-  const [view, disclosed] = [lotOf(from), viewOf(from.detail, "disclosed")];
-  const [lot, received] = [(view ?? disclosed)?.subject, from.detail?.received];
+  const view = lotOf(from);
+  const disclosed = viewOf(from.detail, "disclosed");
+  const lot = (view ?? disclosed)?.subject;
+  const received = from.detail?.received;
   if (!lot) return {};
   if (received) return { lot, quantity: toQuantityInput(received.left), received_in: received.shipment };
   if (view && lot.startsWith(`lot:${from.me}:`)) {

@@ -15,7 +15,8 @@ const product = { product: "product:P", number: "P", name: { en: "Tea" }, on_han
 const STOCK_LIST = { day: "2025-12-31", total: 1, products: [product] };
 
 function openLot(records: object[] = [], question: object = {}) {
-  const [quantity, review] = [pieces(100), { review: "r", records, fingerprint: "AB", problems: [] }];
+  const quantity = pieces(100);
+  const review = { review: "r", records, fingerprint: "AB", problems: [] };
   const stock = { lot, number, received_in: null, shipment: null, quantity, booked: quantity, surplus_lots: [] };
   const made = { day: "2026-10-01", kind: "made", lot, number, document: null, record: ENTRY.id };
   return renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {

@@ -31,9 +31,11 @@ function useTraceGraph(trace: Trace, subject: string): { nodes: FlowNode[]; edge
   const edgeLabel = useEdgeLabel("trace-shared-short");
   const oneSided = useWorksAlone() ? [] : trace.nodes.filter((n) => n.row.single_sourced);
   const unverifiedSubjects = new Set(oneSided.map((n) => n.row.subject));
-  const [factsOf, columns] = [useTraceFacts(), traceColumns(trace)];
+  const factsOf = useTraceFacts();
+  const columns = traceColumns(trace);
   const nodes = trace.nodes.map((node): FlowNode => {
-    const [{ row }, { firm, when }] = [node, factsOf(node)];
+    const { row } = node;
+    const { firm, when } = factsOf(node);
     return {
       id: row.subject,
       step: columns.get(row.subject) ?? node.step,

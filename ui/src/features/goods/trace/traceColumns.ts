@@ -9,7 +9,8 @@ export function traceColumns(trace: Trace): Map<string, number> {
   for (let rounds = trace.nodes.length, moved = true; moved && rounds > 0; rounds--) {
     moved = false;
     for (const edge of trace.edges) {
-      const [from, to] = [columns.get(edge.from), columns.get(edge.to)];
+      const from = columns.get(edge.from);
+      const to = columns.get(edge.to);
       if (from === undefined || to === undefined || from < to || (to <= 0 && from >= 0)) continue;
       if (to > 0) columns.set(edge.to, from + 1);
       else columns.set(edge.from, to - 1);

@@ -9,13 +9,11 @@ const placeAt = (name: string, lat: number, lon: number): Place => ({
   name,
   point: { lat_e6: lat * 1e6, lon_e6: lon * 1e6 },
 });
-const [SPINNER, MILL, PORT, BORDER, END] = [
-  placeAt("Spinner", 41.9, 126.4),
-  placeAt("Mill", 43.8, 126.5),
-  placeAt("Port", 43.9, 125.3),
-  placeAt("Border", 52, 23.5),
-  placeAt("End", 51.4, 6.7),
-];
+const SPINNER = placeAt("Spinner", 41.9, 126.4);
+const MILL = placeAt("Mill", 43.8, 126.5);
+const PORT = placeAt("Port", 43.9, 125.3);
+const BORDER = placeAt("Border", 52, 23.5);
+const END = placeAt("End", 51.4, 6.7);
 
 function lotMadeAt(subject: string, at: Place): Detail {
   const detail = lotDetail(subject);

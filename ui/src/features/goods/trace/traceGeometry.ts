@@ -54,7 +54,8 @@ function addNotes(
   for (const node of trace.nodes) {
     const detail = details.get(node.row.subject);
     const place = detail && placesOf(detail).at(-1);
-    const [point, note] = [place && pointAt(place), noteFor(node)];
+    const point = place && pointAt(place);
+    const note = noteFor(node);
     if (!point || !note || point.notes?.includes(note)) continue;
     const notes = point.notes ?? [];
     point.notes = notes.length < MAX_NOTES ? [...notes, note] : [...notes.slice(0, MAX_NOTES), "…"];

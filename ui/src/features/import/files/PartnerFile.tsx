@@ -124,7 +124,8 @@ export function PartnerFile({ name, content: file, onClose }: { name: string; co
   const [planned, setPlanned] = useState<PartnerFileReport>();
   const preview = useCallMutation<"partner-file-preview">();
   const taken = useRefreshingMutation<"partner-file-import">();
-  const [read, report] = [preview.mutate, taken.data ?? planned];
+  const read = preview.mutate;
+  const report = taken.data ?? planned;
   useEffect(
     () => read({ call: "partner-file-preview", file, choices }, { onSuccess: (next) => setPlanned(next) }),
     [read, file, choices],

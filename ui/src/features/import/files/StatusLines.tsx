@@ -104,7 +104,8 @@ export function StatusLines<Line extends StatusLine & { source?: string }>(props
   const { outcome, rowActions } = props;
   const lines = props.lines.filter((line) => line.outcome === outcome);
   if (lines.length === 0) return null;
-  const [title, omitted] = [t(`tracking.titles.${outcome}`), (props.total ?? 0) - lines.length];
+  const title = t(`tracking.titles.${outcome}`);
+  const omitted = (props.total ?? 0) - lines.length;
   const isProblem = outcome === "conflict" || outcome === "unmatched";
   const heads = COLUMNS[outcome].map((name) => t(`tracking.head.${name}`));
   return (

@@ -76,7 +76,8 @@ export function useImport(as: string | null) {
     reset();
     read({ file: { name, content }, as: "events", choices: { hidden_rows: true }, preview: null, corrections: [] });
   });
-  const [watchedName, openWatched] = [useRoute().query.get("watched"), watched.mutate];
+  const watchedName = useRoute().query.get("watched");
+  const openWatched = watched.mutate;
   useEffect(() => {
     if (watchedName) openWatched({ call: "feed-file", name: watchedName });
   }, [watchedName, openWatched]);

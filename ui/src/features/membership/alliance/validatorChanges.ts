@@ -36,7 +36,8 @@ const parseWeight = (entry: ChangeEntry): number => Number((entry.weight ?? "").
 function sortedChanges(entries: readonly ChangeEntry[]): SourcedChange[] {
   const all = entries.flatMap((entry, line): SourcedChange[] => {
     const { what, party = "" } = entry;
-    const [old, next] = [(entry.key ?? "").trim(), (entry.next ?? "").trim()];
+    const old = (entry.key ?? "").trim();
+    const next = (entry.next ?? "").trim();
     const one = (key: string, weight: number, field: SourcedChange["key"]): SourcedChange => ({
       change: { key, party: party.trim(), weight },
       line,

@@ -16,7 +16,8 @@ const partner = (number: string) => ({
 });
 
 it("merges a partner into the one that its page warns of", async () => {
-  const [row, survivor] = [partner("A"), partner("B")];
+  const row = partner("A");
+  const survivor = partner("B");
   const profile = { name: row.name, country: "DE", identifiers: [], roles: [] };
   const view = { type: "partner", subject: row.subject, party: null, profile, mandates: [] };
   const transport = renderApp(READY_SESSION, subjectUrl(row.subject), {

@@ -96,7 +96,8 @@ function RetentionForm({ onClose }: { onClose(): void }) {
   const [typed, setTyped] = useState<number>();
   const { data, error, isFetching } = useCall({ call: "parcels-retention", days: typed }, { fresh: true });
   const save = useRefreshingMutation<"parcels-retention-set">(useForgetting());
-  const [days, orders] = [typed ?? data?.days ?? 0, data?.orders ?? 0];
+  const days = typed ?? data?.days ?? 0;
+  const orders = data?.orders ?? 0;
   return (
     <div className="sr-stack">
       <HelpTopic page="parcel-returns" />
@@ -135,7 +136,8 @@ function RetentionForm({ onClose }: { onClose(): void }) {
 export function Retention() {
   const { t } = useLocale();
   const [opened, setOpened] = useState(false);
-  const [label, onClose] = [t("after-sale.retention"), () => setOpened(false)];
+  const label = t("after-sale.retention");
+  const onClose = () => setOpened(false);
   return (
     <>
       <Action place="more" onClick={() => setOpened(true)} data-testid="parcels-retention">

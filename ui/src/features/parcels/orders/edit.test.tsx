@@ -13,7 +13,8 @@ import { requestsOf } from "../../../test/render";
 import { EditDialog } from "./EditDialog";
 
 it("shows a colleague's new line and adds its own after it", async () => {
-  const [core, client] = [mockTransport(READY_SESSION), createQueryClient()];
+  const core = mockTransport(READY_SESSION);
+  const client = createQueryClient();
   core.overrides = { "parcel-edit": () => ({}) };
   setTransport(core);
   const dialog = (...skus: string[]) => {

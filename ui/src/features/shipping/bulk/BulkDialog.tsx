@@ -46,12 +46,14 @@ function usePreview(shipments: string[], action: BulkAction | undefined) {
 /** The preview of an action as it is typed, and the signing of exactly what that shows. */
 function useBulk(props: DialogProps, draft: BulkDraft, typed: BulkAction | undefined, leftOut: string[]) {
   const { t } = useTranslation();
-  const [client, signing] = [useQueryClient(), useSigning()];
+  const client = useQueryClient();
+  const signing = useSigning();
   const text = JSON.stringify(typed ?? null);
   const [settled] = useDebouncedValue(text, 200);
   const action: BulkAction | undefined = JSON.parse(settled) ?? undefined;
   const shipments = draft.shipments.filter((one) => !leftOut.includes(one));
-  const [all, chosen] = [usePreview(draft.shipments, action), usePreview(shipments, action)];
+  const all = usePreview(draft.shipments, action);
+  const chosen = usePreview(shipments, action);
   const shown = typed && action && shipments.length > 0 ? chosen.data : undefined;
   const count = shown?.lines.filter((line) => !line.passed_over).length ?? 0;
   const signer = useCallMutation<"bulk-sign">((result) => {

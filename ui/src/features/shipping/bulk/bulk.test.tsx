@@ -7,7 +7,9 @@ import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import { assemble, initialValues } from "./actions";
 
-const [XIAN, BORDER, DUISBURG] = [{ name: "Xi'an" }, { name: "Alashankou" }, { name: "Duisburg" }];
+const XIAN = { name: "Xi'an" };
+const BORDER = { name: "Alashankou" };
+const DUISBURG = { name: "Duisburg" };
 const NUMBERS = ["S-1", "S-2", "S-3"];
 const DRAFT: BulkDraft = {
   shipments: NUMBERS.map((number) => `shipment:${ME}:${number}`),
@@ -86,7 +88,8 @@ describe("a train", () => {
   });
 
   it("is rerouted by overwriting, clearing and adding stops", () => {
-    const [start, via] = [initialValues("reroute", DRAFT), { name: "Khorgos" }];
+    const start = initialValues("reroute", DRAFT);
+    const via = { name: "Khorgos" };
     const action = (typed: object) => assemble("reroute", DRAFT, { ...start, ...typed }).action;
     expect(action({})).toBeUndefined();
     expect(action({ stop0: via })).toEqual({ reroute: { stops: [{ instead_of: BORDER, via }] } });

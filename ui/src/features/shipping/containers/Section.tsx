@@ -49,7 +49,8 @@ function LegLine({ leg }: { leg: ContainerLeg }) {
 }
 
 function History({ row, onEdit }: { row: ContainerProgress; onEdit?(edit: Edit): void }) {
-  const [{ t, f }, describe] = [useLocale(), useStatusText()];
+  const { t, f } = useLocale();
+  const describe = useStatusText();
   return (
     <td colSpan={COLUMNS.length + 1} data-testid="container-history">
       <PlainList>
@@ -84,7 +85,8 @@ function ContainerRows({
   isOnly: boolean;
   onEdit?(edit: Edit): void;
 }) {
-  const [{ t, f }, describe] = [useLocale(), useStatusText()];
+  const { t, f } = useLocale();
+  const describe = useStatusText();
   const [unfolded, setUnfolded] = useState(isOnly);
   const slipText = useSlipText();
   const last = row.history.at(-1);
@@ -179,11 +181,14 @@ function Splits({ view, progress }: { view: ShipmentView; progress: ShipmentProg
 }
 
 export function ContainersSection({ view }: { view: ShipmentView }) {
-  const [{ t }, session, shipment] = [useLocale(), useSession(), view.subject];
+  const { t } = useLocale();
+  const session = useSession();
+  const shipment = view.subject;
   const { data: progress, error } = useCall({ call: "shipment-progress", shipment });
   const [open, setOpen] = useState<Edit | "split" | null>(null);
   if (!progress) return <ErrorBanner error={error} />;
-  const [rows, onClose] = [progress.containers, () => setOpen(null)];
+  const rows = progress.containers;
+  const onClose = () => setOpen(null);
   const split = !session.locked && session.party === view.owner && view.stage !== "delivered" && (
     <SecondaryButton size="compact-sm" onClick={() => setOpen("split")} data-testid="split">
       {t("containers.split.title")}

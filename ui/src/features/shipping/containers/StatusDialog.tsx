@@ -121,12 +121,16 @@ function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void })
 
 export function StatusDialog(props: Props) {
   const { shipment, container, wrong, onClose } = props;
-  const [{ t, f }, describe, signing] = [useLocale(), useStatusText(), useSigning()];
+  const { t, f } = useLocale();
+  const describe = useStatusText();
+  const signing = useSigning();
   const [texts, setTexts] = useState(() => initialTexts(props));
   const [chosen, setChosen] = useState(container ? [container] : []);
   const all = useCall({ call: "shipment-progress", shipment }).data?.containers.flatMap((row) => row.container ?? []);
-  const [review, sign] = [useCallMutation<"review-status">(), useRefreshingMutation<"sign">()];
-  const [title, removes] = [t(wrong ? "containers.correct" : "containers.enter"), wrong?.id ?? undefined];
+  const review = useCallMutation<"review-status">();
+  const sign = useRefreshingMutation<"sign">();
+  const title = t(wrong ? "containers.correct" : "containers.enter");
+  const removes = wrong?.id ?? undefined;
   const signAtOnce = (id: string) =>
     sign.mutate(
       { call: "sign", review: id, draft: null },

@@ -225,7 +225,8 @@ function ShipmentFacts({
 }
 
 function isAtDestination(view: ShipmentView): boolean {
-  const [last, move] = [view.legs.at(-1)?.to, view.movements.at(-1)];
+  const last = view.legs.at(-1)?.to;
+  const move = view.movements.at(-1);
   return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
 }
 
@@ -331,7 +332,8 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
   const { t } = useLocale();
   const { names, row } = detail;
   const packing = useCall({ call: "packing-list", shipment: row.subject });
-  const [{ needsInvoice, isLoading }, actions] = [useButtonFacts(detail), useOfferedActions(detail)];
+  const { needsInvoice, isLoading } = useButtonFacts(detail);
+  const actions = useOfferedActions(detail);
   const delivered = view.movements.find((move) => move.event === "delivered");
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;

@@ -83,7 +83,8 @@ function packingFormForLot({ detail }: FormContext, shipment: string): RouteTarg
 function valuesFromOrder(from: FormContext): FormValues {
   const view = from.detail?.view;
   if (view?.type !== "order") return {};
-  const [buyer, seller] = [idOf(view.buyer), idOf(view.seller)];
+  const buyer = idOf(view.buyer);
+  const seller = idOf(view.seller);
   const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
   const { place, incoterm = "" } = view.delivery ?? {};
   const groups = INCOTERM_GROUPS.find(({ code }) => code === incoterm);

@@ -7,7 +7,8 @@ import { routeUrl } from "../../../shared/route";
 
 export function MapLink() {
   const { t } = useTranslation();
-  const [href, icon] = [routeUrl(["shipments", "map"]), <IconMap2 key="icon" size={16} />];
+  const href = routeUrl(["shipments", "map"]);
+  const icon = <IconMap2 key="icon" size={16} />;
   return (
     <Action href={href} leftSection={icon} data-testid="open-map">
       {t("map.open")}

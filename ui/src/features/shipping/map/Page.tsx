@@ -38,7 +38,8 @@ const radiusOf = ({ members }: Cluster) => 9 + 2.5 * String(members.length).leng
 function Marker({ cluster, name, choice }: { cluster: Cluster; name: string; choice: Choice }) {
   const { t } = useLocale();
   const { x, y, members } = cluster;
-  const [radius, late] = [radiusOf(cluster), members.filter((one) => isLate(one.shipment)).length];
+  const radius = radiusOf(cluster);
+  const late = members.filter((one) => isLate(one.shipment)).length;
   const held = members.filter((one) => isHeld(one.shipment)).length;
   const only = members.length === 1 ? members[0]?.shipment.row : undefined;
   const count = only?.number ?? t("map.shipments", { count: members.length });
@@ -198,7 +199,8 @@ function OpenShipments({ map }: { map: ShipmentMap }) {
 
 export function ShipmentMapPage() {
   const { t, f } = useLocale();
-  const [[text, setText], [lateOnly, setLateOnly]] = [useState(""), useState(false)];
+  const [text, setText] = useState("");
+  const [lateOnly, setLateOnly] = useState(false);
   const [offset, setOffset] = useState(0);
   const query = useCall(
     { call: "shipment-map", text: useDebouncedValue(text, 250)[0], offset, late: lateOnly },

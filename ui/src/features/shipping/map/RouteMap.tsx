@@ -61,13 +61,15 @@ export function RouteMap({ view }: { view: ShipmentView }) {
   const locate = useLocate(shipmentStops(view).map((stop) => stop.place));
   const { points, lines } = useMemo(() => {
     const stops = shipmentStops(view);
-    const [current, at] = [lastReachedIndex(stops), (place: Place) => pointOf(locate(place))];
+    const current = lastReachedIndex(stops);
+    const at = (place: Place) => pointOf(locate(place));
     // After a detour, a planned stop without a report was probably not passed.
     const hasDetour = stops.some((stop) => stop.unplanned);
     const isVisited = (stop: Stop, n: number) =>
       stop.reached && Boolean(n === 0 || !hasDetour || stop.arrived || stop.departed || stop.delivered);
     const points = stops.flatMap((stop, n): MapPoint[] => {
-      const [point, isLast] = [at(stop.place), n === stops.length - 1];
+      const point = at(stop.place);
+      const isLast = n === stops.length - 1;
       const dated = isLast ? { ...stop, arrives: stop.arrives ?? view.due ?? undefined } : stop;
       const notes = stopNotes({ t, f }, dated, locate(stop.place).zone, isLast ? view.expected : null);
       const tone = n === current ? "now" : isVisited(stop, n) ? "done" : "planned";

@@ -42,7 +42,8 @@ export function positionOf(
   const reported = place && pointOf(place);
   if (!place || !reported) return null;
   const dated = shipment.ahead.findIndex((stop) => stop.arrives !== null);
-  const [departed, arrives] = [Date.parse(shipment.departed ?? ""), Date.parse(shipment.ahead[dated]?.arrives ?? "")];
+  const departed = Date.parse(shipment.departed ?? "");
+  const arrives = Date.parse(shipment.ahead[dated]?.arrives ?? "");
   if (!(arrives > departed && now > departed)) return { ...reported, shipment, place };
   const legs = waysAhead(map, shipment, findWay).slice(0, dated + 1);
   const way = legs.flatMap(([, line]) => line);

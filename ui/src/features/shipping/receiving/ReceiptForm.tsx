@@ -41,14 +41,15 @@ function useKeptForm({ sheet, change }: Count) {
     values: (sheet.values ?? { place: sheet.place }) as FormValues,
     attached: (sheet.attached ?? []) as AttachedFile[],
   });
-  const [kept, keep] = [useRef(form), useRef(() => {})];
+  const kept = useRef(form);
+  const keep = useRef(() => {});
   keep.current = () => {
     if (kept.current !== form) change({ change: "form", ...form });
     kept.current = form;
   };
   const [settled] = useDebouncedValue(form, 300);
-  useEffect(() => settled && keep.current(), [settled, keep]);
-  useEffect(() => () => keep.current(), [keep]);
+  useEffect(() => settled && keep.current(), [settled]);
+  useEffect(() => () => keep.current(), []);
   return [form, setForm] as const;
 }
 
@@ -61,7 +62,8 @@ function assemble(values: FormValues) {
 function SignBar(props: { count: Count; label: string; send(): Promise<unknown>; onError(error: UserError): void }) {
   const { t } = useLocale();
   const { count } = props;
-  const [[isBusy, setIsBusy], [isDiscarding, setIsDiscarding]] = [useState(false), useState(false)];
+  const [isBusy, setIsBusy] = useState(false);
+  const [isDiscarding, setIsDiscarding] = useState(false);
   const sign = async () => {
     setIsBusy(true);
     await count.finish(props.send, (error) => props.onError(asUserError(error)));
@@ -175,7 +177,8 @@ export function ReceiptForm({ count }: { count: Count }) {
   };
   const { input, problems: unread } = assemble(values);
   const preview = usePreview(count, input);
-  const [problem, orders] = [refused ?? preview.error, preview.data?.orders];
+  const problem = refused ?? preview.error;
+  const orders = preview.data?.orders;
   const fields = {
     kind: "receipt",
     values,

@@ -6,15 +6,22 @@ import type { TemperatureLimits, TemperatureSeries } from "../../../api/generate
 import { useLocale } from "../../../shared/format";
 import { celsius, isoOf, type Reading, thinned } from "./readings";
 
-const [HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [190, 56, 12, 22, 24];
+const HEIGHT = 190;
+const LEFT = 56;
+const RIGHT = 12;
+const TOP = 22;
+const BOTTOM = 24;
 
 function scales(readings: Reading[], bounds: number[], width: number) {
-  const [start, end] = [readings[0]?.[0] ?? 0, readings.at(-1)?.[0] ?? 0];
+  const start = readings[0]?.[0] ?? 0;
+  const end = readings.at(-1)?.[0] ?? 0;
   const values = [...readings.map(([, value]) => value), ...bounds];
-  const [low, high] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
+  const low = values.reduce((a, b) => Math.min(a, b));
+  const high = values.reduce((a, b) => Math.max(a, b));
   const step =
     [50, 100, 200, 500, 1000, 2000, 5000].find((one) => one * 5 >= high - low) ?? Math.ceil((high - low) / 5);
-  const [bottom, top] = [Math.ceil(low / step - 1) * step, Math.floor(high / step + 1) * step];
+  const bottom = Math.ceil(low / step - 1) * step;
+  const top = Math.floor(high / step + 1) * step;
   const count = end > start ? Math.max(1, Math.floor(width / 190)) : 0;
   return {
     x: (time: number) => LEFT + ((time - start) / (end - start || 1)) * (width - LEFT - RIGHT),

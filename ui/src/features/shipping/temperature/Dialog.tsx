@@ -60,7 +60,8 @@ function FileChoices(props: {
   asksUnit: boolean;
   change(part: Partial<LoggerFile>): void;
 }) {
-  const [{ t }, { report, asksUnit, change }] = [useLocale(), props];
+  const { t } = useLocale();
+  const { report, asksUnit, change } = props;
   return (
     <>
       {(asksUnit || report?.unit) && (

@@ -45,7 +45,8 @@ function RaiseButton({ detail, page }: { detail: Detail; page: TemperaturePage }
 
 function Content({ detail, page, onEdit }: { detail: Detail; page: TemperaturePage; onEdit(): void }) {
   const locale = useLocale();
-  const [{ t }, { locked }] = [locale, useSession()];
+  const { t } = locale;
+  const { locked } = useSession();
   const edit = { onClick: onEdit, "data-testid": "temperature-edit" };
   if (page.series.length === 0 && !page.limits && !page.incomplete)
     return locked ? null : (
@@ -73,7 +74,9 @@ function Content({ detail, page, onEdit }: { detail: Detail; page: TemperaturePa
 }
 
 export function TemperatureSection({ detail }: { detail: Detail }) {
-  const [{ t }, { shared }, { subject }] = [useLocale(), useSession(), detail.row];
+  const { t } = useLocale();
+  const { shared } = useSession();
+  const { subject } = detail.row;
   const [isEditing, setEditing] = useState(false);
   const { data: page, error } = useCall({ call: "temperature", subject }, shared ? { pollMs: POLL_MS } : {});
   if (!page) return error?.code === "details-not-here" && <Hint>{t("temperature.incomplete")}</Hint>;

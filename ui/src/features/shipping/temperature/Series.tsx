@@ -32,7 +32,8 @@ export function limitsText({ t, f }: Locale, limits: TemperatureLimits | null): 
 
 export function SeriesView(props: { series: TemperatureSeries; limits: TemperatureLimits | null; action?: ReactNode }) {
   const locale = useLocale();
-  const [{ t, f }, { series, limits }] = [locale, props];
+  const { t, f } = locale;
+  const { series, limits } = props;
   const values = series.readings.map(([, value]) => value).sort((a, b) => a - b);
   const range = {
     number: f.number(values.length),

@@ -84,7 +84,8 @@ function ItemRow({
   const { t, f } = useLocale();
   const ticked = tickedItems(typed, draft);
   const at = ticked.findIndex(({ subject }) => subject === item.subject);
-  const [own, allocation] = [ticked[at], draft.allocations.find((other) => other.item.subject === item.subject)];
+  const own = ticked[at];
+  const allocation = draft.allocations.find((other) => other.item.subject === item.subject);
   const edit = (change: Partial<TypedAllocation>) =>
     set({ allocations: ticked.map((other) => (other === own ? { ...other, ...change } : other)) });
   const toggle = () =>

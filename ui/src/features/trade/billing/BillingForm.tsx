@@ -200,7 +200,8 @@ function BillingForm(props: FormPageProps & { about: string }) {
   const { kind } = props.form;
   const { typed, set, footer, ...form } = useTyped<BillingValues>(props, about);
   const corrects = useReplaced()?.corrects;
-  const [credits, replaces] = [kind === "marketplace.credited", corrects !== undefined];
+  const credits = kind === "marketplace.credited";
+  const replaces = corrects !== undefined;
   const task = useMemo(() => ({ about, credits, replaces }), [about, credits, replaces]);
   const { draft, query, input, unparsed, problems } = useBillingDraft(task, typed, corrects?.record);
   const [review, setReview] = useState<Review | null>(null);

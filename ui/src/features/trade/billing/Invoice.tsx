@@ -108,7 +108,8 @@ function InvoiceFigures({ detail, view, sheet }: { detail: Detail; view: Invoice
 }
 
 function InvoiceHead({ detail, view, page }: { detail: Detail; view: InvoiceView; page?: BillingPage }) {
-  const [sheet, replacement] = [page?.invoices[0], page?.replaced_by];
+  const sheet = page?.invoices[0];
+  const replacement = page?.replaced_by;
   const { t, f } = useLocale();
   const name = (id: string) => nameOf(id, detail.names, f.language);
   const owed = usePayable(view)?.open;
@@ -147,7 +148,8 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const { party } = useSession();
   const isBuyer = idOf(view.buyer) === party;
   const page = useCall({ call: "billing", subject: view.subject }).data;
-  const [sheet, request] = [page?.invoices[0], !view.lender && page?.financing_request];
+  const sheet = page?.invoices[0];
+  const request = !view.lender && page?.financing_request;
   const money = (amount?: number) =>
     !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
   const isLoading = useAwaitsButtons(view.subject);

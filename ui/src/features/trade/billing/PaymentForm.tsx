@@ -105,13 +105,16 @@ interface FieldsProps {
 
 function PaymentFields({ kind, claim, choices = [], typed, assembled, problems, set }: FieldsProps) {
   const { t, f } = useLocale();
-  const [{ currency }, { input, proposed, left }, field] = [claim, assembled, { problems, set }];
+  const { currency } = claim;
+  const { input, proposed, left } = assembled;
+  const field = { problems, set };
   const money = (amount: number) => f.money({ amount, currency });
   const reports = claim.reports.map((one) => ({
     value: one.record,
     label: joinParts(money(one.amount), f.date(one.transfer.day)),
   }));
-  const [isSent, isReceipt] = [kind === "marketplace.paid", kind === "marketplace.payment-confirmed"];
+  const isSent = kind === "marketplace.paid";
+  const isReceipt = kind === "marketplace.payment-confirmed";
   const label = t(isSent || kind === REFUND_KIND ? "fields.amount" : "billing.received");
   const amount = typed.amount ?? (proposed > 0 ? moneyText(proposed, currency) : "");
   return (

@@ -92,7 +92,8 @@ function Conversion({ draft, typed, problems, set }: ReceiptProps) {
   if (!draft.worth) return null;
   const { amount, currency } = draft.worth;
   const rateOf = (worth: number) => worth / (draft.amount + draft.charges) / unitRatio(draft.currency, currency);
-  const [rate, wanted] = [rateOf(amount), wantedSum(draft)];
+  const rate = rateOf(amount);
+  const wanted = wantedSum(draft);
   const inFull = { field: "worth", text: moneyText(wanted, currency), currency, isInFull: true } as const;
   const rateText = (value: number) =>
     value > 0 && Number.isFinite(value) ? decimalToInput(Math.round(value * 10 ** RATE_DIGITS), RATE_DIGITS) : "";

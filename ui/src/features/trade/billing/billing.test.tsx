@@ -121,7 +121,8 @@ describe("invoice form", () => {
 
   it("replaces an invoice with another price, from its page", async () => {
     const user = userEvent.setup();
-    const [detail, { record }] = [M.invoiceDetail({ seller: ME }), M.INVOICE_VIEW];
+    const detail = M.invoiceDetail({ seller: ME });
+    const { record } = M.INVOICE_VIEW;
     const entry = {
       ...detail.timeline[0],
       id: record,
@@ -177,7 +178,8 @@ describe("invoice form", () => {
   });
 
   it("bills a service with VAT to a customer without an order", async () => {
-    const [user, about] = [userEvent.setup(), `partner:${ME}:K1`];
+    const user = userEvent.setup();
+    const about = `partner:${ME}:K1`;
     const target = { ...draft().target, type: "partner", subject: about };
     const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", about), {
       "billing-draft": () => ({ ...draft(), target, lines: [], orders: [] }),

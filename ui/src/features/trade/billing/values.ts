@@ -114,10 +114,11 @@ function discountInput(rate: number | undefined, amount: number, currency: strin
 function rowOf(line: BillableLine, currency: string): GridRow {
   const { key, product, number, billed, reduced_price, reduced_selling_price } = line;
   const { value, scale, unit } = billed.quantity;
-  const [price, discount] = [
-    priceText(reduced_selling_price ?? billed.selling_unit?.price ?? reduced_price ?? billed.price, currency),
-    discountInput(billed.discount_rate, billed.discount, currency),
-  ];
+  const price = priceText(
+    reduced_selling_price ?? billed.selling_unit?.price ?? reduced_price ?? billed.price,
+    currency,
+  );
+  const discount = discountInput(billed.discount_rate, billed.discount, currency);
   const quantity = value ? decimalToTrimmedInput(value, scale) : "";
   const content = billed.selling_unit && decimalToTrimmedInput(billed.selling_unit.value, billed.selling_unit.scale);
   return withQuantity({ key, product, number, unit, price, discount, content }, "quantity", quantity);
@@ -183,7 +184,8 @@ export function chargesOf({ billed }: BillingDraft) {
 }
 
 function parseLines(draft: BillingDraft, rows: GridRow[], currency: string, parser: Parser): BillingQuantity[] {
-  const [isOwn, { problems }] = [hasNoOrder(draft), parser];
+  const isOwn = hasNoOrder(draft);
+  const { problems } = parser;
   return lineRows(draft, rows).flatMap((row, n) => {
     const quantity = parseNumber(row.quantity, `lines.${n}.quantity`, problems);
     if (!quantity) return [];
@@ -221,10 +223,8 @@ function parseFees(rows: GridRow[], currency: string, parser: Parser): BillingFe
 
 function parseAmounts(typed: Typed, draft: BillingDraft, parser: Parser): Partial<BillingInput> {
   const entered = typed.currency?.trim().toUpperCase() ?? "";
-  const [currency, { problems }] = [
-    hasNoOrder(draft) && /^[A-Z]{3}$/.test(entered) ? entered : draft.billed.currency,
-    parser,
-  ];
+  const currency = hasNoOrder(draft) && /^[A-Z]{3}$/.test(entered) ? entered : draft.billed.currency;
+  const { problems } = parser;
   const { discount, vat = chargesOf(draft).vat, vat_mode = chargesOf(draft).vat_mode } = typed;
   const total = parser.money("total", typed.total?.replace(/^\s*-/, ""), currency);
   return {

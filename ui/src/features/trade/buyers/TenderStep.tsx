@@ -20,7 +20,8 @@ import { replaceRoute } from "../../../shared/route";
 import { PRICE_KIND } from "./buyerForms";
 
 /** The days that a price is proposed to be valid, and to pay. */
-const [VALID_DAYS, PAYMENT_DAYS] = [14, 30];
+const VALID_DAYS = 14;
+const PAYMENT_DAYS = 30;
 
 export function TenderStepPage(props: FormPageProps) {
   const detail = useSubject(props.about ?? (props.savedDraft as StoredDraft | null)?.about ?? "");
@@ -33,7 +34,8 @@ export function TenderStepPage(props: FormPageProps) {
 
 function StepForm({ detail, listed, ...props }: FormPageProps & { detail: Detail; listed?: ListingView["page"] }) {
   const { t, f } = useLocale();
-  const [{ kind, fields }, subject] = [props.form, detail.row.subject];
+  const { kind, fields } = props.form;
+  const subject = detail.row.subject;
   const fresh = (): FormValues => ({
     // The buyers pledged in view of the list price, so the seller starts from it and its currency.
     ...toFormValues(fields, { price: listed?.price, price_per: listed?.price_per } as Body),

@@ -14,7 +14,8 @@ export const PRICE_KIND = "buyers.price";
 
 const TENDERS_PATH = ["market", "tenders"];
 /** The days that a new tender proposes for its deadline and for delivery. */
-const [OPEN_DAYS, LEAD_DAYS] = [14, 75];
+const OPEN_DAYS = 14;
+const LEAD_DAYS = 75;
 
 const stanceIs =
   (...stances: string[]) =>

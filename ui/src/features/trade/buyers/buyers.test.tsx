@@ -11,7 +11,9 @@ import { OPERATORS } from "../../membership/alliance/fixtures";
 
 const [, SELLER, BUYER] = OPERATORS;
 const SESSION = { ...READY_SESSION, shared: true };
-const [LISTING, ORDER, TENDER] = [`listing:${SELLER}:MUG`, `order:${ME}:PO-1`, `tender:${ME}:T-1`];
+const LISTING = `listing:${SELLER}:MUG`;
+const ORDER = `order:${ME}:PO-1`;
+const TENDER = `tender:${ME}:T-1`;
 const TIME = "2099-01-01T12:00:00.000Z";
 const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 const subjectUrl = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;

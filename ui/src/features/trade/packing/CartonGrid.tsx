@@ -123,7 +123,8 @@ export function OrderBalance({ goods, list }: { goods: GoodsToShip[]; list: Pack
     });
     return found.slice(0, MAX_NAMED).join(" · ") + (found.length > MAX_NAMED ? ` (+${found.length - MAX_NAMED})` : "");
   };
-  const [left, over] = [describe(subtractQuantity), describe((open, sent) => subtractQuantity(sent, open))];
+  const left = describe(subtractQuantity);
+  const over = describe((open, sent) => subtractQuantity(sent, open));
   if (list.lines.length === 0) return null;
   return (
     <>

@@ -8,7 +8,8 @@ import { initialValues, ordersOf, type ShipValues } from "./values";
 
 /** The rows once the orders are those of `chosen`, which has the open rows of each. */
 export function rowsForOrders(values: ShipValues, proposal: PackingDraft, chosen: PackingDraft): GridRow[] {
-  const [before, after] = [values.rowOrders ?? proposal.orders, chosen.orders];
+  const before = values.rowOrders ?? proposal.orders;
+  const after = chosen.orders;
   const packed = values.rows.filter((row) => proposal.packing && row.range?.trim());
   // Cartons that were packed for the wrong order go to the right one as they are.
   if (packed.length > 0 && !proposal.orders.some((number) => after.includes(number)))

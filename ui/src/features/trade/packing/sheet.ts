@@ -129,7 +129,8 @@ export function readSheet(text: string): GridRow[] | null {
   const rows: GridRow[] = [];
   for (const cells of body) {
     if (/^(?:(?:sub|grand )?total|summe|gesamt)\b|^(?:[合总小]计)/i.test(cells.find(Boolean) ?? "")) continue;
-    const [row, above] = [sheetRow(cells, columns), rows.at(-1)];
+    const row = sheetRow(cells, columns);
+    const above = rows.at(-1);
     if (!row.quantity && !row.per_carton) continue;
     // Merged cells reach the clipboard empty: the row shares the cartons, pallet or container of the one above.
     if (!row.range && !row.cartons) row.range = above?.range;

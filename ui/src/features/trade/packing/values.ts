@@ -218,7 +218,8 @@ export function assemble(
   const header = { number: "", ...others, legs: problems.length > 0 ? [] : legs };
   const [rows, positions]: [PackingRow[], number[]] = [[], []];
   values.rows.forEach((row, at) => {
-    const [one, before] = [find(row.product), problems.length];
+    const one = find(row.product);
+    const before = problems.length;
     if (one) {
       const read = readRow(row, `rows.${at}`, values, one, problems);
       if (problems.length > before) return;

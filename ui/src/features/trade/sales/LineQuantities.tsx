@@ -73,7 +73,8 @@ function fillQuantities(members: readonly string[], value: JsonValue): LineQuant
 
 /** Merges prefilled quantities into the default rows, keeping each row's reference quantity. */
 function mergeQuantities(defaults: unknown, prefill: unknown): LineQuantities {
-  const [known, prefilled] = [defaults as LineQuantities, prefill as LineQuantities];
+  const known = defaults as LineQuantities;
+  const prefilled = prefill as LineQuantities;
   if (!known.rows.length) return prefilled;
   const amounts = (row: QuantityRow) => prefilled.rows.find((one) => one.product === row.product)?.amounts;
   const rows = known.rows.map((row) => ({ ...row, amounts: amounts(row) ?? row.amounts.map(() => "") }));

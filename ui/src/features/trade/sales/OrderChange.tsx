@@ -111,7 +111,8 @@ function useComparisonRows(detail: Detail, view: OrderView, next: Change): Compa
     ];
   }
   if (!("lines" in next)) return [];
-  const [oldPrices, newPrices] = [pricesOf(detail, view), privateField<Prices>(detail, view.change?.record, "prices")];
+  const oldPrices = pricesOf(detail, view);
+  const newPrices = privateField<Prices>(detail, view.change?.record, "prices");
   const price = (prices: Prices | undefined, n: number): Money | undefined =>
     prices && n >= 0 ? { amount: prices.lines[n] ?? 0, currency: prices.currency } : undefined;
   const describeLine = (line: Pick<Line, "quantity"> | undefined, money: Money | undefined) =>

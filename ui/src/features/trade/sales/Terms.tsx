@@ -25,7 +25,8 @@ export function useFormatDelivery(): (delivery: Delivery) => string {
 export function useOrderTermsFacts(detail: Detail | null): Array<[string, ReactNode]> {
   const { t } = useLocale();
   const view = orderOf({ detail });
-  const [terms, periods] = [termsOf(detail, view), view?.periods];
+  const terms = termsOf(detail, view);
+  const periods = view?.periods;
   return [
     [
       t("orders.payment-term"),

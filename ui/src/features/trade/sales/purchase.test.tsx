@@ -12,7 +12,8 @@ import * as M from "./fixtures";
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
 
 it("shows rejected goods and a pending return, and records the supplier's approval", async () => {
-  const [all, two] = [M.pieces(20), M.pieces(2)];
+  const all = M.pieces(20);
+  const two = M.pieces(2);
   const lines = [{ product: M.COVER, share: null, ordered: all, received: all, rejected: two, returned: two }];
   const returns: OrderView["returns"] = [
     {

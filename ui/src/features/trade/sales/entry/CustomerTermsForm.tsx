@@ -68,7 +68,8 @@ export function CustomerTermsPage(props: FormPageProps) {
 
 function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail; terms: CustomerTerms }) {
   const { t, f } = useLocale();
-  const [{ kind }, about] = [props.form, detail.row.subject];
+  const { kind } = props.form;
+  const about = detail.row.subject;
   const saved = (props.savedDraft as StoredDraft | null)?.values;
   const stored = toFormValues(FIELDS, terms as unknown as Body);
   const form = useCallForm(kind, { about }, props.draft, () => (saved?.opened ? saved : resumeDraft(saved, stored)));

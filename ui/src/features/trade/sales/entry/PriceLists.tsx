@@ -80,7 +80,8 @@ export function PriceListsPage() {
 }
 
 export function PriceListPage(props: FormPageProps) {
-  const [lists, products] = [useCall({ call: "price-lists" }), useCall({ call: "order-products" })];
+  const lists = useCall({ call: "price-lists" });
+  const products = useCall({ call: "order-products" });
   if (!lists.data) return <QueryStatus query={lists} />;
   if (!products.data) return <QueryStatus query={products} />;
   const list = lists.data.lists.find(({ name }) => name === (savedValues(props)?.replaces ?? props.about));
@@ -130,7 +131,8 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
   const { t, f } = useLocale();
   const { kind, home } = props.form;
   const start = (): ListValues => {
-    const [find, currency] = [productFinder(products), list?.currency ?? preferredCurrency("US")];
+    const find = productFinder(products);
+    const currency = list?.currency ?? preferredCurrency("US");
     const rows = (list?.prices ?? []).map((entry) => {
       const row = entryRow(entry, currency);
       const product = find(entry.number);

@@ -155,7 +155,9 @@ export function pastedRow(line: PastedLine, nameOf: (product: CatalogProduct) =>
 }
 
 function rowInStockUnit(line: PastedLine, nameOf: (product: CatalogProduct) => string): LineRow {
-  const [quantity, price, amount] = [localNumber(line.quantity), localNumber(line.price, 2), localNumber(line.amount)];
+  const quantity = localNumber(line.quantity);
+  const price = localNumber(line.price, 2);
+  const amount = localNumber(line.amount);
   const row = { quantity, price, amount, product: line.number, name: line.name, suggestion: line.suggestion?.number };
   const known = line.product ? withProduct(row, line.product, nameOf(line.product)) : row;
   return {

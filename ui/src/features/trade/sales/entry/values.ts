@@ -101,8 +101,10 @@ function paymentValues({ schedule, payment_text }: OrderTerms | CustomerTerms, p
 /** The values of a record with its private fields: an order that is continued, or one that was rejected. */
 export function recordValues(body: Body, hidden: Record<string, unknown>, label: ProductLabel): FormValues {
   const record = { ...body, ...(body.change as Body | undefined) } as Record<string, unknown>;
-  const [delivery, periods] = [record.delivery as Delivery | undefined, record.periods as Periods | undefined];
-  const [prices, terms] = [hidden.prices as Prices | undefined, readTerms(hidden.terms)];
+  const delivery = record.delivery as Delivery | undefined;
+  const periods = record.periods as Periods | undefined;
+  const prices = hidden.prices as Prices | undefined;
+  const terms = readTerms(hidden.terms);
   const side = (who: unknown) => (typeof who === "object" && who ? idOf(who as PartyRef) : who);
   return withoutEmpty({
     ...terms,
@@ -159,7 +161,8 @@ export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: 
 
 /** The values that repeat an order: all but its references, with as many days to deliver as it had. */
 export function repeatedValues(detail: Detail, me: string, label: ProductLabel): FormValues {
-  const [due, placed] = [orderOf({ detail })?.by, detail.timeline[0]?.claimed];
+  const due = orderOf({ detail })?.by;
+  const placed = detail.timeline[0]?.claimed;
   const days = Math.floor((Date.parse(due ?? "") - Date.parse(placed ?? "")) / 86_400_000);
   const own = { reference: undefined, letter_of_credit: undefined, by: days > 0 ? dateInputInDays(days) : undefined };
   return withoutEmpty({ ...subjectValues(detail, "sale", me, label), ...own });
