@@ -35,7 +35,8 @@ fn main() {
 
 fn generate() -> Result {
     let variable = |name| env::var_os(name).ok_or(format!("{name} is not set"));
-    let (package, out) = (variable("CARGO_MANIFEST_DIR")?, PathBuf::from(variable("OUT_DIR")?));
+    let package = variable("CARGO_MANIFEST_DIR")?;
+    let out = PathBuf::from(variable("OUT_DIR")?);
     let root = Path::new(&package).ancestors().nth(2).ok_or("not in the repository")?;
     let ui = root.join("ui");
     // Cargo marks its own checkouts. A program installed from one must not depend on it, even with `--debug`.
@@ -65,7 +66,8 @@ fn first_missing(ui: &Path) -> Option<&'static str> {
 
 /// The source that `assets` includes. The files are read from `checkout` at run time, or `embedded` from a folder.
 fn module(checkout: Option<&Path>, embedded: Option<&Path>) -> Result<String> {
-    let (mut interface, mut documents) = (String::new(), String::new());
+    let mut interface = String::new();
+    let mut documents = String::new();
     if let Some(ui) = embedded {
         let mut names = list_files(ui, "dist")?;
         names.extend(FONTS.map(str::to_owned));
@@ -88,7 +90,8 @@ fn module(checkout: Option<&Path>, embedded: Option<&Path>) -> Result<String> {
 /// Builds the UI in a copy of its sources, and returns a folder with the result and the fonts.
 fn build_ui(root: &Path, out: &Path) -> Result<PathBuf> {
     check_node()?;
-    let (copy, result) = (out.join("sources"), out.join("ui"));
+    let copy = out.join("sources");
+    let result = out.join("ui");
     for folder in [&copy, &result].into_iter().filter(|folder| folder.exists()) {
         fs::remove_dir_all(folder).map_err(io_error(folder))?;
     }
@@ -155,7 +158,8 @@ fn npm(ui: &Path, arguments: &str) -> Result {
 
 /// The files in `folder`, as sorted paths from `base` with `/`. Build outputs inside it are left out.
 fn list_files(base: &Path, folder: &str) -> Result<Vec<String>> {
-    let (path, mut names) = (base.join(folder), Vec::new());
+    let path = base.join(folder);
+    let mut names = Vec::new();
     for entry in fs::read_dir(&path).map_err(io_error(&path))? {
         let entry = entry.map_err(io_error(&path))?;
         match &*entry.file_name().to_string_lossy() {

@@ -129,7 +129,8 @@ impl Alliance {
     /// unless the file is accepted.
     pub fn verify(&self, evidence: &Path) -> Result<String> {
         let anchor = self.dir.join("anchor.json");
-        let (args, validator_dir) = (["export", "--as", "anchor", "--out"], data_dir(&self.dir, 4));
+        let args = ["export", "--as", "anchor", "--out"];
+        let validator_dir = data_dir(&self.dir, 4);
         run(cli_command()?.args(args).arg(&anchor).arg("--data").arg(validator_dir))?;
         let checked = run(cli_command()?.arg("verify").arg(evidence).arg("--anchor").arg(&anchor))?;
         Ok(String::from_utf8(checked.stdout)?)

@@ -60,7 +60,8 @@ pub struct Driver {
 impl Driver {
     /// Starts the driver. `home` isolates the window's settings from those of the user running the test.
     pub fn start(display: &Display, home: &Path, renderer: Renderer) -> io::Result<Self> {
-        let (config, downloads) = (home.join("config"), home.join("Downloads"));
+        let config = home.join("config");
+        let downloads = home.join("Downloads");
         fs::create_dir_all(&config)?;
         fs::create_dir_all(&downloads)?;
         let port = test_support::ports::reserve_range(1);

@@ -44,7 +44,8 @@ fn approve_set_2(alliance: &mut Alliance<'_>, at: usize) {
 fn deliver_block(alliance: &mut Alliance<'_>, rules: Hash) -> Vec<BftAction> {
     let since = Duration::from_millis(alliance.millis());
     let driver = alliance.driver_mut(0);
-    let (before, height) = (latest_header(driver), driver.height() + 1);
+    let before = latest_header(driver);
+    let height = driver.height() + 1;
     let ids: Vec<Hash> = (1..height)
         .map(|at| driver.block(at).unwrap().unwrap().header.id())
         .collect();

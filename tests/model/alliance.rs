@@ -67,7 +67,8 @@ pub fn archived_deals(firm: &Office) -> Outcome<usize> {
 fn kill_when(folder: &Path, later_millis: u64, is_reached: impl Fn() -> bool) {
     let mut command = Command::new(std::env::current_exe().unwrap());
     command.args([TEST, "--exact"]).env(FOLDER_VARIABLE, folder);
-    let (mut child, started) = (command.stdout(Stdio::null()).spawn().unwrap(), Instant::now());
+    let mut child = command.stdout(Stdio::null()).spawn().unwrap();
+    let started = Instant::now();
     while !is_reached() && !folder.join(node::FORMER_LEDGER_FILE).exists() && started.elapsed() < TIMEOUT {
         std::thread::sleep(Duration::from_millis(1));
     }

@@ -20,9 +20,10 @@ pub fn compare(office: &Office, books: &Books, invoices: &[Value]) -> Outcome {
 }
 
 pub fn same<T: PartialEq + Debug>(what: impl Debug, shown: T, modelled: T) -> Outcome {
-    match shown == modelled {
-        true => Ok(()),
-        false => Err(format!("{what:?}: the product says {shown:?}, the model {modelled:?}")),
+    if shown == modelled {
+        Ok(())
+    } else {
+        Err(format!("{what:?}: the product says {shown:?}, the model {modelled:?}"))
     }
 }
 
@@ -91,10 +92,8 @@ fn stock(office: &Office, books: &Books) -> Outcome {
     }
     for product in 0..PRODUCTS {
         let lots = (0..books.lots.len()).filter(|lot| books.lots[*lot].product == product);
-        let (on_hand, subject) = (
-            lots.map(|lot| books.stock(lot)).sum(),
-            office.subject("product", product),
-        );
+        let on_hand = lots.map(|lot| books.stock(lot)).sum();
+        let subject = office.subject("product", product);
         let page = office.call(json!({ "call": "stock-on-hand", "subject": subject }))?;
         same(("on hand", product), whole(&page["totals"][0]["value"]), on_hand)?;
         let in_list = figures(office, "products", &subject)?;
@@ -244,7 +243,8 @@ fn invoice_list(office: &Office, books: &Books, subjects: &[Value]) -> Outcome {
             .call(json!({ "call": "export-list", "query": query("invoices"), "format": "xlsx", "language": "en" }))?,
     );
     for (at, subject) in subjects.iter().enumerate() {
-        let ((row, facts), open) = (row(&listed, subject.as_str().unwrap())?, books.open(at));
+        let (row, facts) = row(&listed, subject.as_str().unwrap())?;
+        let open = books.open(at);
         same(("open on invoice", at), whole(&facts["balance"]["amount"]), open)?;
         let is_part_paid = open > 0 && books.held(Holder::Invoice(at)) > 0;
         same(("partly paid", at), facts["is_part_paid"] == true, is_part_paid)?;

@@ -164,7 +164,8 @@ impl Clerk {
     }
 
     fn make(&self, at: usize, lot: &Lot) -> Value {
-        let (product, quantity) = (self.own("product", lot.product), pieces(lot.made));
+        let product = self.own("product", lot.product);
+        let quantity = pieces(lot.made);
         match lot.input {
             None => review(
                 "supply-chain.lot-made",
@@ -212,9 +213,10 @@ impl Clerk {
 
     fn pack(&self, at: usize, loads: &[Load], books: &Books, replaces: bool) -> Outcome<Value> {
         let orders = Vec::from_iter(loads.iter().map(|load| self.own("order", load.order)));
-        let mut draft = self.office.call(match replaces {
-            true => json!({ "call": "packing-draft", "subject": self.own("shipment", at) }),
-            false => json!({ "call": "packing-draft", "subject": orders[0], "orders": orders }),
+        let mut draft = self.office.call(if replaces {
+            json!({ "call": "packing-draft", "subject": self.own("shipment", at) })
+        } else {
+            json!({ "call": "packing-draft", "subject": orders[0], "orders": orders })
         })?;
         let mut input = draft["input"].take();
         let row = |load: &Load| {
@@ -232,7 +234,8 @@ impl Clerk {
     }
 
     fn reprice(&self, invoice: usize, price: i64, books: &Books) -> Outcome<Value> {
-        let (about, order) = (&self.invoices[invoice], books.invoices[invoice].lines[0].order);
+        let about = &self.invoices[invoice];
+        let order = books.invoices[invoice].lines[0].order;
         let corrects = json!({ "record": self.newest(about, "marketplace.invoiced.1")? });
         let draft = self
             .office
@@ -252,10 +255,8 @@ impl Clerk {
             Holder::Order(at) => Some(json!({ "subject": self.own("order", *at), "amount": amount })),
             Holder::Account(_) => None,
         });
-        let (customer, sum) = (
-            self.own("partner", receipt.customer),
-            receipt.parts.iter().map(|part| part.1.max(0)).sum::<i64>(),
-        );
+        let customer = self.own("partner", receipt.customer);
+        let sum = receipt.parts.iter().map(|part| part.1.max(0)).sum::<i64>();
         json!({ "call": "receipt-review", "corrects": replaces.map(|record| json!({ "record": record })), "input": {
             "about": customer, "customer": customer, "currency": "USD", "reference": number(receipt.number),
             "amount": sum - receipt.charges, "charges": receipt.charges, "allocations": Vec::from_iter(allocations),

@@ -50,9 +50,12 @@ fn setting(name: &str, default: u32) -> u32 {
 /// Plays one firm, and counts its steps by name. A step that the model allows and the product refuses fails too.
 /// With `dice`, the firm applies to an alliance at the step that they choose, and is admitted three steps later.
 fn play(office: Office, dice: Option<u64>, choices: &[Choice], counts: &mut Counts) -> Result<(), String> {
-    let (mut clerk, mut books, mut story) = (Clerk::new(office)?, Books::default(), Vec::new());
+    let mut clerk = Clerk::new(office)?;
+    let mut books = Books::default();
+    let mut story = Vec::new();
     let stride = setting("SEALROAD_STRIDE", 1) as usize;
-    let (applies_at, mut operator) = (dice.map(|dice| 5 + dice as usize % (STEPS_PER_FIRM - 10)), None);
+    let applies_at = dice.map(|dice| 5 + dice as usize % (STEPS_PER_FIRM - 10));
+    let mut operator = None;
     for _ in 0..FINISHED_DEALS * usize::from(dice.is_some()) {
         for (step, next) in steps::finished_deal(books.clone()) {
             books = next;

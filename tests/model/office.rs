@@ -81,16 +81,12 @@ impl Office {
     /// The only validator of a network, with its invitation.
     pub fn validating() -> (Self, String) {
         let first = TempFolder::new("model");
-        let (data, lock) = (
-            DataFolder::open(first.path()).unwrap(),
-            KeyLock::Passphrase(PASSPHRASE.into()),
-        );
+        let data = DataFolder::open(first.path()).unwrap();
+        let lock = KeyLock::Passphrase(PASSPHRASE.into());
         let validator = setup::create_validator(&data, &lock, "Lamps", &ports::reserve_address().to_string());
         let invitation = setup::create_network("Office", vec![validator.unwrap()]).unwrap();
-        let (store, firm) = (
-            LocalStore::open(&data).unwrap(),
-            serde_json::from_value(profile("Lamps")).unwrap(),
-        );
+        let store = LocalStore::open(&data).unwrap();
+        let firm = serde_json::from_value(profile("Lamps")).unwrap();
         setup::join(&data, &store, &lock, &invitation, setup::JoinAs::New(&firm)).unwrap();
         drop((data, store));
         let invitation = base::convert::encode_base64(invitation.to_text().as_bytes());
@@ -119,7 +115,8 @@ impl Office {
     }
 
     pub fn with_colleague(role: &str) -> Self {
-        let ((mut office, invitation), second) = (Self::validating(), TempFolder::new("model"));
+        let (mut office, invitation) = Self::validating();
+        let second = TempFolder::new("model");
         let colleague = open(&second);
         let join =
             json!({ "call": "join-firm", "invitation": invitation, "party": office.party, "passphrase": PASSPHRASE });
@@ -176,9 +173,10 @@ impl Office {
         self.call(json!({ "call": "import-start", "import": preview["import"], "mapping": null, "mended": [] }))?;
         let report = poll(|| {
             let mut progress = self.call(json!({ "call": "import-progress", "import": preview["import"] }))?;
-            match progress["state"] == "running" {
-                true => Err("the import is running".to_owned()),
-                false => Ok(progress["report"].take()),
+            if progress["state"] == "running" {
+                Err("the import is running".to_owned())
+            } else {
+                Ok(progress["report"].take())
             }
         });
         Ok((preview, report))
@@ -219,7 +217,8 @@ impl Office {
     /// A firm with one computer goes on with a new one, from a backup.
     pub fn restore(&mut self) -> Outcome {
         if self.other.is_none() {
-            let (backup, folder) = (self.call(json!({ "call": "backup" }))?, TempFolder::new("model"));
+            let backup = self.call(json!({ "call": "backup" }))?;
+            let folder = TempFolder::new("model");
             self.app = Some(open(&folder));
             self.call(json!({ "call": "restore", "folder": backup["path"] }))?;
             (self.app, self.folder) = (self.app.take().map(unlock), folder);

@@ -78,7 +78,8 @@ pub fn choose(books: &Books, choice: Choice) -> Option<(Step, Books)> {
 
 /// Sells a new lot whole, and has it delivered and paid. Random steps seldom finish a deal.
 pub fn finished_deal(mut books: Books) -> Vec<(Step, Books)> {
-    let (at, mut steps) = (books.lots.len(), Vec::new());
+    let at = books.lots.len();
+    let mut steps = Vec::new();
     let lot = Lot {
         product: at % PRODUCTS,
         made: 20,
@@ -120,7 +121,8 @@ pub fn finished_deal(mut books: Books) -> Vec<(Step, Books)> {
     }
     let billed = invoice(&mut books, &mut Dice::new([1; 12])).unwrap();
     steps.push((billed, books.clone()));
-    let (customer, parts) = (books.orders[at].customer, vec![(Holder::Invoice(at), books.open(at))]);
+    let customer = books.orders[at].customer;
+    let parts = vec![(Holder::Invoice(at), books.open(at))];
     steps.push((Step::Receive(book(&mut books, customer, parts, 0, at)), books));
     steps
 }
@@ -128,7 +130,8 @@ pub fn finished_deal(mut books: Books) -> Vec<(Step, Books)> {
 /// Whether the first `count` deals are still as [`finished_deal`] left them.
 pub fn are_finished(books: &Books, count: usize) -> bool {
     (0..count).all(|at| {
-        let (lot, invoice) = (&books.lots[at], &books.invoices[at]);
+        let lot = &books.lots[at];
+        let invoice = &books.invoices[at];
         let is_sold = lot.origin == "CN" && lot.entries.is_empty() && books.stock(at) == 0 && books.unshipped(at) == 0;
         is_sold
             && matches!(books.shipments[at].stage, Stage::Delivered)
@@ -143,10 +146,8 @@ fn standing_lot(books: &Books, dice: &mut Dice) -> Option<usize> {
 
 fn make(books: &mut Books, dice: &mut Dice) -> Option<Step> {
     let input = standing_lot(books, dice).filter(|_| dice.below(2) == Some(0));
-    let (product, made) = (
-        dice.below(PRODUCTS)?,
-        dice.up_to(if input.is_some() { 30 } else { 100 })?,
-    );
+    let product = dice.below(PRODUCTS)?;
+    let made = dice.up_to(if input.is_some() { 30 } else { 100 })?;
     let lot = Lot {
         product,
         made,
@@ -180,7 +181,8 @@ fn correct_lot(books: &mut Books, dice: &mut Dice) -> Option<Step> {
 }
 
 fn adjust_stock(books: &mut Books, dice: &mut Dice) -> Option<Step> {
-    let (lot, pieces) = (standing_lot(books, dice)?, dice.up_to(12)?);
+    let lot = standing_lot(books, dice)?;
+    let pieces = dice.up_to(12)?;
     let stock = books.stock(lot);
     let (change, step) = match dice.below(5)? {
         0 => (-pieces, Step::Scrap { lot, pieces }),
@@ -228,10 +230,12 @@ fn load(books: &Books, dice: &mut Dice, order: usize) -> Option<Load> {
 }
 
 fn ship(books: &mut Books, dice: &mut Dice) -> Option<Step> {
-    let (orders, count) = (&books.orders, books.orders.len());
+    let orders = &books.orders;
+    let count = books.orders.len();
     let first = dice.such(count, |order| books.unshipped(order) > 0)?;
     let goes_along = |other: usize| {
-        let (other, first) = (&orders[other], &orders[first]);
+        let other = &orders[other];
+        let first = &orders[first];
         other.customer == first.customer && other.product != first.product
     };
     let mut loads = vec![load(books, dice, first)?];
@@ -279,7 +283,8 @@ fn track(books: &mut Books, dice: &mut Dice) -> Option<Step> {
 
 fn invoice(books: &mut Books, dice: &mut Dice) -> Option<Step> {
     let is_unbilled = |at: usize| !books.shipments[at].loads.is_empty() && books.invoice_of(at).is_none();
-    let (shipment, at) = (dice.such(books.shipments.len(), is_unbilled)?, books.invoices.len());
+    let shipment = dice.such(books.shipments.len(), is_unbilled)?;
+    let at = books.invoices.len();
     books.invoices.push(Invoice {
         shipment,
         lines: Vec::new(),
@@ -299,7 +304,8 @@ fn void_invoice(books: &mut Books, invoice: usize) -> Option<Step> {
 
 fn change_invoice(books: &mut Books, dice: &mut Dice) -> Option<Step> {
     let invoice = dice.below(books.invoices.len())?;
-    let (customer, lines) = (books.debtor(invoice)?, books.invoices[invoice].lines.clone());
+    let customer = books.debtor(invoice)?;
+    let lines = books.invoices[invoice].lines.clone();
     match dice.below(8)? {
         0 => void_invoice(books, invoice),
         1 => Some(Step::Print(invoice)),
@@ -375,9 +381,10 @@ fn correct_receipt(books: &mut Books, dice: &mut Dice) -> Option<Step> {
     let closing = Vec::from_iter(reopened.filter_map(|to| books.money.iter().rfind(|part| part.to == to)));
     let closing = Vec::from_iter(closing.iter().map(|part| (part.to, part.receipt)));
     books.money.retain(|part| part.receipt != number);
-    let step = match is_transfer || dice.below(3)? == 0 {
-        true => Some(Step::VoidReceipt(number)),
-        false => receipt(books, dice, number).map(Step::Reallocate),
+    let step = if is_transfer || dice.below(3)? == 0 {
+        Some(Step::VoidReceipt(number))
+    } else {
+        receipt(books, dice, number).map(Step::Reallocate)
     };
     books
         .money

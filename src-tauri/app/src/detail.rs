@@ -221,7 +221,8 @@ fn page_timeline(
 fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
     let received = first_received(workspace, &goods.subject)?;
     let expires = expiry::of(&PendingView::new(workspace), &goods.subject)?.map(|day| day.to_string());
-    let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
+    let row = names::row(workspace, &goods.subject)?;
+    let inherited_recalls = disclosed::recalls(&goods);
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));
     let actions = Lookups::run(|lookups| {

@@ -64,7 +64,8 @@ pub(crate) fn blocks_page(workspace: &Workspace, below: Option<u32>, limit: u32)
 /// Records by witnessed time, newest first.
 pub(crate) fn records_page(workspace: &Workspace, query: RecordQuery) -> Result<Records> {
     let bound = |text: &Option<String>, field| text.as_deref().map(|text| parse_time(text, field)).transpose();
-    let (from, to) = (bound(&query.from, "from")?, bound(&query.to, "to")?);
+    let from = bound(&query.from, "from")?;
+    let to = bound(&query.to, "to")?;
     let limit = check_limit(query.limit, 500)?;
     let (stored, total) =
         workspace

@@ -87,7 +87,8 @@ fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec
         && let Some(node) = queue.pop_front()
     {
         if node.depth < MAX_DEPTH {
-            let (responds_to, depth) = (Some(node.record.stored.record.id()), node.depth + 1);
+            let responds_to = Some(node.record.stored.record.id());
+            let depth = node.depth + 1;
             for decoded in responses_to(workspace, &node.record)? {
                 if known.insert(decoded.stored.record.id()) {
                     queue.push_back(ResponseNode {
@@ -105,7 +106,8 @@ fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec
 
 /// The position of a confirmed record in a subject's history, by binary search.
 fn position_in_history(workspace: &Workspace, subject: &Subject, stored: &StoredRecord) -> Result<u64> {
-    let (mut low, mut high) = (0, workspace.node.entry(subject)?.map_or(0, |entry| entry.count));
+    let mut low = 0;
+    let mut high = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
     while low < high {
         let middle = u64::midpoint(low, high);
         let found = workspace.node.history(subject, middle, 1)?;
@@ -208,14 +210,12 @@ fn subject_effects(
     for subject in &in_propagation_order(decoded, &now)? {
         let is_passive = systems::is_sink(subject);
         // The record itself shows that such a subject was notified, even if we do not hold the subject.
-        let (mut effect, mut changes) = (
-            if is_passive || workspace.node.is_withheld(subject)? {
-                SubjectEffectKind::Heard
-            } else {
-                SubjectEffectKind::Unread
-            },
-            Vec::new(),
-        );
+        let mut effect = if is_passive || workspace.node.is_withheld(subject)? {
+            SubjectEffectKind::Heard
+        } else {
+            SubjectEffectKind::Unread
+        };
+        let mut changes = Vec::new();
         if let Some(Transition { before, after }) = transition(subject) {
             let was = before
                 .as_ref()

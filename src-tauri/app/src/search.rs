@@ -222,7 +222,8 @@ fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>,
 
 /// Exact numbers first. A parcel's shipment comes after the consumer's order, whose page is the one to work on.
 fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>> {
-    let (pending, mut keyed) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut keyed = Vec::new();
     let has_order = rows.iter().any(|row| row.r#type == "order");
     for row in rows {
         let is_parcel =
@@ -342,7 +343,8 @@ mod tests {
         let importer = party_with_role(&app, "buyer");
         call_ok(&app, json!({ "call": "step-into", "party": importer }));
         let search = |text: &str| call_ok(&app, json!({ "call": "search", "text": text, "limit": 20 }));
-        let (filing, mrn) = (format!("filing:{importer}:RB-0117"), "24GB1FR25DIMDJF1M4");
+        let filing = format!("filing:{importer}:RB-0117");
+        let mrn = "24GB1FR25DIMDJF1M4";
         assert_eq!(search(mrn)["rows"], json!([]));
         call_ok(&app, json!({ "call": "mrn-save", "id": filing, "mrn": mrn }));
         crate::testing::read_model::assert_equals_rebuilt(&app);

@@ -51,10 +51,8 @@ fn thousandth_file_of_a_name_replaces_no_file() {
 fn windows_uses_the_roaming_profile_only_for_data_that_is_there() {
     let profile = TestFolder::new();
     let chosen = || windows_folder(Some(profile.0.join("Local")), Some(profile.0.join("Roaming"))).unwrap();
-    let (local, roaming) = (
-        profile.0.join("Local/Sealroad Data"),
-        profile.0.join("Roaming/Sealroad"),
-    );
+    let local = profile.0.join("Local/Sealroad Data");
+    let roaming = profile.0.join("Roaming/Sealroad");
     std::fs::create_dir_all(&roaming).unwrap();
     assert_eq!(chosen(), local);
     for folder in [roaming, local] {

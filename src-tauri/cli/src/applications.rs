@@ -148,7 +148,8 @@ pub(super) fn resolve_party(client: &Client, who: &str) -> Result<String> {
     if is_did_key(who) {
         return Ok(who.to_owned());
     }
-    let (page, network) = (fresh_page(client)?, client.request("network")?);
+    let page = fresh_page(client)?;
+    let network = client.request("network")?;
     let about_a_firm = |entry: &&Value| entry["kind"] != "proposal" && entry["kind"] != "device";
     let mut entries: Vec<&Value> = list_field(&page, "pending").filter(about_a_firm).collect();
     for member in list_field(&network, "members") {

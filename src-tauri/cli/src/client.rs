@@ -49,9 +49,10 @@ impl Client {
                     // Probe with a timeout to detect a hung instance. Real calls have none, since their duration is
                     // unbounded.
                     let session = call_remote(&url, &token, &json!({ "call": "session" }), Some(PROBE_TIMEOUT))?;
-                    let passphrase = match session.is_ok_and(|session| session["protection"].is_object()) {
-                        true => known_passphrase(context, &folder)?,
-                        false => None,
+                    let passphrase = if session.is_ok_and(|session| session["protection"].is_object()) {
+                        known_passphrase(context, &folder)?
+                    } else {
+                        None
                     };
                     Ok(Self::Remote { url, token, passphrase })
                 }

@@ -26,11 +26,13 @@ pub(super) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
         client.call(json!({ "call": "set-clock-check", "enabled": check == "on" }))?;
     }
     let session = client.request(if args.confirm { "confirm-clock" } else { "session" })?;
-    let (jump, checks) = (&session["clock_jump"], session["checks_clock"] == true);
+    let jump = &session["clock_jump"];
+    let checks = session["checks_clock"] == true;
     print_output(&json!({ "check": checks, "jump": jump }), args.json, |_| {
-        match jump.is_null() {
-            true => context.print("terminal.clock-plausible", &[]),
-            false => context.print_fields("terminal.clock-jump", jump, &["now", "last"]),
+        if jump.is_null() {
+            context.print("terminal.clock-plausible", &[]);
+        } else {
+            context.print_fields("terminal.clock-jump", jump, &["now", "last"]);
         }
         context.print(
             if checks {

@@ -77,9 +77,10 @@ pub(super) fn run(context: &CliContext, args: &ConformityArgs) -> Result<u8> {
                 .map(read_file)
                 .transpose()?
                 .map(|bytes| encode_base64(&bytes));
-            let client = match file.is_some() || *reset {
-                true => Client::open_unlocked(context)?,
-                false => Client::open_readable(context)?,
+            let client = if file.is_some() || *reset {
+                Client::open_unlocked(context)?
+            } else {
+                Client::open_readable(context)?
             };
             if file.is_some() || *reset {
                 client.call(json!({ "call": "conformity-change", "input": { "change": "pack", "file": file } }))?;
@@ -112,15 +113,14 @@ pub(super) fn run(context: &CliContext, args: &ConformityArgs) -> Result<u8> {
 
 fn print_report(context: &CliContext, report: &ConformityReport) {
     let label = |group: &str, value: serde_json::Value, day: Option<Day>| {
-        let (key, day) = (
-            value.as_str().unwrap_or_default(),
-            day.map(String::from).unwrap_or_default(),
-        );
+        let key = value.as_str().unwrap_or_default();
+        let day = day.map(String::from).unwrap_or_default();
         context.translate(&format!("conformity.{group}.{key}"), &[("day", &day)])
     };
     for goods in &report.goods {
         for market in &goods.markets {
-            let (name, status) = (in_language(&goods.name, context.language), json!(market.status));
+            let name = in_language(&goods.name, context.language);
+            let status = json!(market.status);
             outln!(
                 "{}\t{name}\t{}\t{}",
                 goods.number,

@@ -50,9 +50,10 @@ fn print_replay(context: &CliContext, replay: &Value) {
     }
     context.print_fields("terminal.replay-as-of", replay, &["height", "time"]);
     print_clauses(context, replay.get("contract").unwrap_or(replay));
-    let code = match text_field(replay, "state") == text_field(replay, "ledger") {
-        true => "terminal.replay-equal",
-        false => "terminal.replay-differs",
+    let code = if text_field(replay, "state") == text_field(replay, "ledger") {
+        "terminal.replay-equal"
+    } else {
+        "terminal.replay-differs"
     };
     context.print_fields(code, replay, &["state", "ledger"]);
 }

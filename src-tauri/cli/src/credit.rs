@@ -105,7 +105,8 @@ fn stable_json(context: &CliContext, report: &CreditReport) -> Value {
         let reason = in_language(&part.reason, context.language);
         json!({ "points": part.points, "reason": reason, "records": part.records })
     });
-    let (score, model) = (role.score.score, &role.score.model);
+    let score = role.score.score;
+    let model = &role.score.model;
     json!({ "score": score, "model": model, "as_of": report.height, "parts": parts.collect::<Vec<_>>() })
 }
 
@@ -128,7 +129,8 @@ fn print_ranking(file: &Path) -> Result<u8> {
     let ratings = rank::parse_ratings(&text).map_err(|bad| ErrorCode::RatingsLine.with("line", bad.line))?;
     let mut table = "party,score".to_owned();
     for (party, score) in rank::rank(&ratings) {
-        let (sign, size) = (if score < 0 { "-" } else { "" }, score.unsigned_abs());
+        let sign = if score < 0 { "-" } else { "" };
+        let size = score.unsigned_abs();
         table.push_str(&format!("\n{party},{sign}{}.{:06}", size / 1_000_000, size % 1_000_000));
     }
     outln!("{table}");

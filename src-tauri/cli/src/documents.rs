@@ -51,17 +51,16 @@ fn print_list(context: &CliContext, as_json: bool) -> Result<u8> {
     let mut any = false;
     for line in list_field(&page, "documents") {
         any = true;
-        let (have, of) = (number_field(line, "have"), number_field(line, "of"));
+        let have = number_field(line, "have");
+        let of = number_field(line, "of");
         let status = match text_field(line, "standing").as_str() {
             "here" => context.translate("terminal.document-here", &[]),
             "coming" => context.translate("terminal.document-coming", &[("have", &have), ("of", &of)]),
             _ => context.translate("terminal.document-awaited", &[]),
         };
-        let (record, place, name) = (
-            text_field(line, "record"),
-            text_field(line, "place"),
-            text_field(line, "name"),
-        );
+        let record = text_field(line, "record");
+        let place = text_field(line, "place");
+        let name = text_field(line, "name");
         outln!("{record} {place}  {name}  {}  {status}", number_field(line, "size"));
     }
     if !any {

@@ -53,11 +53,13 @@ impl Mentions {
 
 /// Shows or carries out an erasure.
 pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
-    let client = match args.yes {
-        true => Client::open_unlocked(context)?,
-        false => Client::open_readable(context)?,
+    let client = if args.yes {
+        Client::open_unlocked(context)?
+    } else {
+        Client::open_readable(context)?
     };
-    let (subject, contact) = (find_subject(&client, args.partner.as_deref())?, &args.contact);
+    let subject = find_subject(&client, args.partner.as_deref())?;
+    let contact = &args.contact;
     let person = args
         .email
         .as_deref()
@@ -128,9 +130,10 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
     context.print("erasure.destroyed", &[("versions", &preview.versions.to_string())]);
     preview.values.iter().for_each(|value| outln!("  {value}"));
     for mention in &preview.mentions {
-        let code = match mentions.include(mention) {
-            true => "terminal.mention-destroyed",
-            false => "terminal.mention-stays",
+        let code = if mentions.include(mention) {
+            "terminal.mention-destroyed"
+        } else {
+            "terminal.mention-stays"
         };
         let number = mention.row.as_ref().map_or("", |row| row.number.as_str());
         context.print(
@@ -145,9 +148,10 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
     if preview.local_entries > 0 {
         context.print("erasure.local", &[("entries", &preview.local_entries.to_string())]);
     }
-    match preview.holders.is_empty() {
-        true => context.print("erasure.no-holders", &[]),
-        false => context.print("erasure.holders", &[("names", &join_names(context, &preview.holders))]),
+    if preview.holders.is_empty() {
+        context.print("erasure.no-holders", &[]);
+    } else {
+        context.print("erasure.holders", &[("names", &join_names(context, &preview.holders))]);
     }
     for (kind, numbers) in &preview.unfinished {
         context.print(

@@ -158,7 +158,8 @@ fn wait_for_polls(context: &CliContext, client: &Client, mut page: FeedsPage) ->
     let goes_on = |endpoint: &&FeedEndpoint| {
         endpoint.setting.per_minute.is_some() && u64::from(endpoint.pause_seconds) < MAX_PAUSE.as_secs()
     };
-    let (mut fewest, mut since) = (u32::MAX, Instant::now());
+    let mut fewest = u32::MAX;
+    let mut since = Instant::now();
     loop {
         let waiting: u32 = page
             .endpoints

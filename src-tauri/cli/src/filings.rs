@@ -79,15 +79,20 @@ pub(super) fn run_rules(context: &CliContext, part: &str, args: &RulesArgs) -> R
 }
 
 fn print_receipt(context: &CliContext, filing: &str, receipt: &Value) -> Result<()> {
-    let (answers, outcome) = (text_field(receipt, "answers"), text_field(receipt, "outcome"));
+    let answers = text_field(receipt, "answers");
+    let outcome = text_field(receipt, "outcome");
     let receipt: CustomsReceipt = base::json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
     let key = format!("filings.status.{}", receipt.status);
-    let key = match base::i18n::catalog(context.language).contains_key(&key) {
-        true => key,
-        false => format!("filings.outcome.{outcome}"),
+    let key = if base::i18n::catalog(context.language).contains_key(&key) {
+        key
+    } else {
+        format!("filings.outcome.{outcome}")
     };
     let message = context.translate(&format!("filings.answers.{answers}"), &[]);
-    let (at, number, status, words) = (receipt.at, receipt.number, receipt.status, context.translate(&key, &[]));
+    let at = receipt.at;
+    let number = receipt.number;
+    let status = receipt.status;
+    let words = context.translate(&key, &[]);
     outln!("{filing}\t{at}\t{message} {number}\t{status} {words}\t{}", receipt.info);
     Ok(())
 }
@@ -131,8 +136,9 @@ pub(super) fn run_receipts(context: &CliContext, args: &ReceiptsArgs) -> Result<
             error.message(context.language)
         );
     }
-    Ok(match reply["problems"] == json!([]) {
-        true => u8::from(reply["unmatched"] != json!([])),
-        false => 2,
+    Ok(if reply["problems"] == json!([]) {
+        u8::from(reply["unmatched"] != json!([]))
+    } else {
+        2
     })
 }

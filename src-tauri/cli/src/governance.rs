@@ -124,12 +124,11 @@ pub(super) fn print_party(context: &CliContext) -> Result<u8> {
 pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
     let page = client.request("approve-rules")?;
-    match json {
-        true => print_json(&page["rules"])?,
-        false => {
-            status::print_rules(context, &page);
-            tally::print_rule_approvals(context, &page);
-        }
+    if json {
+        print_json(&page["rules"])?;
+    } else {
+        status::print_rules(context, &page);
+        tally::print_rule_approvals(context, &page);
     }
     Ok(0)
 }
@@ -252,9 +251,12 @@ fn proposal_body(context: &CliContext, client: &Client, change: &ValidatorChange
 /// The change that gives a weight to the one validator with this vote key or operator's name.
 fn weight_change(page: &Value, who: &str, weight: u64) -> Result<Value> {
     let wanted = who.trim().to_lowercase();
-    let is_meant = |validator: &&Value| match applications::is_did_key(who) {
-        true => validator["key"] == who,
-        false => applications::has_name(validator, &|name| name == wanted),
+    let is_meant = |validator: &&Value| {
+        if applications::is_did_key(who) {
+            validator["key"] == who
+        } else {
+            applications::has_name(validator, &|name| name == wanted)
+        }
     };
     let found: Vec<&Value> = list_field(page, "validators").filter(is_meant).collect();
     match found.as_slice() {
@@ -315,7 +317,8 @@ pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value> {
 /// Waits briefly for a signed record, given as its id and status, to be confirmed.
 pub(super) fn await_receipt(client: &Client, signed: &Value) -> Result<Value> {
     let first = |place: usize| signed[place].as_str().unwrap_or_default().to_owned();
-    let (record, mut status) = (first(0), first(1));
+    let record = first(0);
+    let mut status = first(1);
     let until = Instant::now() + DECISION_TIMEOUT;
     while status != "confirmed" && Instant::now() < until {
         std::thread::sleep(POLL_INTERVAL);

@@ -89,9 +89,10 @@ fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, last_day: Option<&s
                 &[("party", in_language(&party, context.language)), ("until", &until)],
             );
         }
-        let code = match receipt["status"] == "confirmed" {
-            true => "terminal.grant-confirmed",
-            false => "terminal.grant-signed",
+        let code = if receipt["status"] == "confirmed" {
+            "terminal.grant-confirmed"
+        } else {
+            "terminal.grant-signed"
         };
         context.print_fields(code, receipt, &["record"]);
     })
@@ -129,7 +130,8 @@ fn find_firm(client: &Client, text: &str) -> Result<String> {
     if text.parse::<Party>().is_ok() {
         return Ok(text.to_owned());
     }
-    let (parties, wanted) = (client.request("parties")?, text.trim().to_lowercase());
+    let parties = client.request("parties")?;
+    let wanted = text.trim().to_lowercase();
     let is_named = |party: &&Value| {
         let mut names = party["profile"]["name"]
             .as_object()

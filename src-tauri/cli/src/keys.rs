@@ -147,9 +147,10 @@ pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8> {
             kinds.sort();
             kinds.dedup();
             let holder = if grant.device { "device" } else { "clerk" };
-            let key = match applications::is_did_key(&grant.key) {
-                true => grant.key.clone(),
-                false => applications::pending_field(&Client::open_unlocked(context)?, "device", &grant.key, "key")?,
+            let key = if applications::is_did_key(&grant.key) {
+                grant.key.clone()
+            } else {
+                applications::pending_field(&Client::open_unlocked(context)?, "device", &grant.key, "key")?
             };
             let body = json!({ "key": key, "label": grant.label, "holder": holder, "kinds": kinds });
             submit(
@@ -268,7 +269,8 @@ fn join(
     let party = party.ok_or(ErrorCode::KeysWhichFirm)?;
     let client = Client::open(context)?;
     join_with_invitation(context, &client, file, &party, label)?;
-    let (page, applications) = (client.request("keys")?, client.request("applications")?);
+    let page = client.request("keys")?;
+    let applications = client.request("applications")?;
     print_output(&page, as_json, |page| {
         keys_output::print_own_key_with_qr(context, page);
         if applications["own"].is_object() {

@@ -21,7 +21,8 @@ pub(super) fn print_keys(context: &CliContext, page: &Value) {
             "expired" => "terminal.keys-expired",
             _ => "terminal.keys-revoked",
         };
-        let (until, revoked) = (text_field(key, "until"), text_field(key, "revoked"));
+        let until = text_field(key, "until");
+        let revoked = text_field(key, "revoked");
         let status = context.translate(status, &[("until", &until), ("revoked", &revoked)]);
         let kinds: Vec<&str> = list_field(key, "kinds").filter_map(Value::as_str).collect();
         outln!(

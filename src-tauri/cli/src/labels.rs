@@ -181,16 +181,14 @@ pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<
             };
             lot_numbers::note_later_deliveries(context, &client, lot)?;
             let line = client.call(json!({ "call": "serials-issue", "subject": lot, "source": source }))?;
-            match *json {
-                true => outln!("{line}"),
-                false => print_series(&line),
-            }
+            if *json { outln!("{line}") } else { print_series(&line) }
         }
         SerialsCommand::List { lot, json } => {
             let page = all_series(context, &client, lot)?;
-            match *json {
-                true => outln!("{page}"),
-                false => page["series"].as_array().into_iter().flatten().for_each(print_series),
+            if *json {
+                outln!("{page}")
+            } else {
+                page["series"].as_array().into_iter().flatten().for_each(print_series)
             }
         }
         SerialsCommand::Check { lot, serial, json } => {
@@ -201,9 +199,10 @@ pub(super) fn serials(context: &CliContext, command: &SerialsCommand) -> Result<
                 Some(false) => ("terminal.serial-never", 1),
                 None => ("terminal.serial-undecided", 3),
             };
-            match *json {
-                true => outln!("{check}"),
-                false => context.print(message, &[("serial", serial)]),
+            if *json {
+                outln!("{check}");
+            } else {
+                context.print(message, &[("serial", serial)]);
             }
             return Ok(exit);
         }

@@ -41,7 +41,8 @@ pub(super) fn run(context: &CliContext, command: &MailboxCommand) -> Result<u8> 
             }
         }
         if let Some(own) = &page.own {
-            let (used, quota) = (own.used_mib.to_string(), own.quota_mib.to_string());
+            let used = own.used_mib.to_string();
+            let quota = own.quota_mib.to_string();
             context.print("terminal.mailbox-own", &[("used", &used), ("quota", &quota)]);
         }
     })

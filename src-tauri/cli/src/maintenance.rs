@@ -213,9 +213,12 @@ fn move_folder(from: &Path, to: &Path) -> Result<()> {
     }
     let is_new = !to.exists();
     let copied = node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error));
-    let verified = copied.and_then(|()| match node::altered_files(to) == node::altered_files(from) {
-        true => Ok(()),
-        false => Err(ErrorCode::BackupCopyDiffers.with("path", to.display())),
+    let verified = copied.and_then(|()| {
+        if node::altered_files(to) == node::altered_files(from) {
+            Ok(())
+        } else {
+            Err(ErrorCode::BackupCopyDiffers.with("path", to.display()))
+        }
     });
     match verified {
         Ok(()) if is_new => node::fs::restrict_to_owner(to),
@@ -244,7 +247,8 @@ pub(super) struct RestoreArgs {
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
 pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
-    let (file, only_whole) = (args.folder.as_path(), args.only_whole);
+    let file = args.folder.as_path();
+    let only_whole = args.only_whole;
     workspace::backup::search::require_single(file)?;
     let is_encrypted = EncryptedBackup::open(file)?.is_some();
     // Where it can be, a backup is refused before the data folder is made.
@@ -253,18 +257,22 @@ pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     }
     let folder = context.folder()?;
     let held = DataFolder::open_for_restore(&folder)?;
-    let secret = || match args.kit {
-        true => Ok(BackupSecret::Kit(
-            phrase::parse(&super::keys::read_phrase(context)?)?.seed,
-        )),
-        false => match client::obtain_passphrase(context, &folder) {
-            Err(error) if error.code == ErrorCode::Locked => Err(UserError::new(ErrorCode::BackupEncrypted)),
-            other => other.map(BackupSecret::Passphrase),
-        },
+    let secret = || {
+        if args.kit {
+            Ok(BackupSecret::Kit(
+                phrase::parse(&super::keys::read_phrase(context)?)?.seed,
+            ))
+        } else {
+            match client::obtain_passphrase(context, &folder) {
+                Err(error) if error.code == ErrorCode::Locked => Err(UserError::new(ErrorCode::BackupEncrypted)),
+                other => other.map(BackupSecret::Passphrase),
+            }
+        }
     };
-    let lacking = match is_encrypted {
-        true => workspace::backup::restore::restore(file, &held, None, only_whole, secret)?,
-        false => node::restore(file, held.path(), None)?,
+    let lacking = if is_encrypted {
+        workspace::backup::restore::restore(file, &held, None, only_whole, secret)?
+    } else {
+        node::restore(file, held.path(), None)?
     };
     drop(held);
     if !lacking.is_empty() {
@@ -274,9 +282,10 @@ pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
         let client = Client::open_unlocked(context)?;
         client.request("confirm-votes-lost")?;
     }
-    let code = match lacking.is_empty() {
-        true => "terminal.restored",
-        false => "terminal.restored-incomplete",
+    let code = if lacking.is_empty() {
+        "terminal.restored"
+    } else {
+        "terminal.restored-incomplete"
     };
     context.print(code, &[("folder", &folder.display().to_string())]);
     Ok(0)

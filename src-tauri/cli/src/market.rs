@@ -46,9 +46,10 @@ pub(super) struct About {
 
 impl About {
     fn subject(&self) -> String {
-        match self.subject.starts_with("did:key:") {
-            true => format!("party:{}:self", self.subject),
-            false => self.subject.clone(),
+        if self.subject.starts_with("did:key:") {
+            format!("party:{}:self", self.subject)
+        } else {
+            self.subject.clone()
         }
     }
 
@@ -110,7 +111,8 @@ fn print_opinions(context: &CliContext, page: Option<&OpinionsPage>) {
         ("buyers.flag.count", &tally.flags),
         ("buyers.endorse.count", &tally.endorsements),
     ] {
-        let (counted, quorum) = (count.counted.to_string(), tally.quorum.to_string());
+        let counted = count.counted.to_string();
+        let quorum = tally.quorum.to_string();
         context.print(key, &[("counted", &counted), ("quorum", &quorum)]);
         for voice in &count.voices {
             let status = format!("buyers.status.{}", json!(voice.status).as_str().unwrap_or_default());

@@ -31,7 +31,8 @@ fn text(value: &Value) -> String {
 
 /// Exit 0, or 1 if something cannot be moved.
 pub(super) fn run(context: &CliContext, args: &MoveArgs, file: &[u8], contact: Option<&str>, json: bool) -> Result<u8> {
-    let (client, invitation) = (Client::open_unlocked(context)?, encode_base64(file));
+    let client = Client::open_unlocked(context)?;
+    let invitation = encode_base64(file);
     let preview = client.call(json!({ "call": "move-preview", "invitation": invitation }))?;
     if !json {
         print_preview(context, &preview)?;

@@ -486,9 +486,10 @@ fn run_validator_if(context: &CliContext, run: bool) -> Result<u8> {
         views: false,
         ..Default::default()
     };
-    match run {
-        true => validator::run(context, node_options, false, None),
-        false => Ok(0),
+    if run {
+        validator::run(context, node_options, false, None)
+    } else {
+        Ok(0)
     }
 }
 
@@ -522,9 +523,10 @@ fn trust_invitation(context: &CliContext, file: &Path) -> Result<u8> {
 }
 
 fn write_invitation(client: &Client, out: &Path, for_device: bool) -> Result<Value> {
-    let invited = match for_device {
-        true => client.call(json!({ "call": "invite", "device": true }))?,
-        false => client.request("invite")?,
+    let invited = if for_device {
+        client.call(json!({ "call": "invite", "device": true }))?
+    } else {
+        client.request("invite")?
     };
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or(ErrorCode::BadReply)?;

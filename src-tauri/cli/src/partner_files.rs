@@ -64,7 +64,8 @@ pub(super) fn print_report(context: &CliContext, report: &PartnerFileReport, as_
     if as_json {
         return print_json(report);
     }
-    let (language, sender) = (context.language, in_language(&report.sender, context.language));
+    let language = context.language;
+    let sender = in_language(&report.sender, context.language);
     context.print("partner-file.from", &[("name", sender), ("time", &report.as_of)]);
     for entry in &report.entries {
         let outcome = format!(

@@ -111,10 +111,8 @@ pub(super) fn run(context: &CliContext, args: &PrintArgs) -> Result<u8> {
 
 /// Writes the warnings to standard error. They leave the exit code alone, on which scripts rely.
 fn warn(context: &CliContext, reply: &Value) {
-    let (warnings, language) = (
-        reply["warnings"].as_array().into_iter().flatten(),
-        context.language.tag(),
-    );
+    let warnings = reply["warnings"].as_array().into_iter().flatten();
+    let language = context.language.tag();
     let mut is_outdated = false;
     for warning in warnings {
         let text = |member: &str| warning[member][language].as_str().unwrap_or_default();

@@ -144,9 +144,10 @@ fn answer_and_read(client: &Client, id: &str, args: &RecallArgs) -> Result<Recal
 
 /// Runs the command.
 pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
-    let (client, _copy) = match args.dry_run {
-        true => maintenance::open_existing(context)?,
-        false => (Client::open_unlocked(context)?, None),
+    let (client, _copy) = if args.dry_run {
+        maintenance::open_existing(context)?
+    } else {
+        (Client::open_unlocked(context)?, None)
     };
     let read_case = |id: &Value| -> Result<RecallPage> { client.call_as(json!({ "call": "recall-case", "id": id })) };
     let known = args
@@ -298,7 +299,8 @@ fn print_impact(context: &CliContext, impact: &RecallImpact) {
         context.print("impact.nothing", &[]);
     }
     for lot in &impact.lots {
-        let (tier, quantity) = (lot.tier.to_string(), quantity_text(context, &lot.quantity));
+        let tier = lot.tier.to_string();
+        let quantity = quantity_text(context, &lot.quantity);
         let name = in_language(&lot.goods.name, context.language);
         let values = [
             ("tier", tier.as_str()),

@@ -42,7 +42,8 @@ pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8> {
 
 fn print_effects(context: &CliContext, effects: &Value) {
     for moved in list_field(effects, "moved") {
-        let (row, took) = (moved.get("row").unwrap_or(moved), text_field(moved, "took"));
+        let row = moved.get("row").unwrap_or(moved);
+        let took = text_field(moved, "took");
         let how = context.translate(&["terminal.moved.", &took].concat(), &[]);
         outln!("    {}  {how}", text_field(row, "subject"));
         for change in list_field(moved, "changes").filter(|_| took == "changed") {

@@ -157,7 +157,8 @@ fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[Vali
 }
 
 fn print_outcome(context: &CliContext, report: &RepairReport) {
-    let (height, root) = (report.after.height.to_string(), report.after.root.to_string());
+    let height = report.after.height.to_string();
+    let root = report.after.root.to_string();
     match report.head_unchanged {
         Some(true) => context.print("terminal.repair-same", &[("root", &root)]),
         Some(false) => context.print("terminal.repair-other", &[]),

@@ -81,7 +81,8 @@ fn train(context: &CliContext, args: TrainArgs) -> Result<u8> {
         without_unit_price: args.without_unit_price,
     };
     let model = risk::train(&read_table(context, &args.file)?, &options)?;
-    let (summary, trial) = (&model.summary, &model.summary.held_out);
+    let summary = &model.summary;
+    let trial = &model.summary.held_out;
     if args.json {
         write_file(&args.out, &model.to_bytes()?)?;
         return print_json(summary).map(|()| 0);
@@ -101,9 +102,10 @@ fn train(context: &CliContext, args: TrainArgs) -> Result<u8> {
         "terminal.risk-trained",
         &values.each_ref().map(|(name, text)| (*name, text.as_str())),
     );
-    match summary.terms.is_empty() {
-        true => context.print("risk.model.no-pattern", &[]),
-        false => context.print("terminal.risk-terms", &[("terms", &summary.terms.join("; "))]),
+    if summary.terms.is_empty() {
+        context.print("risk.model.no-pattern", &[]);
+    } else {
+        context.print("terminal.risk-terms", &[("terms", &summary.terms.join("; "))]);
     }
     Ok(0)
 }

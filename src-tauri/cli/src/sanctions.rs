@@ -119,7 +119,8 @@ fn print_lists(context: &CliContext, lists: &[SanctionsList]) {
         context.print("errors.sanctions.no-lists", &[]);
     }
     for list in lists {
-        let (entries, aliases) = (list.entries.to_string(), list.aliases.to_string());
+        let entries = list.entries.to_string();
+        let aliases = list.aliases.to_string();
         let counts = context.translate("sanctions.counts", &[("entries", &entries), ("aliases", &aliases)]);
         outln!("{}\t{}\t{counts}", list.name, list.date);
         if list.outdated {
@@ -130,7 +131,10 @@ fn print_lists(context: &CliContext, lists: &[SanctionsList]) {
 
 fn print_hits(context: &CliContext, screening: &SanctionsScreening) {
     for hit in &screening.hits {
-        let (name, score, entry, list) = (&hit.name, hit.score, &hit.entry, &hit.list);
+        let name = &hit.name;
+        let score = hit.score;
+        let entry = &hit.entry;
+        let list = &hit.list;
         outln!("{name}\t{score}\t{entry}\t{list} {}\t{}", hit.reference, hit.programme);
         let pairs = hit.words.iter().map(|(ours, theirs)| format!("{ours} ~ {theirs}"));
         outln!("  {}: {}", hit.listed, pairs.collect::<Vec<_>>().join(", "));

@@ -191,7 +191,9 @@ pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> 
 #[cfg(windows)]
 pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
     use tokio::signal::windows::{ctrl_break, ctrl_close, ctrl_shutdown};
-    let (mut interrupted, mut closed, mut shut_down) = (ctrl_break()?, ctrl_close()?, ctrl_shutdown()?);
+    let mut interrupted = ctrl_break()?;
+    let mut closed = ctrl_close()?;
+    let mut shut_down = ctrl_shutdown()?;
     Ok(async move {
         tokio::select! {
             _ = interrupted.recv() => {}
@@ -213,7 +215,8 @@ async fn guard_host_and_origin(
     ];
     // Exactly one (RFC 9112, 3.2).
     let mut hosts = request.headers().get_all(header::HOST).iter();
-    let (host, second) = (hosts.next().and_then(|host| host.to_str().ok()), hosts.next());
+    let host = hosts.next().and_then(|host| host.to_str().ok());
+    let second = hosts.next();
     if second.is_some() || !host.is_some_and(|host| names.iter().any(|name| name == host)) {
         return (StatusCode::FORBIDDEN, "wrong host").into_response();
     }
@@ -241,7 +244,8 @@ async fn guard_host_and_origin(
 
 /// Compares the token in constant time.
 pub(super) fn is_valid_token(state: &ServerState, presented: &str) -> bool {
-    let (presented, token) = (presented.as_bytes(), state.token.as_bytes());
+    let presented = presented.as_bytes();
+    let token = state.token.as_bytes();
     presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }
 

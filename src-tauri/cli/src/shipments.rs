@@ -62,7 +62,8 @@ pub(super) fn run(context: &CliContext, args: &ShipmentsArgs) -> Result<u8> {
 }
 
 fn print_shipment(context: &CliContext, shipment: &Value) {
-    let (row, freight) = (&shipment["row"], &shipment["freight"]);
+    let row = &shipment["row"];
+    let freight = &shipment["freight"];
     for line in [&freight["lines"][0]]
         .into_iter()
         .chain(list_field(freight, "lines").skip(1))

@@ -22,9 +22,12 @@ pub(super) fn run(context: &CliContext, args: &ShowArgs) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let shipment = trace::resolve(&client, &args.shipment, &["shipment"])?;
     let progress = client.call(json!({ "call": "shipment-progress", "shipment": shipment }))?;
-    print_output(&progress, args.json, |progress| match progress.is_null() {
-        true => context.print("states.cancelled", &[]),
-        false => list_field(progress, "containers").for_each(|container| print_container(context, container)),
+    print_output(&progress, args.json, |progress| {
+        if progress.is_null() {
+            context.print("states.cancelled", &[])
+        } else {
+            list_field(progress, "containers").for_each(|container| print_container(context, container))
+        }
     })
 }
 
@@ -34,7 +37,8 @@ fn text(value: &Value) -> Option<String> {
 
 /// At its place; without the time if only the day is known.
 fn local_time(at: &Value) -> Option<String> {
-    let (time, zone) = (at["time"].as_str()?.parse::<ledger::Time>().ok()?, at["zone"].as_str()?);
+    let time = at["time"].as_str()?.parse::<ledger::Time>().ok()?;
+    let zone = at["zone"].as_str()?;
     let offset: i64 = zone.replace(':', "").parse().ok()?;
     let local = time
         .plus_millis((offset / 100 * 60 + offset % 100) * 60_000)

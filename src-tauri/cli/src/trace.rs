@@ -118,7 +118,8 @@ fn print_trace(context: &CliContext, trace: &Value) {
         for edge in inputs.remove(&text_field(row, "subject")).unwrap_or_default() {
             let amount = |value: &Value| base::json::from_value::<Quantity>(value.clone()).ok();
             let shared = amount(&edge["shared"]["quantity"]).map(|whole| {
-                let (quantity, lots) = (quantity_text(context, &whole), text_field(&edge["shared"], "lots"));
+                let quantity = quantity_text(context, &whole);
+                let lots = text_field(&edge["shared"], "lots");
                 context.translate("impact.shared-input", &[("quantity", &quantity), ("lots", &lots)])
             });
             let quantity = amount(&edge["quantity"]).map(|quantity| quantity_text(context, &quantity));

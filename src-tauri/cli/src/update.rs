@@ -107,9 +107,10 @@ pub(super) fn roll_back(context: &CliContext, to: Option<&Path>, discard: bool, 
         let blocks = done.aside_height.zip(done.height);
         let blocks = blocks.map_or(0, |(newer, earlier)| newer.saturating_sub(earlier));
         if blocks > 0 {
-            let code = match done.shared {
-                true => "terminal.rollback-fetches",
-                false => "terminal.rollback-discarded",
+            let code = if done.shared {
+                "terminal.rollback-fetches"
+            } else {
+                "terminal.rollback-discarded"
             };
             context.print(code, &[("count", &blocks.to_string())]);
         }

@@ -121,7 +121,8 @@ fn print_label(context: &CliContext, label: &LabelAnswer, report: &Report) {
 
 /// Prints what evidence for an audience says: the recalls, or that there is none, and then the goods.
 fn print_attested(context: &CliContext, file: &Disclosure) {
-    let (summary, recalls) = (attested::summary(file), attested::recalls(file));
+    let summary = attested::summary(file);
+    let recalls = attested::recalls(file);
     for (recall, goods) in &recalls {
         let goods: Vec<&str> = goods.iter().map(Subject::as_str).collect();
         print_recall(context, recall, &goods);
@@ -170,7 +171,8 @@ pub(super) fn print_report(context: &CliContext, report: &Report, about: Option<
         context.print("verify.about", &[("subject", about)]);
     }
     if let Some(as_of) = report.as_of() {
-        let (height, time) = (as_of.height.to_string(), as_of.time.to_string());
+        let height = as_of.height.to_string();
+        let time = as_of.time.to_string();
         context.print("verify.as-of", &[("height", &height), ("time", &time)]);
     }
     for check in report.checks() {

@@ -48,7 +48,8 @@ pub(super) fn run(context: &CliContext, args: &VoidArgs) -> Result<u8> {
         review => (review, false),
     };
     let review = review.map_err(|error| explain(context, &client, &args.record, error))?;
-    let (mut records, mut status) = (Vec::new(), "planned".to_owned());
+    let mut records = Vec::new();
+    let mut status = "planned".to_owned();
     if !args.dry_run {
         let signed = client.call(json!({ "call": "sign", "review": review["review"], "draft": null }))?;
         records.extend(list_field(&signed, "records").map(|record| record[0].clone()));

@@ -22,7 +22,8 @@ impl Border {
     fn as_role(role: &str) -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
-        let (exporter, us) = (party_with_role(&app, "manufacturer"), party_with_role(&app, role));
+        let exporter = party_with_role(&app, "manufacturer");
+        let us = party_with_role(&app, role);
         call_ok(&app, json!({ "call": "step-into", "party": us }));
         Self {
             app,
@@ -105,7 +106,8 @@ fn problems(elements: &Value) -> Vec<String> {
 #[test]
 fn a_namesake_inherits_nothing_from_an_earlier_filing() {
     let border = Border::as_role("manufacturer");
-    let (us, none) = (&border.us, json!({}));
+    let us = &border.us;
+    let none = json!({});
     let port = json!({ "name": "Ningbo", "country": "CN", "locode": "CNNBO" });
     let at = json!({ "time": border.app.workspace().unwrap().clock.now(), "zone": "+08:00" });
     let draft_for = |number: &str| {
@@ -218,9 +220,11 @@ fn files_of_a_declaration_are_read_back_alike() {
         let gaps: Vec<String> = gaps.map(|gap| gap.1.name).collect();
         (files.parsed.consignments[0].clone(), gaps)
     };
-    let ((from_xml, xml_gaps), (from_json, json_gaps)) = (read(xml.as_bytes()), read(&data));
+    let (from_xml, xml_gaps) = read(xml.as_bytes());
+    let (from_json, json_gaps) = read(&data);
     assert_eq!([xml_gaps, json_gaps].concat(), [""; 0]);
-    let (one, other) = (json!(from_xml.declaration), json!(from_json.declaration));
+    let one = json!(from_xml.declaration);
+    let other = json!(from_json.declaration);
     for name in [
         "number",
         "date",

@@ -8,11 +8,15 @@ use customs::risk::train::{TrainOptions, labelled_rows, train, trial};
 pub(crate) fn history(rows: usize) -> String {
     let mut text = "Entry no,Date,HS code,Origin,Net mass (kg),Value (EUR),Office,Fraud,Critical fraud\n".to_owned();
     for row in 0..rows {
-        let (goods, origin) = (row % 5, row / 5 % 4);
+        let goods = row % 5;
+        let origin = row / 5 % 4;
         let is_offence = u8::from(goods == origin && goods < 2);
         let tariff = ["940521", "610910", "850440", "420221", "90111"][goods];
-        let (origin, mass, office) = (["XA", "XB", "XC", "XD"][origin], 10 + row % 7, row % 3);
-        let (day, value) = (1 + row * 28 / rows, mass * 20);
+        let origin = ["XA", "XB", "XC", "XD"][origin];
+        let mass = 10 + row % 7;
+        let office = row % 3;
+        let day = 1 + row * 28 / rows;
+        let value = mass * 20;
         let line = format!("E{row},2026-03-{day:02},{tariff},{origin},{mass},{value}.50,{office}");
         text.push_str(&format!("{line},{is_offence},{is_offence}\n"));
     }

@@ -325,7 +325,8 @@ fn a_deposit_invoice_and_payment_of_a_listed_buyer_are_warned_of() {
     let firm = firm_with_lists();
     let sheet = "Order No,Customer,SKU,Qty,Unit price,Incoterm\nO-1,Dandong Lanxiu Trade,P,5,$10,EXW\n";
     import_sheet(firm.app(), "orders", sheet);
-    let (order, invoice) = (firm.subject("order", "O-1"), firm.subject("invoice", "I-1"));
+    let order = firm.subject("order", "O-1");
+    let invoice = firm.subject("invoice", "I-1");
     let warnings = [
         ("payment-review", json!({ "about": order, "amount": 1_000 })),
         ("billing-review", json!({ "about": order, "number": "I-1" })),

@@ -166,7 +166,8 @@ impl Seller {
 #[test]
 fn one_transfer_pays_three_invoices_and_is_reallocated_at_will() {
     let seller = Seller::new();
-    let (rhine, ruhr) = (&seller.rhine, &seller.ruhr);
+    let rhine = &seller.rhine;
+    let ruhr = &seller.ruhr;
     let invoices =
         [("R1", 10), ("R2", 7), ("R3", 20), ("R4", 5)].map(|(number, count)| seller.invoice(rhine, number, count));
     let open = || invoices.each_ref().map(|invoice| seller.open(invoice));
@@ -357,7 +358,9 @@ fn money_survives_moved_deposits_and_corrected_invoices() {
 #[test]
 fn statement_and_sales_cover_opening_invoices_and_merged_partners() {
     let seller = Seller::new();
-    let (rhine, ruhr, workspace) = (&seller.rhine, &seller.ruhr, seller.firm.app().workspace().unwrap());
+    let rhine = &seller.rhine;
+    let ruhr = &seller.ruhr;
+    let workspace = seller.firm.app().workspace().unwrap();
     let ago = |count: u64| days::today(&workspace) - chrono::Days::new(count);
     let opening = OpeningInvoice {
         number: "OLD-1".to_owned(),

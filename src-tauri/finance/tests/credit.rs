@@ -78,7 +78,9 @@ fn is_available(next: &[(String, Value)], kind: &str) -> bool {
 #[test]
 fn only_inquirer_reads_report_and_can_recompute_it() {
     let firms = CreditFixture::new();
-    let (seller, buyer, third_party) = (&firms.seller, &firms.buyer, &firms.third_party);
+    let seller = &firms.seller;
+    let buyer = &firms.buyer;
+    let third_party = &firms.third_party;
     assert!(is_available(
         &firms.actions(buyer, &format!("party:{seller}:self")),
         "credit.inquired"
@@ -126,7 +128,8 @@ fn only_inquirer_reads_report_and_can_recompute_it() {
 /// A firm that answers as of a block of its choice may omit records, so no PDF is issued that could pass for the full
 /// report.
 fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
-    let (seller, buyer) = (&firms.seller, &firms.buyer);
+    let seller = &firms.seller;
+    let buyer = &firms.buyer;
     let request = json!({ "number": "Q-2", "about": seller, "purpose": "trade", "until": FAR_FUTURE });
     firms.sign_as(buyer, "credit.inquired", &request, &json!({}));
     let inquiry = format!("inquiry:{buyer}:Q-2");
@@ -139,7 +142,8 @@ fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
 
 /// Creates an order and an invoice that the buyer acknowledges. Returns the invoice's subject.
 fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
-    let (seller, buyer) = (&firms.seller, &firms.buyer);
+    let seller = &firms.seller;
+    let buyer = &firms.buyer;
     let products = list_table(&firms.app, "products", "all")["rows"].clone();
     let mut products = products.as_array().unwrap().iter();
     let cover = products.find(|row| row["number"] == "DC-155220").unwrap();
@@ -162,7 +166,8 @@ fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
 #[test]
 fn lenders_see_invoiced_amount_not_sellers_claim() {
     let firms = CreditFixture::new();
-    let (seller, lender) = (&firms.seller, &firms.lender);
+    let seller = &firms.seller;
+    let lender = &firms.lender;
     let amount = json!({ "amount": 45_000, "currency": "EUR" });
     let invoice = acknowledged_invoice(&firms, &amount);
     assert!(is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
@@ -223,7 +228,8 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
 #[test]
 fn inquiries_offers_and_guarantees_lapse_in_the_read_model() {
     let firms = CreditFixture::new();
-    let (seller, bank) = (&firms.seller, &crate::testing::party_with_role(&firms.app, "lender"));
+    let seller = &firms.seller;
+    let bank = &crate::testing::party_with_role(&firms.app, "lender");
     let invoice = acknowledged_invoice(&firms, &json!({ "amount": 45_000, "currency": "EUR" }));
     let workspace = firms.app.workspace().unwrap();
     let now = workspace.clock.now();

@@ -32,10 +32,8 @@ fn trade(buyer: &Machine, seller: &Machine, number: &str) {
     let line = json!({ "product": seller.subject("product", "P-1"), "quantity": quantity });
     let delivery = json!({ "incoterm": "DAP", "place": { "name": "Duisburg", "locode": "DEDUI" }, "by": FAR_FUTURE });
     let body = json!({ "number": number, "seller": seller.party, "lines": [line], "delivery": delivery });
-    let (order, offer) = (
-        buyer.subject("order", number),
-        confirm(buyer, "marketplace.ordered.1", body),
-    );
+    let order = buyer.subject("order", number);
+    let offer = confirm(buyer, "marketplace.ordered.1", body);
     confirm(
         seller,
         "marketplace.accepted.1",
@@ -114,7 +112,8 @@ fn assert_file_holds_for_its_verifier_only(firm: &Machine, bank: &Machine, other
         let bytes = decode_base64(made["file"]["content"].as_str().unwrap(), "file").unwrap();
         CreditProof::parse(&bytes).unwrap()
     };
-    let (mut first, second) = (read(&made), read(&firm.call(prove(score, &bank.party))));
+    let mut first = read(&made);
+    let second = read(&firm.call(prove(score, &bank.party)));
     assert_ne!(first.statement.commitment, second.statement.commitment);
     assert_ne!(first.statement.binding, second.statement.binding);
     first.at_least = 900;
@@ -168,7 +167,8 @@ fn assert_answer_is_bound_and_gives_no_consent(firm: &Machine, bank: &Machine, s
 fn member_proves_its_true_score_and_nobody_else_can() {
     let network = TestNetwork::new(4);
     let [firm, bank] = [("Firm", "buyer"), ("Bank", "lender")].map(|(name, role)| network.join(name, "DE", role));
-    let (operator, supplier) = (&network.validators[0], network.join("Supplier", "CN", "exporter"));
+    let operator = &network.validators[0];
+    let supplier = network.join("Supplier", "CN", "exporter");
     let score = earn_score(&firm, &supplier, operator);
     assert_file_holds_for_its_verifier_only(&firm, &bank, &supplier, score);
     assert_answer_is_bound_and_gives_no_consent(&firm, &bank, score);
@@ -205,7 +205,8 @@ fn member_proves_its_true_score_and_nobody_else_can() {
 #[test]
 fn proof_of_a_firm_alone_is_self_attested() {
     let folders = [TestFolder::new(), TestFolder::new()];
-    let (firm, bank) = (app_with_firm(&folders[0]), app_with_firm(&folders[1]));
+    let firm = app_with_firm(&folders[0]);
+    let bank = app_with_firm(&folders[1]);
     let made = call_ok(&firm, prove(200, " Silk Bank "));
     let checked = &made["check"];
     assert_eq!(

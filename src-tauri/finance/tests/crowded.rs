@@ -69,7 +69,8 @@ fn propose(trade: &TradeFixture, who: &Value, other: &Value, lends: bool, number
 
 /// Each loan is numbered with the code of its task.
 fn plant_loans(trade: &TradeFixture, customer: &Value) {
-    let (us, them) = (&trade.seller, &trade.buyer);
+    let us = &trade.seller;
+    let them = &trade.buyer;
     let take = |who: &Value, loan: &str, step: &str| {
         let input = json!({ "loan": loan, "step": step, "amount": 100 });
         sign(trade, who, json!({ "call": "loan-step-review", "input": input }));
@@ -144,14 +145,13 @@ fn plant_sales(trade: &TradeFixture, mut order: Value) {
 
 /// Asks `count` times for the financing of a new invoice, and returns the body of a further request.
 fn ask_for_finance(trade: &TradeFixture, product: &str, number: &str, count: usize) -> Value {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let ordered = json!({ "number": number, "seller": seller, "lines": [{ "product": product, "quantity": pieces(1) }],
         "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg" }, "by": FAR_FUTURE } });
     let offer = trade.submit(buyer, "marketplace.ordered", ordered, json!({}));
-    let (order, invoice) = (
-        TradeFixture::subject("order", buyer, number),
-        ours(trade, "invoice", number),
-    );
+    let order = TradeFixture::subject("order", buyer, number);
+    let invoice = ours(trade, "invoice", number);
     trade.submit(
         seller,
         "marketplace.accepted",

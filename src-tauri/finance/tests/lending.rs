@@ -268,7 +268,8 @@ fn a_loan_whose_instalments_differ_from_its_terms_cannot_be_accepted() {
 fn the_tasks_and_arrears_of_loans_follow_the_clock() {
     let folder = TestFolder::new();
     let mut firm = Machine::new(app_with_firm(&folder), folder);
-    let (rhine, today) = (customer(firm.app()), days::today(&firm.app().workspace().unwrap()));
+    let rhine = customer(firm.app());
+    let today = days::today(&firm.app().workspace().unwrap());
     for (number, lends) in [("L-1", true), ("L-2", false)] {
         let mut request = proposal(firm.app(), &rhine, lends);
         request["input"]["number"] = json!(number);
@@ -315,19 +316,23 @@ fn wait_for_entry(machine: &Machine, code: &str) {
 impl Firms {
     fn reading(&self, reader: &Machine, subject: &str) -> Reading {
         let validator = self.network.validators[0].app().workspace().unwrap();
-        let (reader, subject) = (reader.party.parse().unwrap(), subject.parse().unwrap());
+        let reader = reader.party.parse().unwrap();
+        let subject = subject.parse().unwrap();
         validator.node.may_read(Some(&reader), &subject).unwrap()
     }
 
     /// An order with an invoice of EUR 4,500 that the buyer acknowledges, and a request to the bank.
     fn request(&self, number: &str) -> String {
-        let (seller, buyer, none) = (&self.seller, &self.buyer, || json!({}));
+        let seller = &self.seller;
+        let buyer = &self.buyer;
+        let none = || json!({});
         let quantity = json!({ "value": 20, "unit": "H87", "scale": 0 });
         let delivery = json!({ "incoterm": "DAP", "place": { "name": "Duisburg" }, "by": FAR_FUTURE });
         let ordered = json!({ "number": number, "seller": seller.party, "delivery": delivery,
             "lines": [{ "product": seller.subject("product", "P-1"), "quantity": quantity }] });
         let offer = confirm(buyer, "marketplace.ordered", ordered, none());
-        let (order, invoice) = (buyer.subject("order", number), seller.subject("invoice", number));
+        let order = buyer.subject("order", number);
+        let invoice = seller.subject("invoice", number);
         confirm(
             seller,
             "marketplace.accepted",
@@ -358,7 +363,8 @@ impl Firms {
 
     /// The seller borrows and pays late; the bank declares a default all the same, and withdraws it after a contest.
     fn lend(&self) {
-        let (seller, bank) = (&self.seller, &self.bank);
+        let seller = &self.seller;
+        let bank = &self.bank;
         let loan = seller.subject("loan", "L-1");
         confirm_review(seller, &proposal(seller.app(), &json!({ "party": bank.party }), false));
         for (machine, awaited, name, amount) in [
@@ -392,7 +398,8 @@ impl Firms {
     }
 
     fn assert_open_correction_is_marked(&self, loan: &str) {
-        let (bank, book) = (&self.bank, json!({ "call": "lending-book" }));
+        let bank = &self.bank;
+        let book = json!({ "call": "lending-book" });
         let timeline = bank.call(json!({ "call": "open", "subject": loan }))["timeline"].take();
         let mut steps = timeline.as_array().unwrap().iter();
         let record = &steps
@@ -439,7 +446,8 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
         buyer,
         bank,
     };
-    let (seller, bank) = (&firms.seller, &firms.bank);
+    let seller = &firms.seller;
+    let bank = &firms.bank;
     firms.lend();
 
     let first = firms.request("1");
@@ -470,7 +478,8 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
     let page = bank.wait_until(&assess, "the request is whole", |page| {
         page["asked"] == euros(450_000) && page["firms"][1]["exposures"][0]["as_debtor"] == 360_000
     });
-    let (borrower, exposure) = (&page["firms"][0], &page["firms"][0]["exposures"][0]);
+    let borrower = &page["firms"][0];
+    let exposure = &page["firms"][0]["exposures"][0];
     assert_eq!([&exposure["total"], &exposure["limit"]], [1_260_000, 1_300_000]);
     assert_eq!(borrower["payments"]["late"], 1);
     assert_eq!(seller.call(assess.clone())["firms"], json!([]));

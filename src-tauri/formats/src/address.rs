@@ -83,7 +83,8 @@ impl AddressColumn {
             .chain(qualified)
             .find_map(|(rest, side)| {
                 let name = rest.trim_end_matches(|c: char| c.is_ascii_digit());
-                let (number, listed) = (rest[name.len()..].parse().unwrap_or(1), PARTS.get(name).copied());
+                let number = rest[name.len()..].parse().unwrap_or(1);
+                let listed = PARTS.get(name).copied();
                 let part = match listed.unwrap_or(name) {
                     "street" if number == 1 => Part::Street,
                     "street" | "line" => Part::Line,
@@ -141,13 +142,15 @@ pub fn join(parts: &[(Part, String)], country: &str) -> Option<String> {
         )
     } else {
         let column = |wanted: Part| parts.iter().position(|(part, _)| *part == wanted);
-        let street = match NUMBER_FIRST.contains(&country) || column(Part::House) < column(Part::Street) {
-            true => filled(&[&house, &street], " "),
-            false => filled(&[&street, &house], " "),
+        let street = if NUMBER_FIRST.contains(&country) || column(Part::House) < column(Part::Street) {
+            filled(&[&house, &street], " ")
+        } else {
+            filled(&[&street, &house], " ")
         };
-        let [town, state] = match matches!(country, "US" | "CA" | "AU") && !state.is_empty() {
-            true => [city.clone(), filled(&[state, &postcode], " ")],
-            false => [filled(&[&postcode, &city], " "), state.to_owned()],
+        let [town, state] = if matches!(country, "US" | "CA" | "AU") && !state.is_empty() {
+            [city.clone(), filled(&[state, &postcode], " ")]
+        } else {
+            [filled(&[&postcode, &city], " "), state.to_owned()]
         };
         filled(&[&street, &lines, &post_box, &district, &town, &state, &land], ", ")
     };

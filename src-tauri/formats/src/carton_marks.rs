@@ -43,7 +43,8 @@ impl CartonMark {
 
     /// The mark of the carton that comes `offset` after this one.
     pub fn after(&self, offset: u32) -> String {
-        let (number, width) = (self.number.saturating_add(offset), self.width);
+        let number = self.number.saturating_add(offset);
+        let width = self.width;
         format!("{}{number:0width$}{}", self.prefix, self.suffix)
     }
 
@@ -63,10 +64,8 @@ pub fn parse_range(text: &str) -> Option<(CartonMark, Option<u32>)> {
     let lower = Some(text.to_ascii_lowercase()).filter(|text| text.len() <= 4 * MAX_MARK)?;
     let mut splits = RANGE_SIGNS.into_iter().flat_map(|sign| lower.match_indices(sign));
     let range = splits.find_map(|(at, sign)| {
-        let (first, last) = (
-            CartonMark::parse(&text[..at])?,
-            CartonMark::parse(&text[at + sign.len()..])?,
-        );
+        let first = CartonMark::parse(&text[..at])?;
+        let last = CartonMark::parse(&text[at + sign.len()..])?;
         first.leads_to(&last).then_some((first, Some(last.number)))
     });
     range.or_else(|| {

@@ -52,6 +52,7 @@ pub fn money_value(amount: i64, currency: &str) -> ImportValue {
 
 /// `digits × 10^(−scale)`.
 pub fn scaled_value(digits: i64, scale: u8) -> ImportValue {
-    let (sign, digits) = (if digits < 0 { "-" } else { "" }, digits.saturating_abs());
+    let sign = if digits < 0 { "-" } else { "" };
+    let digits = digits.saturating_abs();
     ImportValue::Number(format!("{sign}{}", Decimal { digits, scale }.to_text()))
 }

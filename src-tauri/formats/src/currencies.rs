@@ -17,7 +17,8 @@ pub struct Currency {
 static SPELLINGS: LazyLock<BTreeMap<String, Currency>> = LazyLock::new(|| {
     let mut all = BTreeMap::new();
     for cells in split_lines(include_str!("../../../assets/import/currencies.tsv")) {
-        let (codes, is_common) = (cells[0], cells.len() > 1);
+        let codes = cells[0];
+        let is_common = cells.len() > 1;
         all.extend(
             codes
                 .split(' ')
@@ -104,7 +105,8 @@ impl Currency {
 
     /// The currency that a number format shows: `"US$"0.00`, `#,##0 [$¥-411]` (ECMA-376 part 1, 18.8.31).
     pub(crate) fn in_format(format: &str) -> Option<Self> {
-        let (mut chars, mut shown) = (format.split(';').next()?.chars(), String::new());
+        let mut chars = format.split(';').next()?.chars();
+        let mut shown = String::new();
         while let Some(c) = chars.next() {
             match c {
                 '_' | '*' => _ = chars.next(),

@@ -136,13 +136,15 @@ pub(crate) fn parse(text: &str) -> Option<ParsedDate> {
 }
 
 fn without_weekday(text: &str) -> (String, Option<u32>) {
-    let (lower, is_letter) = (text.to_ascii_lowercase(), |letter: char| letter.is_ascii_alphabetic());
+    let lower = text.to_ascii_lowercase();
+    let is_letter = |letter: char| letter.is_ascii_alphabetic();
     let mut names = (0..)
         .zip(WEEKDAYS)
         .flat_map(|(day, names)| names.split('|').map(move |name| (day, name)));
     let found = names.find_map(|(day, name)| {
         let start = lower.find(name)?;
-        let (before, after) = (&text[..start], &text[start + name.len()..]);
+        let before = &text[..start];
+        let after = &text[start + name.len()..];
         let rest = [
             before.trim_end_matches(['(', ',', ' ']),
             after.trim_start_matches([')', '.', ',', ' ']),
@@ -193,7 +195,8 @@ fn parse_with_colon(text: &str) -> Option<ParsedDate> {
         None => (text.strip_suffix('Z').unwrap_or(&text), None, Zone::Local),
     };
     let day = &with_month_apart(day);
-    let (full, short) = (parse_with_year(day), parse_without_year(day));
+    let full = parse_with_year(day);
+    let short = parse_without_year(day);
     let has_year = !full.0.is_empty();
     let (days, separator) = if has_year { full } else { short.unwrap_or_default() };
     let mut offsets = days
@@ -214,9 +217,10 @@ fn parse_with_colon(text: &str) -> Option<ParsedDate> {
 /// Rewrites `15NOV26`, as airlines write a day, to `15 NOV 26`.
 fn with_month_apart(day: &str) -> String {
     let month = day.trim_matches(|letter: char| letter.is_ascii_digit());
-    match month.len() == 3 && day.starts_with(char::is_numeric) && month.chars().all(char::is_alphabetic) {
-        true => day.replace(month, &format!(" {month} ")),
-        false => day.to_owned(),
+    if month.len() == 3 && day.starts_with(char::is_numeric) && month.chars().all(char::is_alphabetic) {
+        day.replace(month, &format!(" {month} "))
+    } else {
+        day.to_owned()
     }
 }
 
@@ -308,7 +312,8 @@ type DayCandidates = (Vec<(DateOrder, NaiveDate)>, Option<char>);
 fn parse_without_year(text: &str) -> Option<DayCandidates> {
     let tokens = tokenize(&text.replace(['月', '日', '号'], " "));
     let [a, b] = &tokens[..] else { return None };
-    let (a, b) = (without_ordinal(a), without_ordinal(b));
+    let a = without_ordinal(a);
+    let b = without_ordinal(b);
     let day =
         |month: &str, day: &str| parse_ymd(PLACEHOLDER_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
     let certain = |day: Option<NaiveDate>| Some((vec![(DateOrder::Ymd, day?)], None));

@@ -163,7 +163,8 @@ impl Sum for Decimal {
 #[must_use]
 pub fn apportion(value: Decimal, prices: &[Decimal], digits: u32) -> Vec<Decimal> {
     let whole: Decimal = prices.iter().copied().sum();
-    let (mut priced, mut allocated) = (Decimal::ZERO, Decimal::ZERO);
+    let mut priced = Decimal::ZERO;
+    let mut allocated = Decimal::ZERO;
     let part = |price: &Decimal| {
         priced = priced + *price;
         let before = std::mem::replace(&mut allocated, value.pro_rata(priced, whole).rounded(digits));

@@ -33,9 +33,10 @@ impl FirmName {
                 .iter()
                 .find_map(|ending| word.strip_suffix(*ending))
                 .unwrap_or(word.as_str());
-            *word = match bare.starts_with(is_han) {
-                true => bare.replace(['省', '市'], ""),
-                false => bare.replace("ae", "a").replace("oe", "o").replace("ue", "u"),
+            *word = if bare.starts_with(is_han) {
+                bare.replace(['省', '市'], "")
+            } else {
+                bare.replace("ae", "a").replace("oe", "o").replace("ue", "u")
             };
         }
         let letters = words.iter().flat_map(|word| word.chars()).collect();
@@ -54,7 +55,8 @@ impl FirmName {
 
     /// The halves of a name of this length, of which a single slip changes only one. The letter between them is left out.
     fn halves(&self, length: usize) -> [String; 2] {
-        let (count, digits) = (length.saturating_sub(1) / 2, self.digits());
+        let count = length.saturating_sub(1) / 2;
+        let digits = self.digits();
         let head: String = self.letters.iter().take(count).collect();
         let tail: String = self.letters.iter().rev().take(count).collect();
         [
@@ -73,7 +75,8 @@ impl FirmName {
 
     /// The keys under which every name that it resembles is stored.
     pub fn search_keys(&self) -> Vec<String> {
-        let (whole, length) = (self.words.concat(), self.letters.len());
+        let whole = self.words.concat();
+        let length = self.letters.len();
         let mut keys = vec![format!("={whole}"), format!("<{whole}")];
         keys.extend(self.beginnings().map(|text| format!("={text}")));
         if length >= MIN_CHARS {
@@ -84,12 +87,14 @@ impl FirmName {
 
     /// Whether both are equal, or differ by one slip of the keyboard or by further words.
     pub fn resembles(&self, other: &Self) -> bool {
-        let (ours, theirs) = (&self.letters, &other.letters);
+        let ours = &self.letters;
+        let theirs = &other.letters;
         if ours.len().min(theirs.len()) < MIN_CHARS || self.digits() != other.digits() {
             return ours == theirs && !ours.is_empty();
         }
         let same = ours.iter().zip(theirs).take_while(|(our, their)| our == their).count();
-        let (mut ours, mut theirs) = (&ours[same..], &theirs[same..]);
+        let mut ours = &ours[same..];
+        let mut theirs = &theirs[same..];
         while !ours.is_empty() && ours.last() == theirs.last() {
             (ours, theirs) = (&ours[..ours.len() - 1], &theirs[..theirs.len() - 1]);
         }

@@ -37,7 +37,8 @@ fn known_words(text: &str, is_known: impl Fn(&str) -> bool) -> Option<Vec<String
         let runs = letters.chunk_by(|a, b| !is_han(*a) && a.is_ascii_digit() == b.is_ascii_digit());
         units.extend(runs.map(String::from_iter));
     }
-    let (mut words, mut rest) = (Vec::new(), units.as_slice());
+    let mut words = Vec::new();
+    let mut rest = units.as_slice();
     while let Some(first) = rest.first() {
         let longest = if first.starts_with(char::is_numeric) {
             1

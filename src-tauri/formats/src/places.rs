@@ -53,7 +53,8 @@ fn classify(text: &str) -> CodeMatch {
     let Some(code) = parse_locode(text) else {
         return CodeMatch::Name;
     };
-    let (listed, capitals) = (GazetteerEntry::from_code(&code), !text.contains(char::is_lowercase));
+    let listed = GazetteerEntry::from_code(&code);
+    let capitals = !text.contains(char::is_lowercase);
     let spaced = capitals && text.find(' ') == Some(2);
     if !gazetteer::trade_places_named(text).is_empty() && !spaced {
         return CodeMatch::Name;

@@ -150,7 +150,8 @@ impl ShopLayout {
         if self.is_custom() {
             return crate::shop_headers::propose(headers);
         }
-        let (keys, mut found) = (keys_of(headers), BTreeMap::<_, Vec<usize>>::new());
+        let keys = keys_of(headers);
+        let mut found = BTreeMap::<_, Vec<usize>>::new();
         for column in &self.columns {
             found.entry(column.field).or_default().extend(column.positions(&keys));
         }

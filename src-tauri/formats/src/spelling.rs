@@ -14,9 +14,10 @@ const fn is_plain(c: char) -> bool {
 
 /// The words of a text in lower case and without accents. A change of script ends a word too.
 pub fn tokenize(text: &str) -> Vec<String> {
-    match text.chars().all(is_plain) {
-        true => split_words(text.chars().map(|c| c.to_ascii_lowercase())),
-        false => split_words(text.nfkd().flat_map(char::to_lowercase)),
+    if text.chars().all(is_plain) {
+        split_words(text.chars().map(|c| c.to_ascii_lowercase()))
+    } else {
+        split_words(text.nfkd().flat_map(char::to_lowercase))
     }
 }
 

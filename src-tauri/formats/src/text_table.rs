@@ -61,19 +61,19 @@ pub fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
 
 /// None for digits alone, which may be a code with leading zeros, and for anything that is no number.
 fn plain_number(cell: &Cell, mark: DecimalMark, has_sign: bool) -> Option<String> {
-    let text = match has_sign {
-        true => currencies::split(&cell.text).1,
-        false => cell.text.as_str(),
+    let text = if has_sign {
+        currencies::split(&cell.text).1
+    } else {
+        cell.text.as_str()
     };
     if !text.starts_with(char::is_numeric) || cell.text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
     let text = to_half_width(text);
-    let number = match cell.is_numeric {
-        true => stored_decimal(&text),
-        false => {
-            parse_decimal(&text, mark).or_else(|| parse_machine_number(&text).filter(|_| text.contains(['.', ','])))
-        }
+    let number = if cell.is_numeric {
+        stored_decimal(&text)
+    } else {
+        parse_decimal(&text, mark).or_else(|| parse_machine_number(&text).filter(|_| text.contains(['.', ','])))
     };
     Some(number?.to_text())
 }

@@ -63,7 +63,8 @@ pub struct Difference {
 
 /// Both lists are in the order of their rows. Each summand may have been rounded by `row_rounding`.
 pub fn compare(summands: &[Summand<'_>], totals: &[(u32, Figure)], row_rounding: Decimal) -> Vec<Difference> {
-    let (mut running, mut groups) = (vec![Decimal::ZERO], BTreeMap::<_, Decimal>::new());
+    let mut running = vec![Decimal::ZERO];
+    let mut groups = BTreeMap::<_, Decimal>::new();
     for summand in summands {
         running.push(running[running.len() - 1] + summand.value);
         for group in summand.groups.iter().copied().enumerate() {
@@ -72,12 +73,12 @@ pub fn compare(summands: &[Summand<'_>], totals: &[(u32, Figure)], row_rounding:
         }
     }
     let position = |row: u32| summands.partition_point(|summand| summand.row < row);
-    let (all, group_sums) = (
-        running[summands.len()],
-        groups.values().copied().collect::<BTreeSet<_>>(),
-    );
+    let all = running[summands.len()];
+    let group_sums = groups.values().copied().collect::<BTreeSet<_>>();
     let stand_above = totals.first().is_some_and(|(row, _)| position(*row) == 0);
-    let (mut starts, mut start, mut differences) = (BTreeSet::from([Decimal::ZERO]), 0, Vec::new());
+    let mut starts = BTreeSet::from([Decimal::ZERO]);
+    let mut start = 0;
+    let mut differences = Vec::new();
     for (
         i,
         (
@@ -101,11 +102,12 @@ pub fn compare(summands: &[Summand<'_>], totals: &[(u32, Figure)], row_rounding:
         let has_near = |sums: &BTreeSet<Decimal>, sum: Decimal| sums.range(sum - slack..=sum + slack).next().is_some();
         let agrees = |sum: Decimal| sum.abs_diff(stated) <= slack;
         // The only total at the end of a sheet is that of all rows.
-        let is_of_group = match end == summands.len() {
-            true => totals.len() > 1 && has_near(&group_sums, stated),
-            false => (summands[start..end].last().into_iter())
+        let is_of_group = if end == summands.len() {
+            totals.len() > 1 && has_near(&group_sums, stated)
+        } else {
+            (summands[start..end].last().into_iter())
                 .flat_map(|last| last.groups.iter().copied().enumerate())
-                .any(|group| groups.get(&group).copied().is_some_and(agrees)),
+                .any(|group| groups.get(&group).copied().is_some_and(agrees))
         };
         let is_of_rows_below = stand_above && agrees(running[next] - running[end]);
         if !(agrees(all) || has_near(&starts, running[end] - stated) || is_of_group || is_of_rows_below) {

@@ -143,10 +143,8 @@ impl Measure {
     }
 
     pub fn times(self, count: Decimal) -> Option<Self> {
-        let (scaled, divisor) = (
-            self.size.checked_mul(count.digits.into())?,
-            10_i128.pow(count.scale.into()),
-        );
+        let scaled = self.size.checked_mul(count.digits.into())?;
+        let divisor = 10_i128.pow(count.scale.into());
         let size = scaled / divisor;
         (scaled % divisor == 0 && (1..=MAX_SIZE).contains(&size)).then_some(Self { size, ..self })
     }
@@ -157,7 +155,8 @@ impl Measure {
 
     /// How many of `to` one of this is, as a fraction in lowest terms.
     pub fn ratio(self, to: Self) -> Option<(i128, i128)> {
-        let (mut divisor, mut rest) = (self.size_in(to.dimension)?, to.size);
+        let mut divisor = self.size_in(to.dimension)?;
+        let mut rest = to.size;
         while rest != 0 {
             (divisor, rest) = (rest, divisor % rest);
         }

@@ -203,7 +203,8 @@ impl Sheet<'_> {
             .iter()
             .any(|word| header.concat().contains(word));
         let is_harmless = names("harmless") && !is_telling;
-        let (is_state, is_tentative) = (names("state"), names("tentative"));
+        let is_state = names("state");
+        let is_tentative = names("tentative");
         // A `Cancel date` is the buyer's deadline.
         let is_deadline = header.iter().any(|word| word == "cancel");
         let marks = |row: &Row| {
@@ -231,7 +232,8 @@ impl Sheet<'_> {
                 (**kind != "<mass>" || self.has_bare_weight())
                     && rows.iter().all(|(_, row)| is_of_kind(kind, row, column))
             };
-            let (kind, is_named) = (rule.cell_kinds.iter().find(holds), rule.is_named_in(&header));
+            let kind = rule.cell_kinds.iter().find(holds);
+            let is_named = rule.is_named_in(&header);
             suspect(false, &|row| {
                 let text = row.text(column);
                 let by_header = is_named && (keywords::is_yes(text) || self.number(row, column).is_some());

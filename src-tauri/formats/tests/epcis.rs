@@ -61,10 +61,8 @@ fn xml_becomes_the_json_of_version_2() {
 fn written_xml_has_the_same_events() {
     assert_survives_xml(XML.as_bytes());
     assert_survives_xml(XML.replace("AggregationEvent", "AssociationEvent").as_bytes());
-    let (old, new) = (
-        as_xml(XML.as_bytes(), Schema::V1, false),
-        as_xml(XML.as_bytes(), Schema::V2, false),
-    );
+    let old = as_xml(XML.as_bytes(), Schema::V1, false);
+    let new = as_xml(XML.as_bytes(), Schema::V2, false);
     for part in [
         "<baseExtension><eventID>",
         "<bizStep>urn:epcglobal:cbv:bizstep:commissioning</bizStep>",
@@ -99,7 +97,8 @@ fn rounding_of_the_published_hash_merges_no_events() {
         let file = XML.replace("uom=\"CEL\"", &format!("stringValue=\"{digits}\""));
         events(file.as_bytes()).remove(2)
     };
-    let (one, other) = (with_value("123456789012345678901"), with_value("123456789012345678902"));
+    let one = with_value("123456789012345678901");
+    let other = with_value("123456789012345678902");
     assert_eq!(one.published_hash, other.published_hash);
     assert_ne!(one.hash, other.hash);
     assert!(one.text.contains("123456789012345678901"));
@@ -108,7 +107,8 @@ fn rounding_of_the_published_hash_merges_no_events() {
 #[test]
 fn encodings_give_the_same_events() {
     let utf16 = |text: &str| -> Vec<u8> { text.encode_utf16().flat_map(u16::to_le_bytes).collect() };
-    let (declared_gbk, declared_utf16) = (XML.replace("UTF-8", "GB2312"), XML.replace("UTF-8", "utf-16"));
+    let declared_gbk = XML.replace("UTF-8", "GB2312");
+    let declared_utf16 = XML.replace("UTF-8", "utf-16");
     for file in [
         format!("\u{feff}{}", XML.replace('\n', "\r\n")).into_bytes(),
         encoding_rs::GBK.encode(&declared_gbk).0.into_owned(),
@@ -237,7 +237,9 @@ fn corpus_files(folder: &str, endings: &[&str]) -> Vec<PathBuf> {
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn all_published_hashes_are_reproduced() {
-    let (mut total, mut in_xml, mut wrong) = (0, 0, Vec::new());
+    let mut total = 0;
+    let mut in_xml = 0;
+    let mut wrong = Vec::new();
     for path in corpus_files("event-hash/examples", &["hashes"]) {
         let expected = std::fs::read_to_string(&path).unwrap();
         let expected: Vec<&str> = expected.split_whitespace().collect();

@@ -36,9 +36,10 @@ pub const fn declaration<T: Publication>() -> Declaration {
 /// The record that publishes a value, or with `None` withdraws it. `key` tells several values of one type apart, and is
 /// empty if there is only one.
 pub fn change<T: Publication>(about: &Subject, key: &str, value: Option<&T>) -> Change {
-    let topic = match key.is_empty() {
-        true => T::TOPIC.to_owned(),
-        false => format!("{}/{key}", T::TOPIC),
+    let topic = if key.is_empty() {
+        T::TOPIC.to_owned()
+    } else {
+        format!("{}/{key}", T::TOPIC)
     };
     let record = Published {
         about: about.clone(),

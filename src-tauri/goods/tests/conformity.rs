@@ -48,7 +48,8 @@ pub(super) fn product(firm: &Machine, number: &str, hs: Option<&str>) {
 /// A lot of 100 pieces, made from one piece of each input.
 pub(super) fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) -> String {
     let mut made = json!({ "number": number, "product": firm.subject("product", product), "quantity": pieces(100) });
-    let (place, at) = (place("Ningbo", "CNNBO"), at(firm, -20));
+    let place = place("Ningbo", "CNNBO");
+    let at = at(firm, -20);
     if inputs.is_empty() {
         (made["place"], made["at"], made["origin"]) = (place, at, json!("CN"));
         sign(firm, "supply-chain.lot-made", made);
@@ -64,7 +65,8 @@ pub(super) fn lot(firm: &Machine, number: &str, product: &str, inputs: &[&str]) 
 }
 
 pub(super) fn ship(firm: &Machine, number: &str, lot: &str, consignee: Value) -> String {
-    let (from, shipment) = (place("Ningbo", "CNNBO"), firm.subject("shipment", number));
+    let from = place("Ningbo", "CNNBO");
+    let shipment = firm.subject("shipment", number);
     let legs = json!([{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel", "arrives": time(firm, 40) }]);
     let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": legs });
     sign(firm, "logistics.shipment-planned", plan);
@@ -329,7 +331,8 @@ fn plots_need_a_simple_outline_and_six_decimals() {
         format!(r#"{{"type":"Polygon","coordinates":[[{}]]}}"#, positions.join(","))
     };
     let points = |positions: &str| format!(r#"{{"type":"MultiPoint","coordinates":[{positions}]}}"#);
-    let (crossing, coarse) = ("supplier-claim.plot-crossing", "supplier-claim.plot-decimals");
+    let crossing = "supplier-claim.plot-crossing";
+    let coarse = "supplier-claim.plot-decimals";
     let mut cases = vec![
         (ring("00 22 20 03 00"), crossing),
         (ring("00 11 22 00"), crossing),
@@ -465,10 +468,8 @@ fn gaps_name_the_inputs_that_lack_a_claim() {
 #[test]
 fn a_buyer_gets_plots_and_certificates_and_sees_a_revocation() {
     let network = TestNetwork::new(1);
-    let (maker, buyer) = (
-        network.join("Toys", "CN", "exporter"),
-        network.join("Hansa", "DE", "buyer"),
-    );
+    let maker = network.join("Toys", "CN", "exporter");
+    let buyer = network.join("Hansa", "DE", "buyer");
     let certifier = network.join("Lab", "DE", "inspector");
     product(&maker, "Train", Some("950300"));
     product(&maker, "Beech", Some("440792"));

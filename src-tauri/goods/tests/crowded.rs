@@ -152,7 +152,8 @@ fn home_shows_recalls_certificates_and_alarms_of_old_goods() {
         ["TRADED", "MADE", "WHOLE"].map(|number| recall(&[own(trade, "product", number)])),
     );
 
-    let (seller, buyer) = (home(trade, &trade.seller), home(trade, &trade.buyer));
+    let seller = home(trade, &trade.seller);
+    let buyer = home(trade, &trade.buyer);
     let expected = [
         (&seller, "certificate-expiring TL-1", 1),
         (&seller, "recall INPUT", 1),

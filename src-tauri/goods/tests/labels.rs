@@ -65,7 +65,8 @@ impl Factory {
     }
 
     fn item(&self, serial: &str) -> Value {
-        let (product, lot) = (self.subject("product", "LAMP"), self.subject("lot", "L-8"));
+        let product = self.subject("product", "LAMP");
+        let lot = self.subject("lot", "L-8");
         self.event(json!({ "serial": serial, "product": product, "gtin": GTIN, "lot": lot }))
     }
 
@@ -181,7 +182,8 @@ fn no_serial_is_issued_twice_and_each_is_provable() {
     assert_eq!((&page["free"], &page["next"]), (&json!(198), &json!("SN0301")));
     assert_eq!(firm.call(issue("L-8", text("序列号\nT10\nT9\nT11")))["last"], "T11");
 
-    let (present, absent) = (firm.check("L-7", "K;4"), firm.check("L-7", "SN301"));
+    let present = firm.check("L-7", "K;4");
+    let absent = firm.check("L-7", "SN301");
     let record = list["record"].as_str().unwrap();
     assert_eq!((&present["series"], &absent["made"]), (&list["record"], &json!(false)));
     assert!(present["proofs"][record].is_array() && absent["proofs"][record].is_array());
@@ -206,7 +208,8 @@ fn no_serial_is_issued_twice_and_each_is_provable() {
 fn decoders_read_every_symbol_and_the_scan_finds_its_unit() {
     let firm = Factory::new();
     firm.call(issue("L-7", range("SN0001", 30)));
-    let (lot, unit) = (firm.subject("lot", "L-7"), |serial: &str| Some(serial.to_owned()));
+    let lot = firm.subject("lot", "L-7");
+    let unit = |serial: &str| Some(serial.to_owned());
     assert_eq!(
         call_error_code(&firm.app, labels(json!({ "subject": "L-7" }))),
         "labels.no-base-url"
@@ -300,7 +303,8 @@ fn graphic_field(zpl: &str) -> Vec<u8> {
         panic!("{field}");
     };
     let width = 2 * row_bytes.parse::<usize>().unwrap();
-    let (mut digits, mut repeat) = (String::new(), 1);
+    let mut digits = String::new();
+    let mut repeat = 1;
     for one in data.chars() {
         match one {
             ':' => digits.extend_from_within(digits.len() - width..),

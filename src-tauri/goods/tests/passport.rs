@@ -58,7 +58,8 @@ fn passport_entries(firm: &Machine) -> Vec<String> {
 
 #[test]
 fn site_keeps_other_pages_and_home_tells_when_it_is_out_of_date() {
-    let (firm, site) = (solo_firm(), TestFolder::new());
+    let firm = solo_firm();
+    let site = TestFolder::new();
     let lots = make_lots(&firm, &["A1", "批次7", "a1"]);
     std::fs::create_dir_all(&site.0).unwrap();
     std::fs::write(site.0.join("404.html"), "Our own").unwrap();
@@ -123,7 +124,8 @@ fn journey_shows_only_the_towns_of_chosen_shipments() {
         "parties.partner-named",
         json!({ "number": "B", "profile": profile }),
     );
-    let (from, shipment) = (place("Ningbo", "CNNBO"), firm.subject("shipment", "Secret-1"));
+    let from = place("Ningbo", "CNNBO");
+    let shipment = firm.subject("shipment", "Secret-1");
     let legs = json!([{ "from": from, "to": place("Secret warehouse", "DEHAM"), "mode": "vessel" }]);
     let planned = json!({ "number": "Secret-1", "consignor": { "party": firm.party },
         "consignee": { "partner": firm.subject("partner", "B") }, "legs": legs });

@@ -14,7 +14,8 @@ use workspace::signing::sign;
 /// Compares the sums with the states, and returns the pieces that are left of the first lot.
 #[track_caller]
 fn checked_stock(factory: &Factory) -> i64 {
-    let (firm, workspace) = (&factory.firm, factory.firm.app().workspace().unwrap());
+    let firm = &factory.firm;
+    let workspace = factory.firm.app().workspace().unwrap();
     let stocks = on_hand(&workspace, &[firm.subject("product", "P-0").parse().unwrap()]).unwrap();
     let sum = |lot: &str| {
         stocks
@@ -41,10 +42,8 @@ fn sign_event(factory: &Factory, kind: &str, mut body: Value) {
 #[test]
 fn reserved_goods_leave_the_stock_once() {
     let factory = Factory::solo(70);
-    let (workspace, packing) = (
-        factory.firm.app().workspace().unwrap(),
-        factory.packing(&factory.lots, 4),
-    );
+    let workspace = factory.firm.app().workspace().unwrap();
+    let packing = factory.packing(&factory.lots, 4);
     let mut records = sign::sign_payloads(&workspace, &[serde_json::from_value(packing.clone()).unwrap()]).unwrap();
     records.pop();
     submit::submit_with_timeout(&workspace, records.clone()).unwrap();
@@ -71,7 +70,8 @@ fn reserved_goods_leave_the_stock_once() {
 #[test]
 fn each_correction_in_a_long_history_is_one_move() {
     let factory = Factory::solo(1);
-    let (firm, lot) = (&factory.firm, &factory.lots[0]);
+    let firm = &factory.firm;
+    let lot = &factory.lots[0];
     let founded = factory.open(lot)["timeline"][0]["id"].take();
     for round in 1..=12 {
         let recount = json!({ "about": lot, "record": founded, "reason": "remeasured", "note": "Recounted",

@@ -74,7 +74,9 @@ fn with_output(lots: usize, inputs: usize) -> (Factory, String) {
 }
 
 fn deliver(factory: &Factory, lots: &[String], count: i64) {
-    let (firm, shipment, at) = (&factory.firm, &factory.shipment, &factory.at);
+    let firm = &factory.firm;
+    let shipment = &factory.shipment;
+    let at = &factory.at;
     sign_all(firm, &[factory.packing(lots, count)]);
     for (kind, place) in [
         ("logistics.departed.1", place("Changchun", "CNCGC")),
@@ -107,7 +109,8 @@ fn recall(factory: &Factory, lot: &str) {
 #[test]
 fn a_count_is_booked_once_and_outlasts_corrections_before_it() {
     let factory = Factory::solo(1);
-    let (lot, product) = (&factory.lots[0], factory.firm.subject("product", "P-0"));
+    let lot = &factory.lots[0];
+    let product = factory.firm.subject("product", "P-0");
     let colleagues = factory.firm.call(entry("count", lot, 8));
     sign(&factory, entry("count", lot, 8));
     let late = json!({ "call": "sign", "review": colleagues["review"], "draft": null });
@@ -231,20 +234,16 @@ fn a_lot_stands_while_its_surplus_is_processed() {
     let at = json!({ "time": factory.firm.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
     further["payloads"][0]["body"]["at"] = at;
     sign(&factory, further);
-    let (making, circular) = (
-        founded(&factory, &output),
-        processing(&factory, &[factory.firm.subject("lot", "NEXT")], 1),
-    );
+    let making = founded(&factory, &output);
+    let circular = processing(&factory, &[factory.firm.subject("lot", "NEXT")], 1);
     for call in [void(&making), replacing(circular, &making)] {
         assert_eq!(call_error_code(factory.firm.app(), call), "stock.in-use");
     }
 }
 
 fn evidence(factory: &Factory, subject: &str, audience: &str) -> Value {
-    let (workspace, audience) = (
-        factory.firm.app().workspace().unwrap(),
-        serde_json::from_value(json!(audience)).unwrap(),
-    );
+    let workspace = factory.firm.app().workspace().unwrap();
+    let audience = serde_json::from_value(json!(audience)).unwrap();
     let bytes = workspace::query::disclosures::build(&workspace, &subject.parse().unwrap(), &audience, Vec::new());
     serde_json::from_slice(&bytes.unwrap()).unwrap()
 }
@@ -304,10 +303,8 @@ fn a_shipped_lot_gets_another_origin_input_and_number() {
 #[test]
 fn a_replaced_lot_keeps_its_supplier_and_recall() {
     let factory = Factory::solo(1);
-    let (lot, supplier) = (
-        &factory.lots[0],
-        json!({ "partner": factory.firm.subject("partner", "C-1") }),
-    );
+    let lot = &factory.lots[0];
+    let supplier = json!({ "partner": factory.firm.subject("partner", "C-1") });
     sign(&factory, correct(lot, json!({ "maker": supplier, "origin": "VN" })));
     let before = evidence(&factory, lot, "public")["statement"].take();
     assert_eq!(before["facts"]["notices"][0]["corrects"], "origin");
@@ -382,10 +379,8 @@ fn evidence_shows_a_corrected_origin_and_voids() {
     for lot in [&factory.lots[0], &output] {
         sign(&factory, correct(lot, json!({ "origin": "VN" })));
     }
-    let (workspace, shipment) = (
-        factory.firm.app().workspace().unwrap(),
-        factory.shipment.parse().unwrap(),
-    );
+    let workspace = factory.firm.app().workspace().unwrap();
+    let shipment = factory.shipment.parse().unwrap();
     let full = workspace::query::evidence::build(&workspace.node, &shipment, Vec::new()).unwrap();
     let buyer = serde_json::from_value(json!(factory.firm.subject("partner", "C-1"))).unwrap();
     let for_buyer = workspace::query::disclosures::build(&workspace, &shipment, &buyer, Vec::new()).unwrap();
@@ -446,8 +441,10 @@ mod network {
         // The second shipment is packed with reservations.
         for (lots, names) in [(1, ["Jilin", "Wien"]), (65, ["Ningbo", "Graz"])] {
             let [seller, buyer] = names.map(|name| network.join(name, "AT", "buyer"));
-            let (seller, buyer) = (Factory::new(seller, 1, lots), Factory::new(buyer, 1, 0));
-            let (shipment, lot) = (&seller.shipment, &seller.lots[0]);
+            let seller = Factory::new(seller, 1, lots);
+            let buyer = Factory::new(buyer, 1, 0);
+            let shipment = &seller.shipment;
+            let lot = &seller.lots[0];
             seller.plan(json!({ "consignee": { "party": buyer.firm.party } }));
             deliver(&seller, &seller.lots, 10);
             let on_hand = json!({ "call": "stock-on-hand", "subject": seller.firm.subject("product", "P-0") });

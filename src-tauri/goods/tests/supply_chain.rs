@@ -100,9 +100,12 @@ fn recall_count(reply: &Value) -> usize {
 #[test]
 fn scan_resolves_most_specific_subject_with_its_recalls() {
     let maker = Manufacturer::new();
-    let (product, lot) = (maker.subject("product", "DV-100"), maker.make_lot("DV-100", "L7", 50));
-    let (piece, odd_piece) = (maker.make_item(&lot, "SN5"), maker.make_item(&lot, "A/1=2"));
-    let (unrecalled, shipment) = (maker.make_lot("DV-100", "2026/03", 50), maker.plan_shipment("S-1"));
+    let product = maker.subject("product", "DV-100");
+    let lot = maker.make_lot("DV-100", "L7", 50);
+    let piece = maker.make_item(&lot, "SN5");
+    let odd_piece = maker.make_item(&lot, "A/1=2");
+    let unrecalled = maker.make_lot("DV-100", "2026/03", 50);
+    let shipment = maker.plan_shipment("S-1");
     maker.pack(&shipment, SSCC, &lot, 20);
     maker.recall(&lot);
     for (scan, subject, recalled) in [
@@ -181,7 +184,8 @@ fn each_trace_edge_has_its_own_quantity() {
         );
     }
     let [a, b, c] = ["A", "B", "C"].map(|number| maker.subject("lot", number));
-    let (first, second) = (maker.plan_shipment("S-1"), maker.plan_shipment("S-2"));
+    let first = maker.plan_shipment("S-1");
+    let second = maker.plan_shipment("S-2");
     maker.pack(&first, "1", &a, 600);
     maker.pack(&first, "2", &a, 400);
     maker.pack(&first, "3", &b, 700);
@@ -203,7 +207,8 @@ fn each_trace_edge_has_its_own_quantity() {
 fn epcis_export_links_lot_to_shipment_departure() {
     let maker = Manufacturer::new();
     let lot = maker.make_lot("DV-100", "2026/03", 50);
-    let (first, second) = (maker.plan_shipment("S-1"), maker.plan_shipment("S-2"));
+    let first = maker.plan_shipment("S-1");
+    let second = maker.plan_shipment("S-2");
     for (shipment, mark) in [(&first, "箱一"), (&first, "箱二"), (&second, "箱一")] {
         maker.pack(shipment, mark, &lot, 10);
     }

@@ -155,7 +155,8 @@ fn holdings(impact: &Value) -> Vec<String> {
     let mut lines = Vec::new();
     for holder in holders.filter(|holder| holder["role"] == "customer") {
         for line in holder["lines"].as_array().unwrap() {
-            let (name, number) = (text(&holder["name"]["en"]), text(&line["goods"]["number"]));
+            let name = text(&holder["name"]["en"]);
+            let number = text(&line["goods"]["number"]);
             lines.push(format!("{name} {number} {}", line["quantity"]["value"]));
         }
     }
@@ -234,7 +235,8 @@ fn assert_factory_reach(firm: &Machine) {
 
 #[test]
 fn events_become_goods_contents_and_holders() {
-    let (firm, events) = (firm(), factory_events());
+    let firm = firm();
+    let events = factory_events();
     name_weber(&firm);
     assert_eq!(
         take_file(&firm, &document(&events), json!({ "events_only": true })),
@@ -485,7 +487,8 @@ fn export(firm: &Machine, number: &str) -> Vec<u8> {
 
 #[test]
 fn own_records_without_gtin_round_trip() {
-    let (here, there) = (firm(), firm());
+    let here = firm();
+    let there = firm();
     let sign = |kind: &str, body: Value| here.sign(&format!("supply-chain.{kind}.1"), body, json!({}));
     let pieces = |count: i64| json!({ "value": count, "scale": 0, "unit": "H87" });
     let when =
@@ -513,7 +516,8 @@ fn own_records_without_gtin_round_trip() {
     let file = export(&here, "批次7");
     assert_eq!(take_file(&here, &file, json!({})), Value::Null);
     assert_eq!(changes(&take_file(&there, &file, json!({}))), [2, 2, 500, 0]);
-    let (reached, view) = (impact(&there, "2026/11-A"), lot(&there, "2026/11-A"));
+    let reached = impact(&there, "2026/11-A");
+    let view = lot(&there, "2026/11-A");
     assert_eq!(
         json!([view["origin"], view["place"]["name"], view["left"]]),
         json!(["KR", "宁波工厂", pieces(400)])
@@ -634,11 +638,14 @@ fn refusal(firm: &Machine, file: &[u8]) -> Option<String> {
 #[ignore = "needs SEALROAD_CORPUS"]
 fn corpus_imports_as_previewed_and_only_once() {
     let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
-    let (firm, mut files) = (firm(), Vec::new());
+    let firm = firm();
+    let mut files = Vec::new();
     corpus_files(&std::path::Path::new(&corpus).join("epcis"), &mut files);
     files.sort();
     let options = json!({ "defaults": { "origin": "DE" } });
-    let (mut taken, mut refused, mut outcomes) = (0, Vec::new(), BTreeMap::<String, u32>::new());
+    let mut taken = 0;
+    let mut refused = Vec::new();
+    let mut outcomes = BTreeMap::<String, u32>::new();
     for path in &files {
         let file = std::fs::read(path).unwrap();
         if let Some(reason) = refusal(&firm, &file) {

@@ -116,7 +116,8 @@ impl Firms {
 
     /// The seller, who does not own the order, shares it with the bank and ends that again.
     fn share_order(&self, order: &str, offer: &str) {
-        let (supplier, bank) = (&self.supplier, &self.bank);
+        let supplier = &self.supplier;
+        let bank = &self.bank;
         let grant = json!({ "subject": order, "reader": bank.party });
         let offered = json!({ "kind": "grants.given", "refused": null });
         let can_share = |page: &Value| page["actions"].as_array().unwrap().contains(&offered);
@@ -176,7 +177,8 @@ impl Firms {
         machine.wait_until(&open(&invoice), "it has the trade", |page| {
             page["row"]["status"] == settled
         });
-        let (workspace, file) = (machine.app().workspace().unwrap(), credit_file(&party(&self.buyer)));
+        let workspace = machine.app().workspace().unwrap();
+        let file = credit_file(&party(&self.buyer));
         let entry = workspace.node.entry(&file).unwrap().unwrap();
         let empty = Profile::new(party(&self.buyer));
         let fold = json!({ "profile": empty, "count": entry.count, "height": entry.changed, "missing": {} });
@@ -243,7 +245,8 @@ impl Firms {
 
     /// An answer gives the inquirer that one report, which the validators confirm, and no later one.
     fn answer_inquiry(&self) {
-        let (buyer, bank) = (&self.buyer, &self.bank);
+        let buyer = &self.buyer;
+        let bank = &self.bank;
         let asked = json!({ "number": "Q-1", "about": buyer.party, "purpose": "finance", "until": FAR_FUTURE });
         confirm(bank, "credit.inquired.1", asked);
         let inquiry = bank.subject("inquiry", "Q-1");

@@ -43,9 +43,10 @@ impl SaveCountdown {
     }
 
     pub(crate) fn pass(&self) -> Result<()> {
-        match self.0.fetch_sub(1, Ordering::SeqCst) > 0 {
-            true => Ok(()),
-            false => Err(NodeError::Stopped),
+        if self.0.fetch_sub(1, Ordering::SeqCst) > 0 {
+            Ok(())
+        } else {
+            Err(NodeError::Stopped)
         }
     }
 }

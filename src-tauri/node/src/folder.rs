@@ -95,7 +95,8 @@ impl DataFolder {
         // The file may hold the token of a running instance.
         let lock = fs::private().read(true).create(true).truncate(false).open(&file);
         let lock = lock.map_err(NodeError::io_at("open", &file))?;
-        let (mut started, mut has_asked) = (Instant::now(), false);
+        let mut started = Instant::now();
+        let mut has_asked = false;
         while let Err(error) = lock.try_lock() {
             if let TryLockError::Error(error) = error {
                 return Err(NodeError::io_at("lock", &file)(error));

@@ -96,7 +96,8 @@ pub(crate) fn prepare(folder: &Path, program: &FolderFormat) -> Result<()> {
 /// # Errors
 /// If the copy cannot be written.
 pub fn skip_update_backup(copy: &Path) -> Result<()> {
-    let (found, program) = (FolderFormat::read(copy), FolderFormat::current());
+    let found = FolderFormat::read(copy);
+    let program = FolderFormat::current();
     match found {
         Some(found) if found.has_format_beyond(&program) => Ok(()),
         _ => program.write(copy),

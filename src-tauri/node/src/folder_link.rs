@@ -139,7 +139,8 @@ impl FolderGuest {
             attempt.inspect_err(|_| std::thread::sleep(LOCK_PAUSE)).is_ok()
         });
         if !is_locked {
-            let (pid, folder) = (announcement(folder).unwrap_or_default().pid, folder.to_path_buf());
+            let pid = announcement(folder).unwrap_or_default().pid;
+            let folder = folder.to_path_buf();
             return Err(NodeError::InUse { folder, pid });
         }
         let token = hex::encode(crate::random::random::<32>()?);

@@ -170,7 +170,8 @@ pub fn copy_folder(from: &Path, to: &Path, except: &[&str]) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let name = entry?.file_name();
-        let (source, target) = (from.join(&name), to.join(&name));
+        let source = from.join(&name);
+        let target = to.join(&name);
         match source.is_dir() {
             _ if except.iter().any(|other| name == *other) => {}
             true => copy_folder(&source, &target, except)?,
@@ -204,7 +205,8 @@ mod tests {
     #[test]
     fn folders_are_copied_in_depth_and_copies_are_writable() {
         let folder = std::env::temp_dir().join(format!("sealroad 副本 {}", std::process::id()));
-        let (from, to) = (folder.join("from"), folder.join("to"));
+        let from = folder.join("from");
+        let to = folder.join("to");
         fs::create_dir_all(from.join("documents/ab")).unwrap();
         fs::write(from.join("lock"), "").unwrap();
         let original = from.join("documents/ab/file");

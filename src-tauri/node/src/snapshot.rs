@@ -172,7 +172,8 @@ fn data_files(folder: &Path) -> Result<Vec<String>> {
     let has_content = |name: &String| std::fs::metadata(folder.join(name)).is_ok_and(|data| data.len() > 0);
     let logs = DATABASES.iter().map(|name| format!("{name}-wal")).filter(has_content);
     let named = DATABASES.into_iter().chain(OTHER_DATA).map(str::to_owned);
-    let (mut open, mut files): (Vec<String>, _) = (named.chain(logs).collect(), Vec::new());
+    let mut open: Vec<String> = named.chain(logs).collect();
+    let mut files = Vec::new();
     while let Some(name) = open.pop() {
         let path = folder.join(&name);
         if path.is_file() {
@@ -211,7 +212,8 @@ fn copy_verified(from: &Path, names: &[String], to: &Path) -> Result<Vec<Hash>> 
     fs::restrict_to_owner(to);
     let mut options = fs::private();
     options.create_new(true);
-    let (mut hashes, mut folders) = (Vec::new(), std::collections::BTreeSet::new());
+    let mut hashes = Vec::new();
+    let mut folders = std::collections::BTreeSet::new();
     for name in names {
         let target = to.join(name);
         let parent = target.parent().unwrap_or(to);
@@ -244,7 +246,8 @@ pub fn hash_file(path: &Path) -> Result<Hash> {
 
 fn read_into(path: &Path, sink: &mut impl Write) -> Result<Hash> {
     let mut file = File::open(path).map_err(NodeError::io_at("read", path))?;
-    let (mut hasher, mut buffer) = (Sha256::new(), vec![0; 1 << 18]);
+    let mut hasher = Sha256::new();
+    let mut buffer = vec![0; 1 << 18];
     loop {
         let count = file.read(&mut buffer).map_err(NodeError::io_at("read", path))?;
         if count == 0 {

@@ -49,7 +49,8 @@ fn report_status(firm: &ShopFixture, order: &Subject, status: &str) {
 
 /// What importing the shop's next export does to an order.
 fn export_again(firm: &ShopFixture, order: &Subject, refunded: i64, who: &Consumer) {
-    let (workspace, known) = (firm.workspace(), firm.read(order));
+    let workspace = firm.workspace();
+    let known = firm.read(order);
     let mut sale = known.sale.clone();
     (sale.refunded_in_shop, sale.refunded_here) = (refunded, 0);
     firm.sign(consumers::update(&PendingView::new(&workspace), &known, &sale, Some(who)).unwrap());
@@ -286,14 +287,10 @@ fn erasure_leaves_no_byte_of_the_person_and_spares_namesakes() {
         email: email.to_owned(),
         ..consumer("Anna Weber")
     };
-    let (meant, namesake) = (
-        person("Zinnoberweg 7", "quandt@example.org"),
-        person("Ockerweg 1", "other@example.org"),
-    );
-    let (moved, daughter) = (
-        person("Ahornweg 2", "QUANDT@example.org"),
-        person("Ahornweg 2", "junior@example.org"),
-    );
+    let meant = person("Zinnoberweg 7", "quandt@example.org");
+    let namesake = person("Ockerweg 1", "other@example.org");
+    let moved = person("Ahornweg 2", "QUANDT@example.org");
+    let daughter = person("Ahornweg 2", "junior@example.org");
     let orders = [("#1", &meant), ("#2", &moved), ("#3", &namesake), ("#4", &daughter)];
     let orders = orders.map(|(number, who)| firm.enter(&firm.sale(number, &[("LAMP", 1)]), who));
     let numbers = ParcelNumbers {
@@ -381,7 +378,8 @@ fn retention_erases_old_orders_that_need_no_shipping() {
 #[test]
 fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
     let firm = ShopFixture::new();
-    let (order, workspace) = (firm.order("#1", &[("LAMP", 1)]), firm.workspace());
+    let order = firm.order("#1", &[("LAMP", 1)]);
+    let workspace = firm.workspace();
     let entered = PendingView::new(&workspace).history(&order).unwrap()[0]
         .stored
         .record

@@ -100,7 +100,8 @@ fn validators_never_learn_the_consumer_and_both_computers_forget_them() {
     import(&office, "orders", EXPORT);
 
     let orders = wait_for_stage(&store, "to-ship");
-    let (order, preview) = (&orders[0], json!({ "call": "parcels-ship-preview", "orders": orders }));
+    let order = &orders[0];
+    let preview = json!({ "call": "parcels-ship-preview", "orders": orders });
     store.wait_until(&preview, "the stock", |plan| plan["shipped"] == orders);
     assert_eq!(
         store.call(json!({ "call": "parcels-ship", "orders": orders }))["shipped"],

@@ -242,7 +242,8 @@ fn an_order_is_shipped_in_parts_and_stays_one_sale() {
     ship(&firm, &[first[0].clone(), lamp[0].clone()], false);
     assert_eq!([packed(&firm, &first[0]), packed(&firm, &lamp[0])], [["1 LAMP-1"]; 2]);
     assert_eq!(left_out(&rejoin(&cables)), ["#1-P3"]);
-    let (known, part) = (firm.read(&first[0]), firm.read(&lamp[0]).sale);
+    let known = firm.read(&first[0]);
+    let part = firm.read(&lamp[0]).sale;
     assert_eq!((&known.sale, part.amounts.total, part.lines[0].net), (&sale, 0, 2_000));
 
     firm.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#1-P4", "tracking": "YT260001" }] }));

@@ -116,7 +116,8 @@ impl ShopFixture {
             }
         };
         let lines: Vec<ShopLine> = lines.iter().map(line).collect();
-        let (net, shipping) = (lines.iter().map(|line| line.net).sum::<i64>(), 400);
+        let net = lines.iter().map(|line| line.net).sum::<i64>();
+        let shipping = 400;
         let vat = (net + shipping) * 19 / 100;
         ShopSale {
             number: number.to_owned(),

@@ -72,7 +72,8 @@ fn lists_exports_and_sales_have_the_shops_amounts() {
 #[test]
 fn corrections_reach_the_ledger_until_the_order_is_shipped() {
     let firm = ShopFixture::new();
-    let (order, workspace) = (firm.order("#1", &[("LAMP", 1)]), firm.workspace());
+    let order = firm.order("#1", &[("LAMP", 1)]);
+    let workspace = firm.workspace();
     let seen = firm.call(json!({ "call": "parcel", "order": order }));
     let changes = json!({ "version": seen["version"], "country": "at", "consumer": { "name": "Anna Weber", "town": "Linz" },
         "lines": [{ "line": 1, "product": "CABLE", "quantity": 3 }] });
@@ -137,10 +138,12 @@ fn two_shops_may_use_the_same_number() {
 #[test]
 fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
     let firm = ShopFixture::new();
-    let (order, workspace) = (firm.order("#1", &[("LAMP", 1)]), firm.workspace());
+    let order = firm.order("#1", &[("LAMP", 1)]);
+    let workspace = firm.workspace();
     let seen = firm.read(&order);
     let edit = |change: fn(&mut ShopSale, &mut Consumer)| {
-        let (mut sale, mut person) = (seen.sale.clone(), seen.consumer.clone().unwrap());
+        let mut sale = seen.sale.clone();
+        let mut person = seen.consumer.clone().unwrap();
         change(&mut sale, &mut person);
         firm.sign(consumers::update(&PendingView::new(&workspace), &seen, &sale, Some(&person)).unwrap());
     };
@@ -160,7 +163,8 @@ fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
     assert!(!is_on_home());
     edit(|sale, person| (sale.lines[0].quantity, person.postcode) = (3, "01069".to_owned()));
     let now = json!(firm.read(&order));
-    let (sale, person) = (&now["sale"], &now["consumer"]);
+    let sale = &now["sale"];
+    let person = &now["consumer"];
     assert_eq!(
         json!([
             sale["lines"][0]["quantity"],

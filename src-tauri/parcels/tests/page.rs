@@ -185,7 +185,8 @@ fn printed_codes_are_on_home_while_their_pages_are_not_online() {
 
 #[test]
 fn static_site_is_written_as_far_as_it_has_changed() {
-    let (firm, site) = (ShopFixture::new(), TestFolder::new());
+    let firm = ShopFixture::new();
+    let site = TestFolder::new();
     let (order, path) = parcel(&firm, "#1");
     firm.order("#9", &[("CABLE", 1)]);
     let pages = json!({ "call": "parcels-pages", "out": site.0 });

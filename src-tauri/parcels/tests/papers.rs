@@ -37,7 +37,8 @@ pub(super) fn read(shop: &ShopFixture, reply: &Value, name: &str, script: &str) 
 fn papers_state_lots_and_intrinsic_values_and_skip_unpaid_orders() {
     let shop = ShopFixture::new();
     shop.lot("LAMP-0", "LAMP", 2, 20);
-    let (mut heavy, mut unpaid) = (shop.sale("#2", &[("LAMP", 5)]), shop.sale("#4", &[("LAMP", 1)]));
+    let mut heavy = shop.sale("#2", &[("LAMP", 5)]);
+    let mut unpaid = shop.sale("#4", &[("LAMP", 1)]);
     (heavy.country, unpaid.is_paid) = ("PL".to_owned(), false);
     let orders = [
         shop.order("#1", &[("LAMP", 2), ("CABLE", 1)]),

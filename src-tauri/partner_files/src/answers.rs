@@ -8,7 +8,8 @@ use serde_json::Value;
 use workspace::query::names;
 
 pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
-    let (workspace, id) = (intake.workspace, body["recall"].as_str().unwrap_or_default());
+    let workspace = intake.workspace;
+    let id = body["recall"].as_str().unwrap_or_default();
     let case = recall_cases::find(workspace, id)?.filter(|case| case.details.id == id);
     let case = case.ok_or_else(|| ErrorCode::RecallUnknown.with("value", id))?;
     let answer = FiledAnswer {

@@ -39,14 +39,12 @@ struct Reader<'a> {
 
 pub(super) fn advice(file: &Disclosure, sender: Party) -> Result<Advice> {
     let facts = AttestedFacts::of(&file.statement).map_err(unreadable)?;
-    let (reader, mut advice) = (
-        Reader {
-            file,
-            facts,
-            sender: PartyRef::Party(sender),
-        },
-        Advice::default(),
-    );
+    let reader = Reader {
+        file,
+        facts,
+        sender: PartyRef::Party(sender),
+    };
+    let mut advice = Advice::default();
     advice.head.sender = reader.firm(&reader.sender);
     let products = reader.facts.goods.iter().filter(|goods| goods.product.is_none());
     advice.products = products.map(product).collect();
@@ -202,7 +200,8 @@ impl Reader<'_> {
                 _ => {}
             }
         }
-        let ((priced, order), about) = (found?, &self.file.statement.about);
+        let (priced, order) = found?;
+        let about = &self.file.statement.about;
         let sender_sells = match [self.side(&order.seller), self.side(&order.buyer)] {
             [Side::Sender, Side::Recipient] => true,
             [Side::Recipient, Side::Sender] => false,
@@ -249,7 +248,8 @@ impl Reader<'_> {
     }
 
     fn shipment(&self, shown: &AttestedShipment, products: &[Product]) -> Option<Shipment> {
-        let (records, cancelled) = (self.records(), shown.stage == Stage::Cancelled);
+        let records = self.records();
+        let cancelled = shown.stage == Stage::Cancelled;
         let mut plan = records.iter().rev().find_map(|(_, payload)| plan_of(payload)).cloned();
         let packed = records.iter().map(|(_, payload)| match payload {
             Payload::Packed(packed) if packed.shipment == shown.subject => match &packed.reserved {

@@ -97,10 +97,8 @@ pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<
 
 /// The statuses of each container. Free text is left out: it was not written for the recipient.
 fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEvent>> {
-    let (progress, mut events) = (
-        shipping::containers::progress(pending, shipment)?.unwrap_or_default(),
-        Vec::new(),
-    );
+    let progress = shipping::containers::progress(pending, shipment)?.unwrap_or_default();
+    let mut events = Vec::new();
     for container in &progress.containers {
         let event = |kind: StatusKind, place: &Option<Place>, at: &EventTime| StatusEvent {
             container: container.container.clone().filter(|_| progress.containers.len() > 1),
@@ -139,7 +137,8 @@ impl<'a> Outgoing<'a> {
             return Err(ErrorCode::PartnerFileSameLedger.at("partner"));
         }
         let to = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
-        let (pin, mut advice) = (Pin::of_partner(workspace, &to)?, Advice::default());
+        let pin = Pin::of_partner(workspace, &to)?;
+        let mut advice = Advice::default();
         advice.head.sender = firm(workspace, &PartyRef::Party(workspace.party()))?;
         advice.head.former = workspace::alias::former_party(workspace)?;
         advice.head.recipient = Some(firm(workspace, &to)?.name);
@@ -179,7 +178,8 @@ impl<'a> Outgoing<'a> {
 
     /// Lets the partner answer about a subject, and notes what it was first told.
     fn link(&mut self, ours: &Subject, values: Map<String, Value>) -> Result<()> {
-        let (mut links, mut link) = (Links::read(self.workspace, ours)?, Link::default());
+        let mut links = Links::read(self.workspace, ours)?;
+        let mut link = Link::default();
         if links.of(&self.key).is_none() {
             super::aliases::restate(self.workspace, &mut link, values)?;
             links.by.insert(self.key.to_string(), link);
@@ -191,7 +191,8 @@ impl<'a> Outgoing<'a> {
     fn products(&self, subjects: BTreeSet<&Subject>) -> Result<Vec<Product>> {
         let articles = Articles::read(self.workspace, &self.key)?.0.into_iter();
         let theirs: BTreeMap<String, String> = articles.map(|(theirs, ours)| (ours, theirs)).collect();
-        let (pending, mut products) = (PendingView::new(self.workspace), Vec::new());
+        let pending = PendingView::new(self.workspace);
+        let mut products = Vec::new();
         for id in subjects {
             let state = pending.signed_state(id)?;
             let Some(State::Product(product)) = state.as_deref() else {
@@ -342,7 +343,8 @@ impl<'a> Outgoing<'a> {
             events: Vec::new(),
         };
         if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
-            let (mut plan, pending) = (version.details, PendingView::new(self.workspace));
+            let mut plan = version.details;
+            let pending = PendingView::new(self.workspace);
             let packages = shipments::shipment_view(&pending, subject)?.packages;
             let lots = lots(&pending, subject, &plan, &packages)?;
             let products = self.products(lots.iter().map(|lot| &lot.product).collect())?;
@@ -381,13 +383,15 @@ fn lots(
     plan: &ShipmentPlanned,
     packages: &[Package],
 ) -> Result<Vec<Lot>> {
-    let (workspace, mut lots) = (pending.workspace, Vec::new());
+    let workspace = pending.workspace;
+    let mut lots = Vec::new();
     for content in packages.iter().flat_map(|package| package.total_contents()) {
         let id = match content.subject.type_name() {
             "item" => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
             _ => content.subject.clone(),
         };
-        let (state, product) = (pending.signed_state(&id)?, product_of(workspace, &id)?);
+        let state = pending.signed_state(&id)?;
+        let product = product_of(workspace, &id)?;
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
             return Err(ErrorCode::UnknownSubject.with("value", id));
         };

@@ -61,7 +61,8 @@ impl PartnerFile {
 
     /// Reads a file without checking it. A fuzzer cannot sign its input, though a sender can.
     pub fn unverified(file: &Disclosure) -> Result<Self> {
-        let (about, audience) = (&file.statement.about, file.statement.audience.clone());
+        let about = &file.statement.about;
+        let audience = file.statement.audience.clone();
         let party = about
             .owner()
             .filter(|_| audience != Audience::Public)

@@ -135,9 +135,10 @@ impl<'a> Intake<'a> {
 
     /// Fails if a newer file was taken.
     pub fn require_newer(&self, known: Option<Time>, number: &str) -> Result<()> {
-        match known.is_some_and(|known| known > self.file.as_of) {
-            true => Err(ErrorCode::PartnerFileOlder.with("number", number)),
-            false => Ok(()),
+        if known.is_some_and(|known| known > self.file.as_of) {
+            Err(ErrorCode::PartnerFileOlder.with("number", number))
+        } else {
+            Ok(())
         }
     }
 

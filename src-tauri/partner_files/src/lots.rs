@@ -49,7 +49,8 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
 }
 
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
-    let (workspace, mut origin) = (intake.workspace, lot.origin.clone());
+    let workspace = intake.workspace;
+    let mut origin = lot.origin.clone();
     let number = match intake.report.own_lot_numbers {
         Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
         _ => lot.carton_number(),
@@ -182,7 +183,8 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
 
 /// `shipment` is ours that brings the lot.
 pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
-    let (workspace, product) = (intake.workspace, intake.product(&lot.product)?);
+    let workspace = intake.workspace;
+    let product = intake.product(&lot.product)?;
     let unit = match workspace.pending_state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
         _ => lot.quantity.unit,
@@ -194,7 +196,8 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     ]);
     let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, &lot.id)?;
     let (ours, mut link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
-        let (before, steps) = (intake.link(&ours)?, intake.plan.added.len());
+        let before = intake.link(&ours)?;
+        let steps = intake.plan.added.len();
         let mut link = before.clone();
         let changed = link.restate(stated);
         let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
@@ -255,7 +258,8 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
 
 /// Ties our lot to the only new one of its product and quantity: the same goods, under another number.
 fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<Option<Subject>> {
-    let (file, mut found) = (intake.file, Vec::new());
+    let file = intake.file;
+    let mut found = Vec::new();
     for lot in &file.advice.lots {
         if state.made == lot.quantity.millionths_in(state.unit) && state.links.contains(&intake.product(&lot.product)?)
         {

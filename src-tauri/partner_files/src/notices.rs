@@ -36,7 +36,8 @@ fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> 
 }
 
 fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&SupplierNotice>) -> Result<()> {
-    let (workspace, file) = (intake.workspace, intake.file);
+    let workspace = intake.workspace;
+    let file = intake.file;
     let number = recall
         .number
         .clone()
@@ -101,7 +102,8 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
 }
 
 pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
-    let (file, mut known) = (intake.file, SupplierNotice::all(intake.workspace)?);
+    let file = intake.file;
+    let mut known = SupplierNotice::all(intake.workspace)?;
     known.retain(|notice| notice.supplier == intake.partner);
     // A recall may have come before the file of its goods.
     for SupplierNotice { recall, .. } in &known {

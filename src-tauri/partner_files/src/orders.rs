@@ -84,7 +84,8 @@ fn input(purpose: OrderPurpose, pricing: Pricing, terms: OrderTerms) -> OrderInp
 
 /// Our order with the sender that is linked to this one, or else whose number it gives as its reference.
 fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
-    let (workspace, linked) = (intake.workspace, intake.find(&order.ids)?);
+    let workspace = intake.workspace;
+    let linked = intake.find(&order.ids)?;
     let reference = intake
         .file
         .advice
@@ -118,7 +119,8 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
 }
 
 fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Subject> {
-    let (workspace, head) = (intake.workspace, &intake.file.advice.head);
+    let workspace = intake.workspace;
+    let head = &intake.file.advice.head;
     let (purpose, prefix) = if order.sender_sells {
         (OrderPurpose::Purchase, "PO")
     } else {
@@ -244,7 +246,8 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
             Outcome::New,
         ),
     };
-    let (own, number) = (values_of(&order_sheet(workspace, &ours)?)?, names::number_of(&ours));
+    let own = values_of(&order_sheet(workspace, &ours)?)?;
+    let number = names::number_of(&ours);
     let differs =
         |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
     let different = stated.iter().filter(|(name, value)| differs(name, value)).count();

@@ -27,7 +27,8 @@ fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, b
     if let Some(ours) = catalog.by_code(number).filter(fits) {
         return (ours.number.clone(), !share_a_name(&ours.name, &product.name));
     }
-    let (mut free, mut attempt) = (number.to_owned(), 1);
+    let mut free = number.to_owned();
+    let mut attempt = 1;
     while catalog.by_code(&free).is_some() {
         attempt += 1;
         free = format!("{number:.55}-{attempt}");
@@ -93,10 +94,12 @@ pub(super) fn take(
     mut ours: Vec<CatalogProduct>,
     chosen: &BTreeMap<String, String>,
 ) -> Result<()> {
-    let (workspace, file) = (intake.workspace, intake.file);
+    let workspace = intake.workspace;
+    let file = intake.file;
     let prefix = format!("product:{}:", workspace.party());
     ours.retain(|product| product.subject.starts_with(&prefix));
-    let (catalog, mut defined) = (Catalog::new(&ours), BTreeMap::new());
+    let catalog = Catalog::new(&ours);
+    let mut defined = BTreeMap::new();
     let before = BTreeMap::from_iter(Articles::read(workspace, &intake.partner)?.0);
     let mut articles = before.clone();
     let is_supplier =

@@ -233,7 +233,8 @@ fn as_ours(
 
 /// Raises an exception for each new finding, and resolves those that the sender no longer states.
 fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[String], link: &mut Link) -> Result<()> {
-    let (workspace, mut findings) = (intake.workspace, Vec::new());
+    let workspace = intake.workspace;
+    let mut findings = Vec::new();
     let language = settings::language(&workspace.local_store)?;
     if let Some(packages) = &receipt.packages {
         for (code, name, count) in [
@@ -241,7 +242,8 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
             (ExceptionCode::Damage, "damaged", packages.damaged),
             (ExceptionCode::Other, "surplus", packages.surplus),
         ] {
-            let (n, all) = (count.to_string(), packages.expected.to_string());
+            let n = count.to_string();
+            let all = packages.expected.to_string();
             let note = translate(
                 language,
                 &format!("receiving.note.{name}"),
@@ -323,7 +325,9 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
         .receipt
         .as_ref()
         .map(|one| Hash::of(json!(one).to_string().as_bytes()));
-    let (is_new, none, mut short) = (stated != link.receipt, Receipt::default(), Vec::new());
+    let is_new = stated != link.receipt;
+    let none = Receipt::default();
+    let mut short = Vec::new();
     let receipt = shipment.receipt.as_ref().unwrap_or(&none);
     let mut shipments = vec![ours.clone()];
     for further in &receipt.further {

@@ -36,10 +36,8 @@ impl BusinessSystem for Renumbering {
         let Some((type_name, old, new)) = numbers.filter(|(_, old, new)| old != new) else {
             return Ok(());
         };
-        let (old, new) = (
-            own_subject(workspace, type_name, old)?,
-            own_subject(workspace, type_name, new)?,
-        );
+        let old = own_subject(workspace, type_name, old)?;
+        let new = own_subject(workspace, type_name, new)?;
         let links = Correction::before(|| Links::read(workspace, &old))?;
         if links.by.is_empty() {
             return Ok(());

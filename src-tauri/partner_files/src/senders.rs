@@ -116,7 +116,8 @@ pub(super) fn known_partner(workspace: &Workspace, firm: &Firm) -> Result<Option
         &firm.name,
         &identifiers,
     )?;
-    let (is_identified, mut found) = (similar.values().any(|same| *same), Vec::new());
+    let is_identified = similar.values().any(|same| *same);
+    let mut found = Vec::new();
     for (subject, has_identifier) in similar {
         let row = names::row(workspace, &subject)?;
         let is_there = row

@@ -19,10 +19,8 @@ type Runs = Vec<(String, u32)>;
 /// Lists the serial numbers of a shipment in the read model.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     for lot in advised_lots(derivation.workspace, derivation.subject)? {
-        let (stated, mut by_stem) = (
-            Links::read(derivation.workspace, &lot)?,
-            BTreeMap::<String, Runs>::new(),
-        );
+        let stated = Links::read(derivation.workspace, &lot)?;
+        let mut by_stem = BTreeMap::<String, Runs>::new();
         for (first, count) in stated.by.values().flat_map(|link| &link.serials) {
             by_stem
                 .entry(stem(first))
@@ -38,7 +36,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 
 /// The lots that came with this serial number, in upper or lower case.
 pub fn lots_advised_with(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
-    let (serial, mut found) = (serial.to_ascii_uppercase(), Vec::new());
+    let serial = serial.to_ascii_uppercase();
+    let mut found = Vec::new();
     for related in ADVISED_SERIALS.page(workspace, &stem(&serial), 0, u32::MAX)?.rows {
         let (lot, runs): (Subject, Runs) =
             serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;

@@ -30,7 +30,8 @@ pub(super) fn add_shipped(
     packages: &[Package],
     lots: &mut [Lot],
 ) -> Result<()> {
-    let (mut by_lot, mut room) = (shipped(workspace, shipment)?, MAX_RUNS);
+    let mut by_lot = shipped(workspace, shipment)?;
+    let mut room = MAX_RUNS;
     for content in packages.iter().flat_map(|package| &package.contents) {
         if content.subject.type_name() == "item"
             && let Some((lot, serial)) = unit_of(workspace, &content.subject)?
@@ -49,7 +50,8 @@ pub(super) fn add_shipped(
 
 /// The records of the items that our lot lacks. None once unnamed units have left it, which may have been these.
 fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result<Vec<Change>> {
-    let (records, mut changes) = (LotRecords::read(&PendingView::new(workspace), lot)?, Vec::new());
+    let records = LotRecords::read(&PendingView::new(workspace), lot)?;
+    let mut changes = Vec::new();
     let Some((records, product)) = records.zip(product_of(workspace, lot)?) else {
         return Ok(changes);
     };

@@ -72,11 +72,10 @@ fn sides_and_orders(
     shipment: &Shipment,
     others: [Option<Subject>; 2],
 ) -> Result<([Option<PartyRef>; 2], BTreeSet<Subject>)> {
-    let (workspace, file) = (intake.workspace, intake.file);
-    let (stated, mut sides) = (
-        file.advice.head.sides.iter().flatten(),
-        others.map(|known| known.map(PartyRef::Partner)),
-    );
+    let workspace = intake.workspace;
+    let file = intake.file;
+    let stated = file.advice.head.sides.iter().flatten();
+    let mut sides = others.map(|known| known.map(PartyRef::Partner));
     for (side, ours) in stated.clone().zip(&mut sides) {
         match side {
             Side::Sender => *ours = Some(intake.sender.clone()),
@@ -132,11 +131,13 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
 
 /// Applies what the sender has changed of the plan.
 fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<Outcome> {
-    let (workspace, before) = (intake.workspace, link.stated.clone());
+    let workspace = intake.workspace;
+    let before = link.stated.clone();
     let Some(mut next) = next_version(workspace, ours)? else {
         return Ok(Outcome::Same);
     };
-    let (mut changed, own) = (link.restate(shipment.plan.clone()), json!(next.details));
+    let mut changed = link.restate(shipment.plan.clone());
+    let own = json!(next.details);
     let freight = plans::freight(workspace, ours)?;
     let current = |name: &String| freight.get(name).unwrap_or(&own[name]).clone();
     changed.retain(|name, value| !shipment.repeated.contains(name) && current(name) != *value);
@@ -153,7 +154,8 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         changed.remove("cargo");
         changed.remove("volume");
     }
-    let (plan, private) = (patched(own, changed.clone())?, plans::freight_in(&changed));
+    let plan = patched(own, changed.clone())?;
+    let private = plans::freight_in(&changed);
     if plan == next.details && private.is_empty() {
         return Ok(Outcome::Same);
     }
@@ -172,7 +174,8 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
 
 /// A forwarder that drops its job does not cancel our shipment.
 fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
-    let (workspace, number) = (intake.workspace, names::number_of(ours));
+    let workspace = intake.workspace;
+    let number = names::number_of(ours);
     let history = PendingView::new(workspace).history(ours)?;
     let Some(plan) = history.first().filter(|_| link.is_source) else {
         intake

@@ -13,7 +13,8 @@ struct Sale {
 
 impl Sale {
     fn new(mut choices: Value) -> Self {
-        let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+        let seller = firm("Ningbo Lamps", "CN");
+        let buyer = firm("Rhein Import", "DE");
         let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
         make(&seller, "KQ-771", &product(&seller, "LAMP", "Lamp"), 200);
         let shipment = ship(&seller, "S-1", &to_buyer, &[("KQ-771", 100)]);
@@ -31,7 +32,8 @@ impl Sale {
 
     /// The same, for an order that both have, in two cartons.
     fn ordered() -> Self {
-        let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+        let seller = firm("Ningbo Lamps", "CN");
+        let buyer = firm("Rhein Import", "DE");
         let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
         make(&seller, "KQ-771", &product(&seller, "LAMP", "Lamp"), 200);
         let order = super::trade::order(&seller, "sale", &to_buyer, "LAMP");
@@ -133,7 +135,8 @@ fn renumber_shipment(firm: &Machine, shipment: &Value, number: &str) -> Value {
 
 #[test]
 fn tracking_goes_from_the_forwarder_through_the_exporter_to_the_importer() {
-    let (sale, forwarder) = (Sale::new(json!({})), firm("Silk Freight", "CN"));
+    let sale = Sale::new(json!({}));
+    let forwarder = firm("Silk Freight", "CN");
     let to_forwarder = partner(&sale.seller, "F", "Silk Freight", "CN");
     let instruct = || take(&forwarder, &send(&sale.seller, &sale.shipment, &to_forwarder));
     let job = instruct()["entries"][0]["id"].take();
@@ -284,10 +287,8 @@ fn a_purchase_awaits_the_invoice_for_what_was_accepted_and_the_answer_to_a_retur
     let request =
         json!({ "order": purchase, "reason": "defect", "lines": [{ "product": product, "quantity": pieces(2) }] });
     buyer.sign("marketplace.return-asked.1", request, json!({}));
-    let (page, billing) = (
-        open(buyer, &purchase),
-        buyer.call(json!({ "call": "billing", "subject": purchase })),
-    );
+    let page = open(buyer, &purchase);
+    let billing = buyer.call(json!({ "call": "billing", "subject": purchase }));
     // 108 at 12.50, less 3 %, and the freight.
     assert_eq!(
         json!([billing["order"]["uninvoiced"], page["owed"][0]["by"]]),
@@ -350,7 +351,8 @@ fn new_numbers_on_either_side_keep_the_link() {
 #[test]
 fn a_reseller_keeps_the_lot_number_to_itself_and_answers_the_recall() {
     let sale = Sale::new(json!({ "own_lot_numbers": true }));
-    let (buyer, to_shop) = (&sale.buyer, partner(&sale.buyer, "A", "Albers", "DE"));
+    let buyer = &sale.buyer;
+    let to_shop = partner(&sale.buyer, "A", "Albers", "DE");
     let lot = open(buyer, &sale.inbound)["bought_in"][0]["number"].take();
     let sold = ship(buyer, "OUT", &to_shop, &[(lot.as_str().unwrap(), 30)]);
     let (id, passed) = sale.recall("KQ-771");
@@ -395,7 +397,8 @@ fn a_purchase_waits_for_the_supplier_and_prints_as_a_purchase_order() {
 #[test]
 fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
     let sale = Sale::new(json!({}));
-    let (seller, buyer) = (&sale.seller, &sale.buyer);
+    let seller = &sale.seller;
+    let buyer = &sale.buyer;
     let contents = ["N1", "N2", "N3"].map(|serial| {
         let item = json!({ "serial": serial, "product": seller.subject("product", "LAMP"),
             "lot": seller.subject("lot", "KQ-771") });
@@ -509,8 +512,10 @@ fn an_invoice_and_its_void_reach_the_purchase() {
 
 #[test]
 fn a_forwarders_file_that_comes_first_is_linked_to_the_order() {
-    let (sale, forwarder) = (Sale::ordered(), firm("Silk Freight", "CN"));
-    let (seller, buyer) = (&sale.seller, &sale.buyer);
+    let sale = Sale::ordered();
+    let forwarder = firm("Silk Freight", "CN");
+    let seller = &sale.seller;
+    let buyer = &sale.buyer;
     let second = json!(plan(
         seller,
         "S-2",

@@ -143,10 +143,8 @@ fn order_again(seller: &Machine, buyer: &Machine, purchase: &Value) {
 /// Only the buyer has taken files, so the seller is asked before the link.
 fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     let seller = firm("Ningbo Lamps", "CN");
-    let (to_buyer, lamp) = (
-        partner(&seller, "B", "Rhein Import", "DE"),
-        product(&seller, "LAMP", "Lamp"),
-    );
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let lamp = product(&seller, "LAMP", "Lamp");
     let sale = order(&seller, "sale", &to_buyer, "LAMP");
     make(&seller, "L-1", &lamp, 100);
     make(&seller, "L-2", &lamp, 100);
@@ -154,7 +152,8 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     pack(&seller, &first, &[("L-1", 40), ("L-2", 20)]);
     invoice(&seller, &sale, &to_buyer);
     plan(&seller, "S-9", &partner(&seller, "C", "Clausen", "DE"), None);
-    let (first, early) = (json!(first), recall_lot(&seller, "L-1"));
+    let first = json!(first);
+    let early = recall_lot(&seller, "L-1");
     let [purchase, incoming, _] = [&sale, &first, &early].map(|about| take(buyer, &send(&seller, about, &to_buyer)));
     assert_eq!(outcomes(&incoming), "recall new, shipment new, lot new, lot new");
     buyer.call(
@@ -215,11 +214,13 @@ fn a_seller_joins_its_buyers_alliance() {
 
 #[test]
 fn both_join_a_third_firms_alliance() {
-    let (network, buyer) = (TestNetwork::new(1), firm("Rhein Import", "DE"));
+    let network = TestNetwork::new(1);
+    let buyer = firm("Rhein Import", "DE");
     business_goes_on_once(&network, &buyer);
 
     // A link by hand, without any file, also takes purchases to the member.
-    let (supplier, member) = (partner(&buyer, "V", "Third firm", "CN"), &network.validators[0].party);
+    let supplier = partner(&buyer, "V", "Third firm", "CN");
+    let member = &network.validators[0].party;
     buyer.sign(
         "parties.partner-linked.1",
         json!({ "partner": supplier, "party": member }),
@@ -239,8 +240,10 @@ fn both_join_a_third_firms_alliance() {
 
 #[test]
 fn a_partner_outside_goes_on_taking_files() {
-    let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
-    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    let seller = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let network = TestNetwork::new(1);
     make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 100);
     let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
     take(&buyer, &send(&seller, &shipment, &to_buyer));
@@ -263,8 +266,10 @@ fn move_with_new_root(network: &TestNetwork, firm: &mut Machine) {
 
 #[test]
 fn business_goes_on_under_new_parties() {
-    let (mut seller, mut buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
-    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    let mut seller = firm("Ningbo Lamps", "CN");
+    let mut buyer = firm("Rhein Import", "DE");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let network = TestNetwork::new(1);
     make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 100);
     let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
     take(&buyer, &send(&seller, &shipment, &to_buyer));
@@ -313,8 +318,10 @@ fn assert_one_holder(seller: &Machine, buyer: &Machine) {
 
 #[test]
 fn a_recall_reaches_goods_that_were_delivered_before_the_firms_met() {
-    let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
-    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    let seller = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let network = TestNetwork::new(1);
     make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 40);
     let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
     event(

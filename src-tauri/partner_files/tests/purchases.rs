@@ -64,7 +64,8 @@ impl Purchase {
 #[test]
 fn accepted_goods_become_stock_that_follows_the_receipt() {
     let purchase = Purchase::new();
-    let (buyer, lots) = (&purchase.buyer, purchase.new_lots());
+    let buyer = &purchase.buyer;
+    let lots = purchase.new_lots();
     sign(buyer, &purchase.review("IN-1", 6, None, &lots));
     assert_eq!(purchase.stock(), 4);
     let lot = open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"].take();

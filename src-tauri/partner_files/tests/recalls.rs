@@ -26,9 +26,12 @@ pub(super) fn pass_on(firm: &Machine, file: &Value) -> Value {
 }
 
 fn read_all(folder: &Path) -> String {
-    let read = |path: &Path| match path.is_dir() {
-        true => read_all(path),
-        false => String::from_utf8_lossy(&std::fs::read(path).unwrap_or_default()).into_owned(),
+    let read = |path: &Path| {
+        if path.is_dir() {
+            read_all(path)
+        } else {
+            String::from_utf8_lossy(&std::fs::read(path).unwrap_or_default()).into_owned()
+        }
     };
     std::fs::read_dir(folder)
         .unwrap()
@@ -89,16 +92,13 @@ fn sew(factory: &Machine, cover: &str) {
 }
 
 fn recall_crosses_three_ledgers(is_plain: bool) {
-    let (mill, factory, mut importer) = (
-        firm("Keqiao Mill", "CN"),
-        firm("Ningbo Home", "CN"),
-        firm("Rhein Import", "DE"),
-    );
-    let (to_factory, to_importer) = (
-        partner(&mill, "F", "Ningbo Home", "CN"),
-        partner(&factory, "I", "Rhein Import", "DE"),
-    );
-    let (cloth, cover) = (product(&mill, "CLOTH", "Cloth"), product(&factory, "COVER", "Cover"));
+    let mill = firm("Keqiao Mill", "CN");
+    let factory = firm("Ningbo Home", "CN");
+    let mut importer = firm("Rhein Import", "DE");
+    let to_factory = partner(&mill, "F", "Ningbo Home", "CN");
+    let to_importer = partner(&factory, "I", "Rhein Import", "DE");
+    let cloth = product(&mill, "CLOTH", "Cloth");
+    let cover = product(&factory, "COVER", "Cover");
     let file = if is_plain { plain_evidence } else { send };
     make(&mill, "KQ-771", &cloth, 900);
     make(&mill, "KQ-772", &cloth, 900);

@@ -36,11 +36,10 @@ pub(super) fn void(firm: &Machine, record: &str) {
 
 #[test]
 fn an_order_is_accepted_changed_shipped_and_cancelled() {
-    let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
-    let (to_seller, to_buyer) = (
-        partner(&buyer, "S", "宁波灯具", "CN"),
-        partner(&seller, "B", "Rhein Import", "DE"),
-    );
+    let seller = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let to_seller = partner(&buyer, "S", "宁波灯具", "CN");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
     let lamp = product(&seller, "LAMP", "Lamp");
     product(&buyer, "4711", "Tischlampe");
     let purchase = order(&buyer, "purchase", &to_seller, "4711");
@@ -107,15 +106,11 @@ fn an_order_is_accepted_changed_shipped_and_cancelled() {
 
 #[test]
 fn a_forwarders_statuses_reach_shipper_and_consignee() {
-    let (exporter, forwarder, importer) = (
-        firm("Ningbo Lamps", "CN"),
-        firm("Silk Freight", "CN"),
-        firm("Rhein Import", "DE"),
-    );
-    let (to_forwarder, to_importer) = (
-        partner(&exporter, "F", "Silk", "CN"),
-        partner(&exporter, "I", "Rhein Import", "DE"),
-    );
+    let exporter = firm("Ningbo Lamps", "CN");
+    let forwarder = firm("Silk Freight", "CN");
+    let importer = firm("Rhein Import", "DE");
+    let to_forwarder = partner(&exporter, "F", "Silk", "CN");
+    let to_importer = partner(&exporter, "I", "Rhein Import", "DE");
     make(&exporter, "L-1", &product(&exporter, "LAMP", "Lamp"), 100);
     let shipment = ship(&exporter, "S-1", &to_importer, &[("L-1", 100)]);
     let inbound = take(&importer, &send(&exporter, &shipment, &to_importer))["entries"][0]["id"].take();
@@ -170,11 +165,9 @@ fn a_forwarders_statuses_reach_shipper_and_consignee() {
 
 #[test]
 fn unconfirmed_foreign_altered_and_older_files_change_nothing() {
-    let (seller, namesake, buyer) = (
-        firm("Ningbo Lamps", "CN"),
-        firm("Ningbo Lamps", "CN"),
-        firm("Rhein Import", "DE"),
-    );
+    let seller = firm("Ningbo Lamps", "CN");
+    let namesake = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
     let [[older, newer], [other, _]] = [&seller, &namesake].map(|firm| {
         let to = partner(firm, "B", "Rhein Import", "DE");
         product(firm, "LAMP", "Lamp");
@@ -232,11 +225,9 @@ fn unconfirmed_foreign_altered_and_older_files_change_nothing() {
 
 #[test]
 fn the_watched_folder_takes_files_of_confirmed_senders() {
-    let (seller, buyer, folder) = (
-        firm("Ningbo Lamps", "CN"),
-        firm("Rhein Import", "DE"),
-        TestFolder::new(),
-    );
+    let seller = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let folder = TestFolder::new();
     let to = partner(&seller, "B", "Rhein Import", "DE");
     let files = ["S-1", "S-2"].map(|number| send(&seller, &json!(plan(&seller, number, &to, None)), &to));
     std::fs::create_dir_all(&folder.0).unwrap();

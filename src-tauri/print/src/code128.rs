@@ -34,7 +34,9 @@ pub struct Barcode {
 impl Barcode {
     /// The GS1-128 symbol of an element string with ASCII 29 as its separator; `None` unless the rest is printable ASCII.
     pub fn gs1(elements: &str) -> Option<Self> {
-        let (mut values, mut rest, mut in_pairs) = (vec![START_C, FNC1], elements.as_bytes(), true);
+        let mut values = vec![START_C, FNC1];
+        let mut rest = elements.as_bytes();
+        let mut in_pairs = true;
         while let [byte, after @ ..] = rest {
             let digits = rest.iter().take_while(|one| one.is_ascii_digit()).count();
             // Changing to code set C pays from four digits on.
@@ -70,7 +72,8 @@ impl Barcode {
             widths += &PATTERNS.get(value)?.to_string();
         }
         widths += &STOP_PATTERN.to_string();
-        let (mut bars, mut modules) = (Vec::new(), 0);
+        let mut bars = Vec::new();
+        let mut modules = 0;
         for (at, width) in widths.chars().filter_map(|digit| digit.to_digit(10)).enumerate() {
             if at.is_multiple_of(2) {
                 bars.push([modules, width]);

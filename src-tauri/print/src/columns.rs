@@ -105,9 +105,10 @@ pub(crate) fn column_edges(section: &Section, margins: &Margins, fonts: &FontSet
     let mut edges = vec![margins.left];
     let mut edge = margins.left;
     for (column, fitted) in section.columns.iter().zip(&fitted) {
-        let share = match shares > 0.0 {
-            true => column.share / shares,
-            false => 1.0 / section.columns.len() as f32,
+        let share = if shares > 0.0 {
+            column.share / shares
+        } else {
+            1.0 / section.columns.len() as f32
         };
         edge += fitted + rest * share + gap;
         edges.push(edge.min(margins.right));

@@ -41,7 +41,8 @@ pub fn evidence(pdf: &[u8]) -> Result<Vec<u8>, PdfProblem> {
         let rest = value.and_then(|value| after(value, "/EmbeddedFile"));
         rest.is_some_and(|rest| !rest.first().is_some_and(u8::is_ascii_alphanumeric))
     };
-    let (mut found, mut problem) = (None, PdfProblem::None);
+    let mut found = None;
+    let mut problem = PdfProblem::None;
     for (index, position) in memmem::find_iter(pdf, b"/Type").filter(is_attachment).enumerate() {
         if index >= MAX_ATTACHMENTS {
             return Err(PdfProblem::Limit);

@@ -60,7 +60,8 @@ impl LoadedFont {
         buffer.set_direction(Direction::LeftToRight);
         buffer.set_script(self.script);
         let shaped = rustybuzz::shape_with_plan(&self.shaper, &self.plan, buffer);
-        let (infos, em) = (shaped.glyph_infos(), self.units_per_em());
+        let infos = shaped.glyph_infos();
+        let em = self.units_per_em();
         let places = shaped.glyph_positions().iter().enumerate();
         let glyph = |(at, place): (usize, &rustybuzz::GlyphPosition)| {
             let own = infos[at].cluster;
@@ -180,7 +181,10 @@ impl FontSet {
         if !text.is_empty() && !text.contains('\n') && wide(text) <= max_width {
             return vec![text];
         }
-        let (mut lines, mut start, mut end, mut filled) = (Vec::new(), 0, 0, 0.0);
+        let mut lines = Vec::new();
+        let mut start = 0;
+        let mut end = 0;
+        let mut filled = 0.0;
         for (next, how) in linebreaks(text) {
             let piece = &text[end..next];
             if filled + wide(piece.trim_end()) > max_width && end > start {

@@ -78,9 +78,10 @@ impl LocaleFormat {
     /// A value below its label; empty if there is no value.
     pub fn labelled_cell(&self, code: &str, value: impl Into<Cell>) -> Cell {
         let value = value.into();
-        match value.is_empty() {
-            true => value,
-            false => Cell::new(Style::Muted, self.message(code)).with_lines_of(value),
+        if value.is_empty() {
+            value
+        } else {
+            Cell::new(Style::Muted, self.message(code)).with_lines_of(value)
         }
     }
 
@@ -187,7 +188,9 @@ impl LocaleFormat {
     pub fn long_date(&self, iso: &str) -> String {
         let mut parts = iso.split('-').map(|part| part.trim_start_matches('0'));
         let mut next = || parts.next().unwrap_or_default();
-        let (year, month, day) = (next(), next(), next());
+        let year = next();
+        let month = next();
+        let day = next();
         let months = self.message("months");
         let place = month.parse::<usize>().unwrap_or_default().saturating_sub(1);
         let month = months.split(' ').nth(place).unwrap_or_default();
@@ -206,7 +209,8 @@ impl LocaleFormat {
             0 => "UTC".to_owned(),
             minutes => format!("UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60),
         };
-        let (day, clock) = (text.get(..10).unwrap_or_default(), text.get(11..16).unwrap_or_default());
+        let day = text.get(..10).unwrap_or_default();
+        let clock = text.get(11..16).unwrap_or_default();
         self.translate(
             "moment",
             &[("day", &self.long_date(day)), ("clock", clock), ("zone", &zone)],
@@ -224,9 +228,10 @@ impl LocaleFormat {
         let non_zero: Vec<String> = non_zero
             .map(|(unit, count)| self.translate(unit, &[("count", &count.to_string())]))
             .collect();
-        match non_zero.is_empty() {
-            true => self.translate("span.minutes", &[("count", "0")]),
-            false => non_zero.join(if self.language == Language::Zh { "" } else { " " }),
+        if non_zero.is_empty() {
+            self.translate("span.minutes", &[("count", "0")])
+        } else {
+            non_zero.join(if self.language == Language::Zh { "" } else { " " })
         }
     }
 
@@ -251,7 +256,8 @@ impl LocaleFormat {
         let Some(names) = places::trade_place(code).map(|known| known.names) else {
             return format!("{} ({code})", place.name);
         };
-        let (recorded, name) = (place.name.as_str(), self.pick(names));
+        let recorded = place.name.as_str();
+        let name = self.pick(names);
         if recorded.contains(name) {
             format!("{recorded} ({code})")
         } else if names.contains(&recorded) {

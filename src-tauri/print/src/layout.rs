@@ -160,10 +160,11 @@ fn row_height(row: &WrappedRow, padding: f32) -> f32 {
 impl Paginator<'_> {
     fn draw_section(&mut self, number: usize, section: &Section, following: &[Section]) {
         let [_, padding] = section_spacing(section.kind);
-        let (edges, fonts) = (column_edges(section, &self.margins, self.fonts), self.fonts);
+        let edges = column_edges(section, &self.margins, self.fonts);
+        let fonts = self.fonts;
         let wrap = |row: &Vec<Cell>| wrap_row(section, &edges, row, fonts);
-        let (head, rows): (WrappedRow, Vec<WrappedRow>) =
-            (wrap(&section.head), section.rows.iter().map(wrap).collect());
+        let head: WrappedRow = wrap(&section.head);
+        let rows: Vec<WrappedRow> = section.rows.iter().map(wrap).collect();
         if self.y > self.margins.top {
             self.y += space_between(self.kind, section.kind);
         }
@@ -196,7 +197,8 @@ impl Paginator<'_> {
     /// of its own could be attached to anything. `None` if they are too long for that.
     fn closing_height(&self, sections: &[Section]) -> Option<f32> {
         let limit = (self.margins.bottom - self.margins.top) * MAX_CLOSING_SHARE;
-        let (mut height, mut previous) = (0.0, self.kind);
+        let mut height = 0.0;
+        let mut previous = self.kind;
         for section in sections {
             let [_, padding] = section_spacing(section.kind);
             let edges = column_edges(section, &self.margins, self.fonts);
@@ -278,9 +280,11 @@ impl Paginator<'_> {
     /// Draws what fits above `bottom`, and returns whether that was all. `drawn` counts the lines drawn of each cell,
     /// and its pictures as one more.
     fn draw_lines(&mut self, position: Option<[usize; 2]>, row: &WrappedRow, drawn: &mut [usize], bottom: f32) -> bool {
-        let (top, mut lowest) = (self.y, self.y);
+        let top = self.y;
+        let mut lowest = self.y;
         for (number, (cell, drawn)) in row.iter().zip(drawn.iter_mut()).enumerate() {
-            let ([left, width], mut y) = (cell.inner, top);
+            let [left, width] = cell.inner;
+            let mut y = top;
             while let Some((style, text)) = cell.lines.get(*drawn)
                 && y + style.leading() <= bottom
             {
@@ -329,7 +333,8 @@ impl Paginator<'_> {
     }
 
     fn draw_rule(&mut self, dark: bool) {
-        let (from, length) = ([self.margins.left, self.y], self.margins.width());
+        let from = [self.margins.left, self.y];
+        let length = self.margins.width();
         self.page.rules.push(HorizontalRule { from, length, dark });
     }
 }

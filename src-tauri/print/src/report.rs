@@ -71,9 +71,10 @@ impl DocumentSource {
             [one] => f.localize(one),
             _ => "",
         };
-        let copy = match self.is_generated_by(issuers) {
-            true => String::new(),
-            false => f.translate("copy", &[("by", f.localize(&self.by))]),
+        let copy = if self.is_generated_by(issuers) {
+            String::new()
+        } else {
+            f.translate("copy", &[("by", f.localize(&self.by))])
         };
         let subtitle = Cell::new(Style::Muted, copy);
         Sheet::new(head, title.trim_end().to_owned(), subtitle)

@@ -80,7 +80,9 @@ pub fn write_all(parts: &[Paginated<'_>], meta: &PdfMetadata<'_>) -> Result<Vec<
     let fonts = FontSet::bundled().ok_or(ErrorCode::PapersNoLetters)?;
     let first = parts.first().ok_or_else(|| internal_error("no sheet"))?;
     let mut document = new_document(first.sheet, meta)?;
-    let (mut tree, mut outline, mut written) = (TagTree::new(), Outline::new(), 0);
+    let mut tree = TagTree::new();
+    let mut outline = Outline::new();
+    let mut written = 0;
     for part in parts {
         let mut tagged: BTreeMap<CellPosition, Vec<Identifier>> = BTreeMap::new();
         let mut figure = None;
@@ -321,9 +323,10 @@ fn column_spans(row: &[Cell], columns: usize) -> Vec<usize> {
 
 fn table_cell_tag(is_header: bool, span: usize) -> TagKind {
     let span = NonZeroU32::new(span as u32).filter(|_| span > 1);
-    match is_header {
-        true => Tag::TH(TableHeaderScope::Column).with_col_span(span).into(),
-        false => Tag::TD.with_col_span(span).into(),
+    if is_header {
+        Tag::TH(TableHeaderScope::Column).with_col_span(span).into()
+    } else {
+        Tag::TD.with_col_span(span).into()
     }
 }
 

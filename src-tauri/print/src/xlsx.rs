@@ -31,7 +31,8 @@ type Written<T = ()> = std::result::Result<T, XlsxError>;
 /// The workbook of these forms.
 pub fn write(sheets: &[Sheet], language: Language) -> Result<Vec<u8>> {
     let fonts = FontSet::bundled().ok_or(ErrorCode::PapersNoLetters)?;
-    let (mut workbook, mut names) = (Workbook::new(), Vec::new());
+    let mut workbook = Workbook::new();
+    let mut names = Vec::new();
     // Column widths are counted in digits of the default font. Where Calibri is missing, a round stamp would be oval.
     let default = Format::new().set_font_name("Arial").set_font_size(10);
     workbook.set_default_format(&default, 17, 64).map_err(internal_error)?;
@@ -95,7 +96,8 @@ fn write_sheet(tab: &mut Worksheet, sheet: &Sheet, fonts: &FontSet) -> Written {
     for (column, edges) in (0..).zip(grid.windows(2)) {
         tab.set_column_width_pixels(column, pixels(edges[1] - edges[0]))?;
     }
-    let (mut row, mut was_table) = (0, false);
+    let mut row = 0;
+    let mut was_table = false;
     for section in sheet.sections.iter().filter(|section| !section.rows.is_empty()) {
         if row > 0 && (was_table || section.kind.is_table()) {
             tab.set_row_height(row, 6)?;
@@ -170,7 +172,8 @@ impl RowPlace<'_> {
         }
         for ((first, cell), wrapped) in first_columns(cells).zip(wrapped) {
             let end = (first + 1 + cell.extra_columns).min(self.starts.len() - 1);
-            let (column, last) = (self.starts[first] as u16, self.starts[end].saturating_sub(1) as u16);
+            let column = self.starts[first] as u16;
+            let last = self.starts[end].saturating_sub(1) as u16;
             let format = self.format(cell, wrapped.align);
             if last > column || rows > 1 {
                 tab.merge_range(self.row, column, self.row + rows - 1, last, "", &format)?;

@@ -147,7 +147,8 @@ fn unzip(archive: Vec<u8>) -> Vec<(String, Vec<u8>)> {
     let mut archive = zip::ZipArchive::new(Cursor::new(archive)).unwrap();
     let count = archive.len();
     let entry = |at| {
-        let (mut entry, mut content) = (archive.by_index(at).unwrap(), Vec::new());
+        let mut entry = archive.by_index(at).unwrap();
+        let mut content = Vec::new();
         entry.read_to_end(&mut content).unwrap();
         (entry.name().unwrap().into_owned(), content)
     };
@@ -180,7 +181,8 @@ impl LampFactory {
         let folder = TestFolder::new();
         let firm = Machine::new(app_with_firm(&folder), folder);
         let supplier = partner(&firm, "V1", "Cixi Cable", "CN");
-        let (hansa, lumen) = (partner(&firm, "C1", "Hansa", "DE"), partner(&firm, "C2", "Lumen", "FR"));
+        let hansa = partner(&firm, "C1", "Hansa", "DE");
+        let lumen = partner(&firm, "C2", "Lumen", "FR");
         define(&firm, "CABLE", "Cable");
         define(&firm, "LAMP", "Desk lamp");
         let cable = make(&firm, "K-77", "CABLE", 1_000, Some(&supplier));
@@ -321,7 +323,8 @@ fn a_letter_has_ranges_of_serial_numbers_or_comes_with_a_spreadsheet_of_its_own(
 }
 
 fn enter_progress_and_close(factory: &LampFactory, id: &Value) {
-    let (firm, hansa) = (&factory.firm, &factory.hansa["partner"]);
+    let firm = &factory.firm;
+    let hansa = &factory.hansa["partner"];
     let progress = |holder: &Value, count: i64| {
         let recovered = json!([[firm.subject("product", "LAMP"), pieces(count)]]);
         let progress = json!({ "answer": "done", "recovered": recovered, "note": "By\nphone" });
@@ -367,10 +370,8 @@ fn recalled_goods_only_go_back_or_to_disposal_until_the_recall_is_withdrawn() {
     let step = processing(firm, json!({ "lot": cable, "quantity": pieces(1) }), "MORE");
     assert_eq!(problem(firm, &step), "recall.blocked-input");
     assert_eq!(problem(firm, &departure(firm, &packed)), "recall.blocked-cargo");
-    let (sale, back) = (
-        plan(firm, "S-SALE", &factory.hansa),
-        plan(firm, "S-BACK", &factory.supplier),
-    );
+    let sale = plan(firm, "S-SALE", &factory.hansa);
+    let back = plan(firm, "S-BACK", &factory.supplier);
     assert_eq!(
         problem(firm, &packing(firm, &sale, content(&lamps, 1))),
         "recall.blocked-cargo"

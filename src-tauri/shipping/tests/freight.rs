@@ -45,7 +45,8 @@ pub(super) fn texts(list: &Value, path: &str) -> String {
 
 /// The modes and stops of a shipment, its B/L, and some of its sealed fields.
 fn signed(firm: &Machine, number: &str, names: &str) -> String {
-    let (workspace, subject) = (firm.app().workspace().unwrap(), firm.subject("shipment", number));
+    let workspace = firm.app().workspace().unwrap();
+    let subject = firm.subject("shipment", number);
     let records = PendingView::new(&workspace).history(&subject.parse().unwrap()).unwrap();
     let fields = PlanFields::read(&workspace, &records).unwrap();
     let plan = json!(
@@ -66,10 +67,8 @@ fn signed(firm: &Machine, number: &str, names: &str) -> String {
 
 /// The day in Hamburg, some days from now.
 pub(super) fn day(firm: &Machine, days: i64) -> String {
-    let (now, port) = (
-        firm.app().workspace().unwrap().clock.now(),
-        formats::places::parse("Hamburg", false).0,
-    );
+    let now = firm.app().workspace().unwrap().clock.now();
+    let port = formats::places::parse("Hamburg", false).0;
     (formats::gazetteer::days::day_at(now, &port) + chrono::TimeDelta::days(days)).to_string()
 }
 
@@ -245,7 +244,8 @@ fn report_board_and_export_agree_on_a_rolled_container() {
         )
     };
     let [html, csv] = [report("html"), export(&firm)].map(|file| String::from_utf8(file).unwrap());
-    let (workbook, pdf) = (cells(report("xlsx")), pages(&report("pdf")).concat());
+    let workbook = cells(report("xlsx"));
+    let pdf = pages(&report("pdf")).concat();
     for expected in [
         ["CSNU6101019", "Rolled", "HORIZON", &later],
         ["CSNU6101003", "In transit", "MERIDIAN", &eta],

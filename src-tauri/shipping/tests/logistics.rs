@@ -11,10 +11,8 @@ fn rejects_duplicate_mark_and_names_it() {
     let us = app.workspace().unwrap().identity().party;
     let own = |of: &str, number: &str| format!("{of}:{us}:{number}");
     let record = |kind: &str, body: Value| json!({ "kind": format!("{kind}.1"), "body": body });
-    let (here, at) = (
-        place("Ningbo", "CNNBO"),
-        json!({ "time": "2026-01-10T04:00:00.000Z", "zone": "+08:00" }),
-    );
+    let here = place("Ningbo", "CNNBO");
+    let at = json!({ "time": "2026-01-10T04:00:00.000Z", "zone": "+08:00" });
     let lot = json!({ "number": "L", "product": own("product", "P"), "quantity": pieces(50), "origin": "CN", "place": here, "at": at });
     sign(&app, product_payload("P"));
     sign(&app, record("supply-chain.lot-made", lot));
@@ -103,13 +101,12 @@ fn warns_of_a_container_on_another_journey_but_not_of_a_shared_or_forwarded_one(
 #[test]
 fn void_of_an_arrival_cites_the_reports_of_another_firm() {
     let trade = TradeFixture::new();
-    let (seller, carrier) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let carrier = &trade.buyer;
     let order = entered_order_body(&trade, &create_goods(&trade).0);
-    let (start, port, end) = (
-        place("Changchun", "CNCGC"),
-        place("Duisburg", "DEDUI"),
-        place("Wien", "ATVIE"),
-    );
+    let start = place("Changchun", "CNCGC");
+    let port = place("Duisburg", "DEDUI");
+    let end = place("Wien", "ATVIE");
     let plan = json!({ "number": "T-S", "consignor": order["seller"], "consignee": order["buyer"],
         "orders": [TradeFixture::subject("order", seller, "T-E")], "cargo": { "description": "Covers", "packages": 1 },
         "legs": [{ "from": start, "to": end, "mode": "rail" }] });

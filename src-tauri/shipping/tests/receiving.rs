@@ -225,7 +225,8 @@ fn cargo_is_received_by_count_and_repacked() {
 #[test]
 fn a_returned_item_keeps_its_serial_and_can_be_shipped_again() {
     let (firm, customer) = alone();
-    let (us, product) = (json!({ "party": firm.party }), firm.subject("product", "P"));
+    let us = json!({ "party": firm.party });
+    let product = firm.subject("product", "P");
     let defined = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87", "gtin": GTIN });
     firm.sign("supply-chain.product-defined.1", defined, json!({}));
     let lot = json!({ "number": "L", "product": product, "quantity": pieces(5), "origin": "CN" });
@@ -278,10 +279,8 @@ fn a_returned_item_keeps_its_serial_and_can_be_shipped_again() {
 #[test]
 fn a_consignee_receives_offline_and_the_shipper_reads_the_receipt() {
     let mut network = TestNetwork::new(1);
-    let (seller, buyer) = (
-        network.join("Seller", "CN", "exporter"),
-        network.join("Buyer", "DE", "buyer"),
-    );
+    let seller = network.join("Seller", "CN", "exporter");
+    let buyer = network.join("Buyer", "DE", "buyer");
     let to = json!({ "party": buyer.party });
     let shipment = plan(&seller, "S3", [&json!({ "party": seller.party }), &to], Some(3));
     event(

@@ -174,7 +174,8 @@ const CUSTOMERS: &str = "Job No,Shipper,Consignee,Customer,Mode,POL,POD,ETA,Comm
 fn a_status_report_holds_nothing_of_other_customers() {
     let firm = firm_with(CUSTOMERS.as_bytes());
     let at = json!({ "time": "2026-03-01T06:10:00.000Z", "zone": "+08:00" });
-    let (shipment, xian) = (firm.subject("shipment", "S-1"), place("Xi'an", "CNXIA"));
+    let shipment = firm.subject("shipment", "S-1");
+    let xian = place("Xi'an", "CNXIA");
     let departed = json!({ "shipment": shipment, "place": xian, "at": at, "mode": "rail" });
     firm.sign("logistics.departed.1", departed, json!({}));
     let held = json!({ "shipment": shipment, "code": "held", "packages": [], "place": xian, "at": at, "note": "Due to Becker" });
@@ -355,10 +356,8 @@ fn a_receipt_by_our_labels_is_on_the_proof_of_delivery() {
     let at = json!({ "time": "2026-03-01T06:10:00.000Z", "zone": "+08:00" });
     let departed = json!({ "shipment": shipment, "place": place("Xi'an", "CNXIA"), "at": at, "mode": "rail" });
     firm.sign("logistics.departed.1", departed, json!({}));
-    let (of, codes) = (
-        json!({ "shipment": shipment }),
-        Vec::from_iter(element_strings(0, 1..=3)),
-    );
+    let of = json!({ "shipment": shipment });
+    let codes = Vec::from_iter(element_strings(0, 1..=3));
     for code in &codes[..2] {
         firm.call(json!({ "call": "count-scan", "of": of, "code": format!("]C1{code}") }));
     }
@@ -447,10 +446,8 @@ fn a_packed_order_has_pallets_that_follow_a_repacking() {
 #[test]
 fn labels_are_issued_without_a_validator_and_reach_the_consignee() {
     let mut network = TestNetwork::new(1);
-    let (seller, buyer) = (
-        network.join("Lamps", "CN", "exporter"),
-        network.join("Hansa", "DE", "buyer"),
-    );
+    let seller = network.join("Lamps", "CN", "exporter");
+    let buyer = network.join("Hansa", "DE", "buyer");
     let plan = json!({ "number": "S-1", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
         "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }],
         "cargo": { "description": "Lamps", "packages": 2 } });
@@ -463,10 +460,8 @@ fn labels_are_issued_without_a_validator_and_reach_the_consignee() {
     let printed = pages(&make(&seller, labels.clone()));
     assert_shows(&printed[0], &["00614141000000002"]);
     assert_eq!(seller.call(json!({ "call": "sscc-settings" }))["next"], 3);
-    let (at, hamburg) = (
-        json!({ "time": "2026-03-01T06:10:00.000Z", "zone": "+08:00" }),
-        place("Hamburg", "DEHAM"),
-    );
+    let at = json!({ "time": "2026-03-01T06:10:00.000Z", "zone": "+08:00" });
+    let hamburg = place("Hamburg", "DEHAM");
     let arrived = json!({ "shipment": shipment, "place": hamburg, "at": at, "mode": "vessel", "reported": true });
     seller.sign("logistics.arrived.1", arrived, json!({}));
     let delivered = json!({ "shipment": shipment, "place": hamburg, "at": at, "packages": 2 });

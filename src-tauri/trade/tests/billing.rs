@@ -123,10 +123,8 @@ fn ship_orders(
     counts: [i64; 2],
     leaves_in: Option<i64>,
 ) -> String {
-    let (from, at) = (
-        place("Ningbo", "CNNBO"),
-        json!({ "time": in_days(firm, 0), "zone": "+08:00" }),
-    );
+    let from = place("Ningbo", "CNNBO");
+    let at = json!({ "time": in_days(firm, 0), "zone": "+08:00" });
     let mut contents = Vec::new();
     for (product, count) in ["A", "B"].into_iter().zip(counts) {
         let lot = format!("{number}-{product}");
@@ -174,7 +172,8 @@ fn part_invoices_add_up_to_the_order_and_nothing_is_invoiced_twice() {
         let about = if number == "S2" { &order } else { &shipment };
         let review = sign(&firm, bill(json!({ "about": about })));
         let fields = &review["records"][0]["private"]["fields"];
-        let (billed, lines) = (&fields["billed"], &fields["billed"]["lines"]);
+        let billed = &fields["billed"];
+        let lines = &fields["billed"]["lines"];
         assert_eq!(billed["shipment"], json!(shipment));
         let amounts = [
             &lines[0]["amount"],
@@ -604,7 +603,8 @@ fn invoice_with_only_an_amount_is_paid_credited_and_not_billed_again() {
     let body = json!({ "number": "OLD", "order": order, "buyer": buyer, "due": in_days(&firm, 30) });
     let amount = json!({ "amount": { "amount": 100_000, "currency": "USD" } });
     firm.sign("marketplace.invoiced.1", body, amount);
-    let (invoice, twice) = (firm.subject("invoice", "OLD"), bill(json!({ "about": order })));
+    let invoice = firm.subject("invoice", "OLD");
+    let twice = bill(json!({ "about": order }));
     assert_eq!(refusal(&firm, twice), json!(["billing.exceeds", "total", "USD 191.43"]));
     sign(&firm, bill(json!({ "about": invoice, "reduction": 10_000 })));
     let at = json!({ "time": in_days(&firm, 0), "zone": "+00:00" });
@@ -695,7 +695,8 @@ fn bank_account_is_checked_sealed_and_its_change_is_flagged() {
     assert!(evidence.contains("parties.account-stated.1") && !evidence.contains(OLD_IBAN));
 
     replace_account(&firm);
-    let (changed, invoice) = (json!([NEW_IBAN, "signed", OLD_IBAN]), firm.subject("invoice", "R1"));
+    let changed = json!([NEW_IBAN, "signed", OLD_IBAN]);
+    let invoice = firm.subject("invoice", "R1");
     sign(&firm, bill(json!({ "about": order, "number": "R1" })));
     assert_eq!([flags(&order), flags(&invoice)], [changed.clone(), changed]);
     // Once the customer has paid into the new account, later documents no longer warn of it.

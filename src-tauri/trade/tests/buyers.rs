@@ -62,7 +62,8 @@ fn list_lamp(seller: &Machine) -> String {
 
 /// Orders ten of the seller's `P1`, which it ships and the buyer receives.
 fn buy(buyer: &Machine, seller: &Machine, number: &str) {
-    let (product, order) = (seller.subject("product", "P1"), buyer.subject("order", number));
+    let product = seller.subject("product", "P1");
+    let order = buyer.subject("order", number);
     let ordered = json!({ "number": number, "seller": seller.party, "delivery": delivery(buyer),
         "lines": [{ "product": product, "quantity": pieces(10) }] });
     let offer = buyer.sign("marketplace.ordered.1", ordered, json!({}));
@@ -71,11 +72,13 @@ fn buy(buyer: &Machine, seller: &Machine, number: &str) {
         json!({ "order": order, "offer": offer }),
         json!({}),
     );
-    let (shipment, to) = (seller.subject("shipment", number), place("Duisburg", "DEDUI"));
+    let shipment = seller.subject("shipment", number);
+    let to = place("Duisburg", "DEDUI");
     let plan = json!({ "number": number, "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
         "orders": [order], "legs": [{ "from": place("Ningbo", "CNNBO"), "to": to, "mode": "rail" }] });
     seller.sign("logistics.shipment-planned.1", plan, json!({}));
-    let (lot, from) = (seller.subject("lot", number), place("Ningbo", "CNNBO"));
+    let lot = seller.subject("lot", number);
+    let from = place("Ningbo", "CNNBO");
     let now = || json!({ "time": in_days(seller, 0), "zone": "+00:00" });
     let made = json!({ "number": number, "product": product, "quantity": pieces(10), "origin": "CN",
         "place": from, "at": now() });
@@ -246,7 +249,8 @@ fn request_for_quotation(buyer: &Machine, sellers: [&Machine; 2]) {
         "{}",
         file["name"]
     );
-    let (winner, loser) = (both[0]["subject"].as_str().unwrap(), both[1]["subject"].clone());
+    let winner = both[0]["subject"].as_str().unwrap();
+    let loser = both[1]["subject"].clone();
     order_as_quoted(buyer, winner);
     sign(buyer, &step(&request, json!({ "close": {} })), 2);
     let seen = sellers[0].wait_until(&orders, "the refusal", |orders| orders[0]["stage"] == "declined");

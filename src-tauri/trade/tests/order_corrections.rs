@@ -37,7 +37,8 @@ fn detail(app: &App, order: &Subject) -> Value {
 
 /// The id of the order's newest record of a kind.
 fn newest(app: &App, order: &Subject, kind: &str) -> Value {
-    let (detail, kind) = (detail(app, order), format!("marketplace.{kind}.1"));
+    let detail = detail(app, order);
+    let kind = format!("marketplace.{kind}.1");
     let mut entries = detail["timeline"].as_array().unwrap().iter();
     entries.rfind(|entry| entry["payload"]["kind"] == kind).unwrap()["id"].clone()
 }
@@ -67,17 +68,17 @@ fn lamps(purpose: &str, customer: &Value, product: &Value) -> Value {
 fn order_has_one_total_through_every_correction() {
     let folder = TestFolder::new();
     let app = &app_with_firm(&folder);
-    let (wrong, right, order) = (partner(app, "Licht"), partner(app, "Nord"), &own(app, "order", "SO-1"));
+    let wrong = partner(app, "Licht");
+    let right = partner(app, "Nord");
+    let order = &own(app, "order", "SO-1");
     let known = json!({ "known": own(app, "product", "A") });
     submit(app, &lamps("sale", &wrong, &new_product("A")));
     assert_eq!(run(app, void(app, order, "order-entered")), ["void"]);
     assert_eq!(list_table(app, "orders", "active")["total"], 0);
     submit(app, &lamps("sale", &wrong, &known));
     let totals = || {
-        let (sheet, billing) = (
-            sheet(app, order),
-            call_ok(app, json!({ "call": "billing", "subject": order })),
-        );
+        let sheet = sheet(app, order);
+        let billing = call_ok(app, json!({ "call": "billing", "subject": order }));
         json!([
             sheet["calculation"]["total"],
             sheet["total"]["amount"],
@@ -120,7 +121,8 @@ fn order_has_one_total_through_every_correction() {
     (change["currency"], change["discount"]) = (json!("EUR"), Value::Null);
     assert_eq!(run(app, correct(&change)), ["new-total", "invoices-stay"]);
 
-    let (mut quotation, quoted) = (lamps("quotation", &wrong, &known), &own(app, "order", "QT-1"));
+    let mut quotation = lamps("quotation", &wrong, &known);
+    let quoted = &own(app, "order", "QT-1");
     quotation["number"] = json!("QT-1");
     submit(app, &quotation);
     (quotation["order"], quotation["party"], quotation["number"]) = (json!(quoted), right, Value::Null);
@@ -132,13 +134,16 @@ fn order_has_one_total_through_every_correction() {
 
 /// An order of so many products, of whose first the customer has received ten pieces.
 fn received_order(app: &App, customer: &Value, products: usize) -> (Subject, Subject) {
-    let (number, workspace) = (products.to_string(), app.workspace().unwrap());
+    let number = products.to_string();
+    let workspace = app.workspace().unwrap();
     let lines = (0..products).map(|index| line(new_product(&format!("{number}-{index}")), 10, 10_000));
     let mut entered = input("sale", customer, lines.collect());
-    let (from, to) = (place("Ningbo", "CNNBO"), place("Hamburg", "DEHAM"));
+    let from = place("Ningbo", "CNNBO");
+    let to = place("Hamburg", "DEHAM");
     (entered["number"], entered["delivery"]["place"]) = (json!(number), from.clone());
     submit(app, &entered);
-    let (order, shipment) = (own(app, "order", &number), own(app, "shipment", &number));
+    let order = own(app, "order", &number);
+    let shipment = own(app, "shipment", &number);
     let product = own(app, "product", &format!("{number}-0"));
     let at = json!({ "time": workspace.clock.now(), "zone": "+08:00" });
     let plan = json!({ "number": number, "consignor": { "party": workspace.party() }, "consignee": customer,
@@ -181,7 +186,8 @@ fn return_and_refund_are_taken_back_on_small_and_large_orders() {
         let asked =
             json!({ "order": order, "lines": [{ "product": product, "quantity": pieces(4) }], "reason": "defect" });
         sign(app, json!({ "kind": "marketplace.return-asked.1", "body": asked }));
-        let (requested, request) = (view(), newest(app, order, "return-asked"));
+        let requested = view();
+        let request = newest(app, order, "return-asked");
         let refund = |share: u32| {
             let body = json!({ "order": order, "request": request, "refund": share });
             sign(app, json!({ "kind": "marketplace.return-closed.1", "body": body }));

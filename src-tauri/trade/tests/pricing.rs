@@ -81,7 +81,8 @@ impl Dice {
     }
 
     fn document(&mut self) -> Pricing {
-        let (vat, mut lines) = (self.below(3), Vec::new());
+        let vat = self.below(3);
+        let mut lines = Vec::new();
         for index in 0..=self.below(6) {
             let mut line = line(self.below(3), 20 + self.below(500), 200_000 + self.below(900_000));
             match self.below(5) {

@@ -147,7 +147,8 @@ fn quotation_of_500_pasted_lines_becomes_an_order_and_is_changed() {
     let pasted = call_ok(&app, json!({ "call": "order-lines", "source": { "text": text } }));
     let pasted = (1..).zip(pasted["lines"].as_array().unwrap());
     let lines = pasted.map(|(n, one)| line(json!({ "known": one["product"]["subject"] }), n, 25_000));
-    let (mut order, subject) = (input("sale", &Value::Null, lines.collect()), own(&app, "order", "Q-1"));
+    let mut order = input("sale", &Value::Null, lines.collect());
+    let subject = own(&app, "order", "Q-1");
     order["order"] = json!(subject);
     assert_eq!(submit(&app, &order), ["marketplace.order-entered.1"]);
     assert_eq!(sheet(&app, &subject)["total"]["amount"], 125_250 * 250);
@@ -206,10 +207,8 @@ fn price_list_reaches_the_draft_of_its_customer() {
 #[test]
 fn buyer_in_an_alliance_reads_the_quoted_terms_and_not_the_sellers_notes_on_it() {
     let network = TestNetwork::new(2);
-    let (seller, buyer) = (
-        network.join("Ningbo", "CN", "exporter"),
-        network.join("Wien", "AT", "buyer"),
-    );
+    let seller = network.join("Ningbo", "CN", "exporter");
+    let buyer = network.join("Wien", "AT", "buyer");
     buyer.wait_until(&json!({ "call": "mailbox" }), "its device is known", |page| {
         let mut mailboxes = page["validators"].as_array().unwrap().iter();
         mailboxes.any(|mailbox| mailbox["complete"] == true)

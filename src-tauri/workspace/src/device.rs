@@ -35,7 +35,8 @@ pub fn renew_certificate(workspace: &Workspace) -> Result<()> {
     let Some(network) = workspace.network() else {
         return Ok(());
     };
-    let (party, now) = (workspace.party(), workspace.clock.now());
+    let party = workspace.party();
+    let now = workspace.clock.now();
     let issued = match workspace.keys().as_ref() {
         Some(keystore) => issue_certificate(&workspace.node, keystore, party, *network.key(), now)?,
         None => None,

@@ -222,9 +222,10 @@ impl Workspace {
     /// The time as of which a block shows the business: its own, or the present if a wrong clock has put a solo ledger
     /// ahead.
     pub fn as_of(&self, block_time: Time) -> Time {
-        match !self.is_alliance() && self.node.future_block_time().is_some() {
-            true => block_time.min(self.clock.now()),
-            false => block_time,
+        if !self.is_alliance() && self.node.future_block_time().is_some() {
+            block_time.min(self.clock.now())
+        } else {
+            block_time
         }
     }
 

@@ -148,11 +148,13 @@ fn readers_are_checked_from_the_switch_on() {
     let start = |at: usize| ValidatorProcess::start(&validator_dir(scratch.path(), at));
     let _running: Vec<ValidatorProcess> = (0..VALIDATORS).map(start).collect();
     let invitation = Invitation::load(&scratch.join("lane/validator-1")).unwrap().unwrap();
-    let (network, validator) = (invitation.genesis.network(), &invitation.seats[1]);
+    let network = invitation.genesis.network();
+    let validator = &invitation.seats[1];
     let mut traffic = Traffic::new(network, SystemClock.now(), 1).unwrap();
     register_firms(&scratch, &invitation, &mut traffic);
     let [old, new] = [0, 16].map(|number| traffic.shipment_records(number).unwrap());
-    let (shipper, lot) = (traffic.operators(1)[SHIPPER], &old[0].subjects()[0]);
+    let shipper = traffic.operators(1)[SHIPPER];
+    let lot = &old[0].subjects()[0];
     let device_of = |firm: usize| PeerClient::as_device(validator, |key: PublicKey| traffic.certificate(firm, key));
 
     let desktop = LightDesktop::start(&scratch, &invitation, shipper, None);

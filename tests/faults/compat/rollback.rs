@@ -43,7 +43,8 @@ fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
     let import = "import products.csv --as products --json --data firm";
     let notice = String::from_utf8(run(&scratch, import).stderr).unwrap();
     assert!(notice.contains("before-update-1.sealroad-backup"), "{notice}");
-    let (newer, signed) = (check(), votes(&firm));
+    let newer = check();
+    let signed = votes(&firm);
     let total = record_count(&firm);
     let refusal = String::from_utf8(run(&scratch, "rollback --lang en --data firm").stderr).unwrap();
     assert!(check() == newer && votes(&firm) == signed);
@@ -81,7 +82,8 @@ fn validator_goes_back_with_its_votes_and_catches_up() {
     let folder = Path::new(&first);
     let settings = "SELECT * FROM desk WHERE key NOT IN ('restored', 'fresh-vote')";
     let local_data = || query_rows(&folder.join("desk.db"), settings).unwrap();
-    let (mut original, original_local_data) = (stored_files(folder), local_data());
+    let mut original = stored_files(folder);
+    let original_local_data = local_data();
     let mut running: Vec<_> = (0..VALIDATORS).map(|at| ValidatorProcess::start(&dir_of(at))).collect();
     assert_eq!(admit(&[], &first, 100), "confirmed");
     let rollback = format!("rollback --json --data {first}");

@@ -67,10 +67,8 @@ fn alliance_stays_on_its_rules() {
 fn credit_proof_holds_on_the_day_it_was_made() {
     let scratch = extract(ARCHIVE, "proof");
     let anchor = ledger::Anchor::parse(read_text(&scratch, "lane/anchor.json").as_bytes()).unwrap();
-    let (proof, then) = (
-        read_text(&scratch, "proof.json"),
-        "2026-12-28T18:00:00.000Z".parse().unwrap(),
-    );
+    let proof = read_text(&scratch, "proof.json");
+    let then = "2026-12-28T18:00:00.000Z".parse().unwrap();
     for (verifier, refusal) in [("Bank", Value::Null), ("Other", json!("verifier"))] {
         let terms = serde_json::from_value(json!({ "verifier": verifier, "at_least": 200 })).unwrap();
         let checked = finance::credit_proof::check(proof.as_bytes(), (&anchor, &[]), &terms, then).unwrap();

@@ -50,7 +50,8 @@ pub fn force_rebuild(scratch: &TempFolder, folder: &str) -> serde_json::Value {
 #[test]
 fn solo_ledger_is_backed_up_once_and_upgraded() {
     let scratch = extract_fixtures("released-firm");
-    let (firm, before) = (scratch.join("firm"), read_headers(&scratch.join("firm")));
+    let firm = scratch.join("firm");
+    let before = read_headers(&scratch.join("firm"));
     for _start in 0..2 {
         drop(open_workspace(&scratch, "firm"));
     }
@@ -140,7 +141,8 @@ pub fn replay_story(scratch: &TempFolder) -> Driver {
 
 /// Extracts the fixture alliance and moves it to free ports.
 pub fn alliance_fixture(name: &str) -> TempFolder {
-    let (scratch, first) = (extract_fixtures(name), reserve_range(4));
+    let scratch = extract_fixtures(name);
+    let first = reserve_range(4);
     for at in 0..VALIDATORS {
         for name in ["network.json", "seat.json"] {
             let file = Path::new(&validator_dir(scratch.path(), at)).join(name);

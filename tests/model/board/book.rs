@@ -179,9 +179,10 @@ impl Container {
 
     /// A pick-up that came back does not count.
     fn gate_out(&self) -> Option<Day> {
-        match self.knows(Fact::BackLaden) {
-            true => self.first_known(&[Fact::SecondGateOut]),
-            false => self.first_known(&[Fact::GateOut, Fact::SecondGateOut]),
+        if self.knows(Fact::BackLaden) {
+            self.first_known(&[Fact::SecondGateOut])
+        } else {
+            self.first_known(&[Fact::GateOut, Fact::SecondGateOut])
         }
     }
 

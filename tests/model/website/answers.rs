@@ -87,9 +87,10 @@ fn parcel_page(clerk: &Clerk, book: &Book, position: usize) -> Outcome {
     require(shown == reached, format!("{key} shows {shown:?}, not {reached:?}"))?;
     part(clerk, &data["shop"])?;
     let notices = part(clerk, &data["lots"][0])?["notices"].to_string();
-    let is_right = match book.lots[parcel.lot].is_recalled {
-        true => notices.contains(&book.last_reason(parcel.lot)),
-        false => notices == "{}",
+    let is_right = if book.lots[parcel.lot].is_recalled {
+        notices.contains(&book.last_reason(parcel.lot))
+    } else {
+        notices == "{}"
     };
     require(is_right, format!("{key} shows the recalls {notices}"))
 }

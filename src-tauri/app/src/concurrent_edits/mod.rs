@@ -49,7 +49,9 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
     noted.retain(|target, _| !pending.contains(target));
     let rejected = workspace.node.rejected_records()?.into_iter();
     let rejected: BTreeMap<Hash, Record> = rejected.map(|entry| (entry.record.id(), entry.record)).collect();
-    let (started, mut settled, mut outcome) = (Instant::now(), Vec::new(), Ok(()));
+    let started = Instant::now();
+    let mut settled = Vec::new();
+    let mut outcome = Ok(());
     for (target, edits) in noted {
         match settle(&view, &target, edits, &rejected) {
             Ok(done) => settled.extend(done),
@@ -64,7 +66,8 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
 
 /// Our firm's edits among confirmed records, each with the version before it.
 pub(crate) fn bases<'a>(workspace: &Workspace, records: &'a [Record]) -> Result<Vec<(&'a Record, Option<Hash>)>> {
-    let (mut newest, mut edits) = (BTreeMap::new(), Vec::new());
+    let mut newest = BTreeMap::new();
+    let mut edits = Vec::new();
     for record in records.iter().filter(|record| *record.party() == workspace.party()) {
         let Some(target) = Target::of(workspace, record) else {
             continue;
@@ -189,14 +192,16 @@ struct Replay {
 }
 
 fn replay(workspace: &Workspace, target: &Target, history: &[Record], late: &[LateEdit<'_>]) -> Result<Replay> {
-    let (mut replay, mut bases) = (Replay::default(), BTreeMap::new());
+    let mut replay = Replay::default();
+    let mut bases = BTreeMap::new();
     let shape = target.rules(workspace)?.shape;
     let our_rows = late.iter().map(|edit| versions::row_id(workspace, target, edit.record));
     let our_rows = our_rows.collect::<Result<Vec<Value>>>()?;
     for version in history {
-        let fields = match our_rows.contains(&versions::row_id(workspace, target, version)?) {
-            true => versions::fields(workspace, target, version, &replay.current)?,
-            false => replay.current.clone(),
+        let fields = if our_rows.contains(&versions::row_id(workspace, target, version)?) {
+            versions::fields(workspace, target, version, &replay.current)?
+        } else {
+            replay.current.clone()
         };
         if late.iter().all(|edit| edit.record.id() != version.id()) {
             replay.theirs = Merger::new(shape).merge(&replay.current, &replay.theirs, &fields);
@@ -231,10 +236,8 @@ fn sign_merged(
     late: &[LateEdit<'_>],
 ) -> Result<bool> {
     let Some(last) = late.last() else { return Ok(true) };
-    let (edit, replay) = (
-        versions::opened(workspace, last.record)?,
-        replay(workspace, target, history, late)?,
-    );
+    let edit = versions::opened(workspace, last.record)?;
+    let replay = replay(workspace, target, history, late)?;
     let rules = target.rules(workspace)?;
     let mut about = Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone());
     // A register or a key has no page.

@@ -98,7 +98,8 @@ fn read(workspace: &Workspace, record: &Hash) -> Result<Option<Notice>> {
 }
 
 fn entry(workspace: &Workspace, record: &Hash, notice: &Notice, status: &str) -> Result<HomeEntry> {
-    let (fields, late) = ([json!(notice.fields)], notice.editors.last());
+    let fields = [json!(notice.fields)];
+    let late = notice.editors.last();
     let earlier = notice.editors.iter().filter(|key| Some(*key) != late);
     let values = [
         ("id", record.to_string()),
@@ -112,17 +113,16 @@ fn entry(workspace: &Workspace, record: &Hash, notice: &Notice, status: &str) ->
         ("status", status.to_owned()),
         ("can_take", (notice.reversal.is_some() && status != "taken").to_string()),
     ];
-    let (row, time) = (
-        names::row(workspace, &notice.about)?,
-        notice.at.as_ref().map(Time::to_string),
-    );
+    let row = names::row(workspace, &notice.about)?;
+    let time = notice.at.as_ref().map(Time::to_string);
     Ok(home_entry("edit-conflict", Some(row), time, &values))
 }
 
 /// All conflicts about a subject, newest first. Without one, those of this computer's edits that are still open.
 pub(super) fn entries(workspace: &Workspace, about: Option<&Subject>) -> Result<Vec<HomeEntry>> {
     let records = DetailsReader::new(workspace)?.versions::<NoticeText>(&register(workspace)?)?;
-    let (mut notices, mut taken) = (Vec::new(), Vec::new());
+    let mut notices = Vec::new();
+    let mut taken = Vec::new();
     for record in BTreeSet::from_iter(records) {
         match read(workspace, &record)? {
             Some(notice) if notice.fields.is_empty() => taken.push((notice.at, notice.about)),
@@ -130,7 +130,8 @@ pub(super) fn entries(workspace: &Workspace, about: Option<&Subject>) -> Result<
         }
     }
     notices.order_by_key(|(_, notice)| notice.at);
-    let (our_keys, mut found) = (local_keys(workspace), Vec::new());
+    let our_keys = local_keys(workspace);
+    let mut found = Vec::new();
     for (record, notice) in notices.iter().rev() {
         let is_ours = our_keys.values().any(|key| notice.editors.contains(key));
         let status = match () {

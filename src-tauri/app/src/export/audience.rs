@@ -124,10 +124,8 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
 pub(crate) fn choices(workspace: &Workspace, subject: &str) -> Result<AudienceChoices> {
     let subject = parse_subject(subject)?;
     let (mut firms, recipients) = related_firms(workspace, &subject)?;
-    let (is_goods, public) = (
-        is_one_of(&["lot", "item"], &subject),
-        is_one_of(&PUBLIC_TYPES, &subject),
-    );
+    let is_goods = is_one_of(&["lot", "item"], &subject);
+    let public = is_one_of(&PUBLIC_TYPES, &subject);
     // Guessing among several customers could send one the shipments of another.
     let suggested = match firms.first().filter(|_| !is_goods || recipients == 1) {
         Some(firm) => names::id_of(firm),
@@ -169,7 +167,8 @@ pub(super) fn resolve(workspace: &Workspace, subject: &Subject, wanted: &str) ->
     };
     let (mut firms, _) = related_firms(workspace, subject)?;
     firms.push(PartyRef::Party(workspace.party()));
-    let (mut matching, mut known) = (Vec::new(), vec![Audience::Public.to_string(), FULL.to_owned()]);
+    let mut matching = Vec::new();
+    let mut known = vec![Audience::Public.to_string(), FULL.to_owned()];
     for who in firms {
         let row = names::row(workspace, &names::subject_of(&who))?;
         let is_wanted = |text: &str| text.to_lowercase() == wanted.to_lowercase();

@@ -104,7 +104,8 @@ fn group(name: &str, children: impl IntoIterator<Item = String>) -> String {
 
 /// As many elements of at most `max` characters as the text needs, divided between words where possible.
 fn wrapped(name: &str, text: &str, max: usize) -> String {
-    let (mut rest, mut elements) = (text.trim(), String::new());
+    let mut rest = text.trim();
+    let mut elements = String::new();
     while let Some((end, _)) = rest.char_indices().nth(max) {
         let (line, after) = rest.split_at(rest[..end].rfind(' ').unwrap_or(end));
         elements.push_str(&leaf(name, line));

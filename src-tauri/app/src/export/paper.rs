@@ -38,7 +38,8 @@ pub(crate) fn print(
         }
         return export_pdf(workspace, choice.paper, subject, language, embed);
     }
-    let (subject, languages) = (parse_subject(subject)?, Languages::parse(language)?);
+    let subject = parse_subject(subject)?;
+    let languages = Languages::parse(language)?;
     let papers = [(choice.clone(), subject.clone())];
     let (reply, printing) = issued::print(workspace, &papers, Wanted::parse(revision), |documents| {
         let document = documents.first().ok_or(ErrorCode::PaperTooEarly)?;
@@ -67,9 +68,10 @@ fn write(
     languages: Languages,
     (format, embed): (PaperFormat, bool),
 ) -> Result<ExportReply> {
-    let evidence = match embed {
-        true => EmbeddedEvidence::build(workspace, subject, &document.consignment.sources)?,
-        false => EmbeddedEvidence::default(),
+    let evidence = if embed {
+        EmbeddedEvidence::build(workspace, subject, &document.consignment.sources)?
+    } else {
+        EmbeddedEvidence::default()
     };
     let (file, extension) = match format {
         PaperFormat::Pdf => (

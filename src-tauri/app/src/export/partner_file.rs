@@ -75,7 +75,8 @@ fn evidence(workspace: &Workspace, outgoing: Outgoing<'_>, partner: &Subject) ->
         _ => Payload::SupplyChainAnnotated(annotation),
     };
     let fields = base::json::from_value(json!(outgoing.advice)).map_err(UserError::bad_reply)?;
-    let (mut plan, mut changes) = (Correction::begin(None)?, outgoing.changes);
+    let mut plan = Correction::begin(None)?;
+    let mut changes = outgoing.changes;
     let record = plan
         .add(workspace, vec![(payload, fields)])?
         .pop()
@@ -206,9 +207,10 @@ pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: b
             .recalls
             .push(stated.ok_or_else(|| ErrorCode::RecallHolder.at("partner").with("value", &partner))?);
         let file = evidence(workspace, outgoing, &partner)?;
-        return match is_bare || case.status() == RecallStatus::Withdrawn {
-            true => Ok(bare("recall", &case.details.number, &file)),
-            false => files::letter_with(workspace, about, partner.as_str(), &file),
+        return if is_bare || case.status() == RecallStatus::Withdrawn {
+            Ok(bare("recall", &case.details.number, &file))
+        } else {
+            files::letter_with(workspace, about, partner.as_str(), &file)
         };
     };
     let paper = describe(workspace, &mut outgoing, &subject)?.filter(|_| !is_bare);

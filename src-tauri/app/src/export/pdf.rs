@@ -36,13 +36,15 @@ pub(crate) fn export_pdf(
     language: &str,
     embed: bool,
 ) -> Result<ExportReply> {
-    let (subject, language) = (parse_subject(subject)?, parse_language(language)?);
+    let subject = parse_subject(subject)?;
+    let language = parse_language(language)?;
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
     let view = views::load_view(workspace, &subject)?.ok_or_else(unknown)?;
     let pdf_data = build_pdf_data(workspace, kind, &view)?;
-    let evidence = match embed {
-        true => EmbeddedEvidence::build(workspace, &subject, &pdf_data.source_records)?,
-        false => EmbeddedEvidence::default(),
+    let evidence = if embed {
+        EmbeddedEvidence::build(workspace, &subject, &pdf_data.source_records)?
+    } else {
+        EmbeddedEvidence::default()
     };
     if evidence.file.is_none() {
         evidence::verify_subject(workspace, &subject)?;
@@ -58,7 +60,8 @@ pub(crate) fn export_pdf(
     let file = report::render(&document, language, evidence.file.as_deref())?;
     findings.scan_pdf(&document);
     evidence.file.iter().for_each(|file| findings.scan_json(file));
-    let (kind, name) = (json!(kind), super::file_name(&subject, "pdf"));
+    let kind = json!(kind);
+    let name = super::file_name(&subject, "pdf");
     let name = format!("{}-{name}", kind.as_str().unwrap_or_default());
     Ok(evidence.describe(super::export_reply(workspace, name, &file, findings)?))
 }

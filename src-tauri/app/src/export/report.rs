@@ -43,7 +43,8 @@ pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]
         f.translate("foot", &[("time", &time)]),
         format!("{}\n{}", sheet.title, f.message("page")),
     ];
-    let (code, alt_text) = (document.source.qr_text(), f.message("code"));
+    let code = document.source.qr_text();
+    let alt_text = f.message("code");
     let frame = writer::PdfMetadata {
         language,
         time: document.source.time,

@@ -74,9 +74,10 @@ pub(super) fn export(workspace: &Workspace, named: Option<&str>, is_enveloped: b
     document["id"] = json!(format!("urn:sealroad:passport:{digest}"));
     let mut findings = DisclosureScan::default();
     findings.scan_json(&credential::to_bytes(&document["evidence"])?);
-    let (ending, content) = match is_enveloped {
-        true => ("dpp.jose.json", credential::enveloped(workspace, &document, &key_id)?),
-        false => ("dpp.json", credential::with_proof(workspace, document)?),
+    let (ending, content) = if is_enveloped {
+        ("dpp.jose.json", credential::enveloped(workspace, &document, &key_id)?)
+    } else {
+        ("dpp.json", credential::with_proof(workspace, document)?)
     };
     export_reply(workspace, file_name(&target.about, ending), &content, findings)
 }
@@ -140,15 +141,17 @@ fn product(workspace: &Workspace, target: &Target, all: &AttestedFacts, goods: &
     let facts = facts.ok_or_else(|| ErrorCode::ExportUntpSubject.at("subject").with("value", &goods.number))?;
     let hs = facts.hs.as_deref().ok_or_else(|| lacks("hs"))?;
     let origin = facts.origin.as_deref().ok_or_else(|| lacks("origin"))?;
-    let (address, serial) = (Address::of(workspace, &target.lot)?, target.serial.as_deref());
+    let address = Address::of(workspace, &target.lot)?;
+    let serial = target.serial.as_deref();
     let party = workspace.party();
     let maker = json!({ "type": ["Party"], "id": party, "name": english(&goods.maker) });
     let page = labels::address::base_url(workspace)?.map(|base| {
         json!([{ "linkURL": address.url(&base, serial), "linkName": "Product passport", "mediaType": "text/html" }])
     });
-    let (id, scheme) = match address.is_gs1() && serial.is_none_or(labels::address::is_plain_segment) {
-        true => (address.url(GS1_STEM, serial), (format!("{GS1_STEM}/01/"), "GS1 GTIN")),
-        false => (own_id(&target.lot, serial), (party.to_string(), english(&goods.maker))),
+    let (id, scheme) = if address.is_gs1() && serial.is_none_or(labels::address::is_plain_segment) {
+        (address.url(GS1_STEM, serial), (format!("{GS1_STEM}/01/"), "GS1 GTIN"))
+    } else {
+        (own_id(&target.lot, serial), (party.to_string(), english(&goods.maker)))
     };
     let heading = tariff::lookup(hs).map(|line| line.heading);
     let today = goods.as_of.map(|time| day_of(time).to_string());
@@ -236,14 +239,17 @@ fn certificates(all: &AttestedFacts, facts: &AttestedGoods) -> Vec<Certificate> 
         valid_from: Some(stated_day(from).to_string()),
         valid_until: Some(stated_day(until).to_string()),
     };
-    let (mut found, mut revoked) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut revoked = Vec::new();
     for one in &facts.certificates {
         let issuer = one.subject.owner().map(|party| all.firm_name(&PartyRef::Party(party)));
-        let (number, issuer) = (Row::from_subject(&one.subject).number, issuer.unwrap_or_default());
+        let number = Row::from_subject(&one.subject).number;
+        let issuer = issuer.unwrap_or_default();
         let text = format!("Certificate {number}, signed by {}", english(&issuer));
-        match one.revoked {
-            true => revoked.push(number),
-            false => found.push(dated(&one.standard, text, one.valid_from, one.valid_until)),
+        if one.revoked {
+            revoked.push(number)
+        } else {
+            found.push(dated(&one.standard, text, one.valid_from, one.valid_until))
         }
     }
     let passed = facts.inspections.iter().filter(|one| one.outcome == Outcome::Passed);
@@ -279,7 +285,8 @@ fn claim(certificate: &Certificate, id: &str, day: Option<&str>) -> Value {
         .valid_until
         .as_ref()
         .map(|day| format!("; valid until {day}"));
-    let (certified, name) = ("urn:sealroad:certification", "Certification");
+    let certified = "urn:sealroad:certification";
+    let name = "Certification";
     json!({
         "type": ["Claim"],
         "id": id,

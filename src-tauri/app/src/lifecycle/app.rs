@@ -116,7 +116,8 @@ impl App {
         {
             losses::save(&local_store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
         }
-        let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
+        let folder = Arc::new(folder);
+        let stage = Arc::new(RwLock::new(stage));
         let update_state = Arc::new(UpdateState::new());
         let lock_state = Arc::new(Mutex::new(LockState::default()));
         let handle = |tasks| Self {

@@ -48,10 +48,15 @@ pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Re
 }
 
 fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {
-    let (mut registered, mut refresh_failed) = (false, false);
-    let (mut last_news, mut sharing_failed) = (None, false);
+    let mut registered = false;
+    let mut refresh_failed = false;
+    let mut last_news = None;
+    let mut sharing_failed = false;
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
-    let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
+    let mut ticks = 0_usize;
+    let mut last_exchange = 0;
+    let mut evidence_height = None;
+    let mut reachable = None;
     let mut readiness_log = ReadinessLog::default();
     while shutdown.recv_timeout(TICK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
         let Some(workspace) = workspace.upgrade() else { return };

@@ -40,7 +40,8 @@ const OFFLINE_PAUSE: Duration = Duration::from_secs(5);
 /// Starts the thread. It is separate from the member's other duties because it waits for validators.
 pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("disclosures", move |shutdown| {
-        let (mut refresher, mut failed) = (Refresher::default(), false);
+        let mut refresher = Refresher::default();
+        let mut failed = false;
         while shutdown.recv_timeout(STEP_PAUSE) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             let stepped = refresher.step(&workspace);
@@ -278,7 +279,8 @@ impl Refresher {
             self.note_failure(about);
             return self.release(workspace, about);
         };
-        let (mut goods, mut related) = (Vec::new(), BTreeSet::new());
+        let mut goods = Vec::new();
+        let mut related = BTreeSet::new();
         for one in facts.disclosed_goods(file.head.time) {
             related.extend(one.subject.owner().as_ref().map(Subject::party));
             if !is_lot_or_item(&one.subject) {

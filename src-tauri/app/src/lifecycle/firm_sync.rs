@@ -14,16 +14,18 @@ const INTERVAL: Duration = Duration::from_millis(500);
 
 pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("firm-data", move |shutdown| {
-        let (mut has_failed, mut copied_at) = (false, None);
+        let mut has_failed = false;
+        let mut copied_at = None;
         while shutdown.recv_timeout(INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             let news = (
                 workspace.height(),
                 workspace.network().map(node::Network::exchange_version),
             );
-            let copied = match copied_at.replace(news) == Some(news) {
-                true => Ok(()),
-                false => letterhead::share(&workspace),
+            let copied = if copied_at.replace(news) == Some(news) {
+                Ok(())
+            } else {
+                letterhead::share(&workspace)
             };
             let outcome = copied.and(firm_data::catch_up(&workspace));
             if !std::mem::replace(&mut has_failed, outcome.is_err()) {

@@ -43,8 +43,9 @@ pub(super) fn choose(app: &App, owner_only: bool) -> Result<()> {
             .put(NAMESPACE, LEFT_OPEN_KEY, &json!(folder.display().to_string()))?);
     }
     node::fs::restrict_to_owner(folder);
-    match is_open_to_all(folder).map_err(|error| UserError::file(folder, &error))? {
-        true => Err(ErrorCode::FolderNotRestricted.with("path", folder.display())),
-        false => Ok(()),
+    if is_open_to_all(folder).map_err(|error| UserError::file(folder, &error))? {
+        Err(ErrorCode::FolderNotRestricted.with("path", folder.display()))
+    } else {
+        Ok(())
     }
 }

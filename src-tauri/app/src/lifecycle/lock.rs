@@ -180,7 +180,8 @@ pub(super) fn note_activity(app: &App, had_input: bool) -> bool {
 
 /// Opens the lock with the recovery kit. The keys are locked, so that a recovery asks for a new passphrase.
 pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
-    let (entered, workspace) = (phrase::parse(words)?, app.workspace()?);
+    let entered = phrase::parse(words)?;
+    let workspace = app.workspace()?;
     if !is_closed(app) {
         return Err(UserError::new(ErrorCode::NotLocked));
     }

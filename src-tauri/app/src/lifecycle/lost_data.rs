@@ -89,7 +89,8 @@ fn recover_from(
     store: &LocalStore,
     report: &mut FsckReport,
 ) -> Result<usize> {
-    let (sources, mut count) = (BackupSources::open(backups), 0);
+    let sources = BackupSources::open(backups);
+    let mut count = 0;
     // That a document is lost shows only once its attachment is back.
     for _ in 0..2 {
         let recovered = sources.recover(folder, store, &report.losses)?;

@@ -26,7 +26,9 @@ const RETRY_PAUSE: Duration = Duration::from_secs(15);
 /// Starts the thread. It outlasts the ledger, which it closes.
 pub(super) fn start(app: App) -> Result<BackgroundTask> {
     BackgroundTask::spawn("moving", move |shutdown| {
-        let (mut transfer, mut status, mut pause) = (None, MoveStatus::default(), IDLE_PAUSE);
+        let mut transfer = None;
+        let mut status = MoveStatus::default();
+        let mut pause = IDLE_PAUSE;
         while shutdown.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
             status.obstacle = None;
             if let Err(error) = with_large_stack(|| step(&app, &mut transfer, &mut status)).flatten() {
@@ -136,10 +138,8 @@ fn switch(
         return Err(error.into());
     }
     let opened = keys.ok_or_else(|| ErrorCode::Locked.into()).and_then(|keys| {
-        let (place, store) = (
-            LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
-            Arc::clone(&app.local_store),
-        );
+        let place = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
+        let store = Arc::clone(&app.local_store);
         startup::open_with(
             place,
             store,

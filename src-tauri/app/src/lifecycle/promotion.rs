@@ -49,13 +49,14 @@ fn promote(app: &App) -> Result<()> {
         let Some(workspace) = due_workspace(&stage) else {
             return Ok(());
         };
-        match candidacy::is_due(&workspace)? {
-            true => run_logged("reopen as full node", || {
+        if candidacy::is_due(&workspace)? {
+            run_logged("reopen as full node", || {
                 session::reopen(app, &mut stage, workspace, |closed| candidacy::end(&closed.local_store))
-            }),
-            false => run_logged("reopen as light node", || {
+            })
+        } else {
+            run_logged("reopen as light node", || {
                 session::reopen(app, &mut stage, workspace, candidacy::step_down)
-            }),
+            })
         }
     };
     app.listeners.emit_session_changed();

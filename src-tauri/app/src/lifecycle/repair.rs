@@ -68,7 +68,8 @@ fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
     let mut report = node::repair_with_key(&app.folder, light, node_key, &mut |height, of| {
-        let (height, of) = (saturating_u32(height), saturating_u32(of));
+        let height = saturating_u32(height);
+        let of = saturating_u32(of);
         app.listeners
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;

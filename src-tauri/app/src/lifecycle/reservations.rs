@@ -24,7 +24,8 @@ const PAUSE: Duration = Duration::from_secs(15);
 /// Starts the thread.
 pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("reservations", move |shutdown| {
-        let (mut abandoned, mut failed) = (BTreeSet::new(), false);
+        let mut abandoned = BTreeSet::new();
+        let mut failed = false;
         while shutdown.recv_timeout(PAUSE) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             let checked = release_abandoned(&workspace, &mut abandoned);

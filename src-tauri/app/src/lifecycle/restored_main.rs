@@ -160,9 +160,10 @@ fn read_report(workspace: &Workspace, report: Mail) -> Result<ReturnedWork> {
 
 /// On a restored main computer: says that the colleagues' work is awaited.
 pub(super) fn await_colleagues(workspace: &Workspace) -> Result<()> {
-    match workspace.is_alliance() && current_validators(&workspace.node)?.validators().len() == 1 {
-        true => show_notice(workspace),
-        false => Ok(()),
+    if workspace.is_alliance() && current_validators(&workspace.node)?.validators().len() == 1 {
+        show_notice(workspace)
+    } else {
+        Ok(())
     }
 }
 

@@ -59,10 +59,8 @@ fn join_by_invitation(
 ) -> Result<()> {
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     join(&lock, &invitation)?;
-    let (folder, local_store) = (
-        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
-        Arc::clone(&app.local_store),
-    );
+    let folder = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
+    let local_store = Arc::clone(&app.local_store);
     *stage = Stage::Ready(startup::open(
         folder,
         local_store,
@@ -199,9 +197,8 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
 
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
 pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
-    let (folder, local_store) = (LedgerFolder::Own(&app.folder, app.node_options.days_ahead), || {
-        Arc::clone(&app.local_store)
-    });
+    let folder = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
+    let local_store = || Arc::clone(&app.local_store);
     let opened = startup::open(
         folder,
         local_store(),
@@ -249,10 +246,8 @@ pub(super) fn reopen_replaced(
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), workspace));
     let done = done.and_then(|()| replace());
-    let (place, local_store) = (
-        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
-        Arc::clone(&app.local_store),
-    );
+    let place = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
+    let local_store = Arc::clone(&app.local_store);
     match startup::open_with(
         place,
         local_store,

@@ -21,7 +21,8 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck> {
         Some(folder) => (folder, Some(sample::PASSPHRASE)),
         None => (app.folder.path(), None),
     };
-    let (mut report, key_faults) = (workspace.node.fsck()?, node::fsck_keys(folder, passphrase));
+    let mut report = workspace.node.fsck()?;
+    let key_faults = node::fsck_keys(folder, passphrase);
     report
         .losses
         .extend(key_faults.iter().map(|fault| node::Loss::File(fault.file.to_owned())));

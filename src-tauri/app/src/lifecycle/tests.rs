@@ -47,7 +47,9 @@ fn open_ledger_is_repaired_with_progress_events() {
 
 #[test]
 fn unopenable_ledger_is_repaired_only_in_an_alliance() {
-    let (validator, folder, alone) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+    let validator = TestFolder::new();
+    let folder = TestFolder::new();
+    let alone = TestFolder::new();
     let invitation = offline_invitation(&validator);
     let joined = folder.open();
     call_ok(

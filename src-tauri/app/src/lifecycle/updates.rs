@@ -74,7 +74,8 @@ fn last_attempt(app: &App) -> Result<Option<Attempt>> {
 
 /// The state of updates; it sends no request.
 pub(crate) fn status(app: &App) -> Result<Updates> {
-    let (source, attempt) = (source(app), last_attempt(app)?);
+    let source = source(app);
+    let attempt = last_attempt(app)?;
     let updater = source.as_ref().ok().map(|one| Updater::new(one, app.folder.path()));
     let backup = Snapshot::list(app.folder.path()).into_iter().next();
     Ok(Updates {

@@ -45,7 +45,8 @@ struct Distributor {
 
 impl Distributor {
     fn start(app: &App) -> Arc<Self> {
-        let (listener, distributor) = (TcpListener::bind("127.0.0.1:0").unwrap(), Arc::new(Self::default()));
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let distributor = Arc::new(Self::default());
         let url = format!("http://{}/latest/update.json", listener.local_addr().unwrap());
         let key = SigningKey::from_bytes(&[1; 32]).verifying_key();
         let key = encode_base64(&[b"Ed".as_slice(), KEY_ID, key.as_bytes()].concat());

@@ -246,9 +246,10 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<()> {
         .iter()
         .map(|block| &block.header)
         .chain([&evidence.head]);
-    match headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
-        true => Ok(()),
-        false => Err(UserError::new(ErrorCode::OtherRules)),
+    if headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
+        Ok(())
+    } else {
+        Err(UserError::new(ErrorCode::OtherRules))
     }
 }
 

@@ -98,7 +98,8 @@ pub(super) fn sheet(
         prices: standard_prices(pending, rows),
         language,
     };
-    let (mut lines, us) = (Vec::new(), Subject::party(&pending.workspace.party()));
+    let mut lines = Vec::new();
+    let us = Subject::party(&pending.workspace.party());
     for row in rows.iter().filter(|row| row.subject != us.as_str()) {
         let mut of_row = reader.lines(row)?;
         if with_outstanding {
@@ -152,7 +153,8 @@ pub(super) fn sheet(
 
 /// Each product's price in the first standard list that has one.
 fn standard_prices(pending: &PendingView<'_>, rows: &[Row]) -> Result<BTreeMap<String, (String, UnitPrice)>> {
-    let (us, mut prices) = (Subject::party(&pending.workspace.party()), BTreeMap::new());
+    let us = Subject::party(&pending.workspace.party());
+    let mut prices = BTreeMap::new();
     if rows.iter().any(|row| row.r#type == "product") {
         let all: PriceLists = DetailsReader::sharing(pending)?.read(&us)?.unwrap_or_default();
         for list in all.lists.iter().rev().filter(|list| list.is_standard()) {
@@ -556,11 +558,10 @@ impl Reader<'_> {
         // The parts of a large order may not have arrived yet.
         let sheet =
             if_here(sales::query::order_sheet(self.pending.workspace, subject))?.ok_or(ErrorCode::DetailsNotHere)?;
-        let (customer, seller) = (
-            self.row(&names::subject_of(&sheet.view.buyer))?,
-            self.row(&names::subject_of(&sheet.view.seller))?,
-        );
-        let (delivery, currency) = (sheet.view.delivery, sheet.currency.clone().unwrap_or_default());
+        let customer = self.row(&names::subject_of(&sheet.view.buyer))?;
+        let seller = self.row(&names::subject_of(&sheet.view.seller))?;
+        let delivery = sheet.view.delivery;
+        let currency = sheet.currency.clone().unwrap_or_default();
         let stated = CustomerTerms {
             currency: sheet.currency,
             schedule: sheet.terms.schedule,

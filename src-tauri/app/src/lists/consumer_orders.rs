@@ -47,7 +47,8 @@ pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) 
 }
 
 fn with_business_steps(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
-    let (is_step, limit) = (BUSINESS_STEPS.contains(&query.chip.as_str()), query.limit);
+    let is_step = BUSINESS_STEPS.contains(&query.chip.as_str());
+    let limit = query.limit;
     query.limit = if is_step { 0 } else { limit };
     let mut page = read_model::rows(workspace, &query)?;
     query.limit = limit - query.limit;

@@ -50,7 +50,8 @@ pub(crate) fn review(workspace: &Workspace, subjects: &[String], change: &RowCha
     let rows = subjects.iter().map(|subject| names::row(workspace, subject));
     let mut rows = rows.collect::<Result<Vec<_>>>()?;
     (workspace.node).with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
-    let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
     let mut edits = RowEdits {
         review: None,
         changed: Vec::new(),
@@ -85,7 +86,9 @@ fn amend(pending: &PendingView<'_>, subject: &Subject, change: &RowChange) -> Re
     let Some(current) = amendment::initial_amendment(&found.entry.state, &found.records) else {
         return Ok(Outcome::PassedOver);
     };
-    let (mut payload, mut private, mut before) = (current.clone(), PrivateValues::new(), None);
+    let mut payload = current.clone();
+    let mut private = PrivateValues::new();
+    let mut before = None;
     let lifecycle = |archived: bool| {
         if archived {
             Lifecycle::Archived
@@ -95,7 +98,8 @@ fn amend(pending: &PendingView<'_>, subject: &Subject, change: &RowChange) -> Re
     };
     match (change, &mut payload) {
         (RowChange::Hs(code), Payload::ProductAmended(product)) => {
-            let (product, digits) = (&mut product.details, code.replace([' ', '.'], ""));
+            let product = &mut product.details;
+            let digits = code.replace([' ', '.'], "");
             before = product.tariff.clone().or(product.hs.clone());
             product.hs = Some(digits.chars().take(6).collect());
             product.tariff = Some(digits).filter(|digits| digits.len() > 6);
@@ -121,8 +125,9 @@ fn amend(pending: &PendingView<'_>, subject: &Subject, change: &RowChange) -> Re
         (RowChange::Archived(archived), Payload::PartnerAmended(partner)) => partner.lifecycle = lifecycle(*archived),
         _ => return Ok(Outcome::PassedOver),
     }
-    Ok(match payload == current && private.is_empty() {
-        true => Outcome::Unchanged,
-        false => Outcome::Changed(Box::new((payload, private)), before),
+    Ok(if payload == current && private.is_empty() {
+        Outcome::Unchanged
+    } else {
+        Outcome::Changed(Box::new((payload, private)), before)
     })
 }

@@ -72,9 +72,10 @@ fn subject_types(table: Table) -> Vec<String> {
 
 fn check_filter(list: &ListQuery) -> Result<()> {
     let lists = list.filter.iter().flat_map(|one| [&one.numbers, &one.subjects]);
-    match lists.flatten().any(|texts| texts.len() > MAX_FILTER_ENTRIES) {
-        true => Err(ErrorCode::ListFilterTooLong.with("most", MAX_FILTER_ENTRIES)),
-        false => Ok(()),
+    if lists.flatten().any(|texts| texts.len() > MAX_FILTER_ENTRIES) {
+        Err(ErrorCode::ListFilterTooLong.with("most", MAX_FILTER_ENTRIES))
+    } else {
+        Ok(())
     }
 }
 
@@ -212,7 +213,8 @@ pub(crate) fn export(
     language: &str,
     with_figures: bool,
 ) -> Result<GeneratedFile> {
-    let (language, pending) = (parse_language(language)?, PendingView::new(workspace));
+    let language = parse_language(language)?;
+    let pending = PendingView::new(workspace);
     workspace.node.wait_for_views();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS, false)?;

@@ -14,9 +14,12 @@ use workspace::query::plan_fields::PlanFields;
 /// Each container with its own values, in the order of the plan.
 fn container_values(freight: &Freight, plan: &ShipmentPlanned, language: Language) -> Vec<FieldValues> {
     let label = |key: &str| i18n::translate(language, key, &[]);
-    let last_day = |period: &FreePeriod| match period.is_estimated {
-        true => ImportValue::Text(format!("~{}", period.last_day)),
-        false => ImportValue::Day(period.last_day.clone()),
+    let last_day = |period: &FreePeriod| {
+        if period.is_estimated {
+            ImportValue::Text(format!("~{}", period.last_day))
+        } else {
+            ImportValue::Day(period.last_day.clone())
+        }
     };
     let over = |period: &FreePeriod| period.days_over.map(|days| ImportValue::Number(days.to_string()));
     let values = freight.progress.containers.iter().filter_map(|cargo| {
@@ -55,7 +58,8 @@ fn container_values(freight: &Freight, plan: &ShipmentPlanned, language: Languag
         ];
         entries.extend(times.map(|(field, at)| (field, at.map(|at| ImportValue::Day(day_of_event(at).to_string())))));
         let main = main_carriage(&plan.legs);
-        let (first, last) = (main.first()?, main.last()?);
+        let first = main.first()?;
+        let last = main.last()?;
         if matches!(first.mode, Mode::Vessel | Mode::Air) {
             let ports = [("loading", &first.from), ("discharge", &last.to)];
             entries.extend(ports.map(|(field, port)| (field, Some(ImportValue::Place(port.clone())))));

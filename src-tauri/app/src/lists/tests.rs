@@ -217,7 +217,8 @@ fn a_shipment_has_its_orders_reference_and_its_products_gross_mass_and_origin() 
         testing::sign(&app, json!({ "kind": kind, "body": body }));
     }
     app.workspace().unwrap().node.wait_for_views();
-    let (shipments, orders) = (csv(&app, &query("shipments")), csv(&app, &query("orders")));
+    let shipments = csv(&app, &query("shipments"));
+    let orders = csv(&app, &query("orders"));
     assert!(
         shipments.contains("CS778120") && shipments.contains("Held by customs"),
         "{shipments}"

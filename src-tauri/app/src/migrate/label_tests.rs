@@ -127,8 +127,10 @@ fn served(firm: &Machine, url: &str) -> Value {
 
 /// A second computer of the firm of the first validator.
 fn add_colleague(network: &TestNetwork) -> Machine {
-    let (firm, folder) = (&network.validators[0], TestFolder::new());
-    let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
+    let firm = &network.validators[0];
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let invitation = encode_base64(network.invitation.to_text().as_bytes());
     let join = json!({ "call": "join-firm", "invitation": invitation, "party": firm.party, "passphrase": PASSPHRASE });
     let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "Quality", "holder": "clerk", "kinds": ["*"] });
     let mut colleague = Machine::new(app, folder);
@@ -141,10 +143,8 @@ fn add_colleague(network: &TestNetwork) -> Machine {
 
 #[track_caller]
 fn assert_genuine(firm: &Machine, label: &Label) {
-    let (workspace, lot) = (
-        firm.app().workspace().unwrap(),
-        firm.subject("lot", "A").parse().unwrap(),
-    );
+    let workspace = firm.app().workspace().unwrap();
+    let lot = firm.subject("lot", "A").parse().unwrap();
     assert_eq!(
         LabelData::parse(&label.url).unwrap().find(&workspace).unwrap().as_ref(),
         Some(&lot)
@@ -155,7 +155,8 @@ fn assert_genuine(firm: &Machine, label: &Label) {
 
 #[test]
 fn printed_address_shows_a_recall_made_after_the_migration() {
-    let ((mut old, label), site) = (trading_firm(), TestFolder::new());
+    let (mut old, label) = trading_firm();
+    let site = TestFolder::new();
     old.call(json!({ "call": "passport-save", "product": "P", "content": { "warnings": { "en": ["Indoors only"] } } }));
     publish(&old, &site);
     let firm = migrate(&mut old);
@@ -200,7 +201,8 @@ fn serial_numbers_of_the_old_ledger_are_known_and_not_issued_again() {
 
 #[test]
 fn random_serial_numbers_are_undecided_until_the_old_passphrase_is_given() {
-    let (mut old, site) = (solo_firm(None), TestFolder::new());
+    let mut old = solo_firm(None);
+    let site = TestFolder::new();
     let label = label_lot(&old, "A", json!({ "random": 5 }));
     let item = json!({ "serial": "X1", "product": old.subject("product", "P"), "lot": old.subject("lot", "A") });
     sign(&old, "supply-chain.serial-made", event(item));
@@ -245,7 +247,8 @@ fn label_with_a_gtin_that_was_corrected_still_leads_to_its_lot() {
 
 #[test]
 fn page_of_a_lot_that_was_left_behind_shows_a_later_recall() {
-    let (mut old, site) = (solo_firm(None), TestFolder::new());
+    let mut old = solo_firm(None);
+    let site = TestFolder::new();
     make_lot(&old, "A");
     let label = label_lot(&old, "R", json!({ "range": { "count": 2 } }));
     old.call(json!({ "call": "passport-publish", "subject": "R", "base_url": BASE, "out": site.0 }));
@@ -269,11 +272,13 @@ fn page_of_a_lot_that_was_left_behind_shows_a_later_recall() {
 
 #[test]
 fn page_of_a_sold_out_lot_stays_until_its_product_is_recalled() {
-    let ((mut old, _), site) = (trading_firm(), TestFolder::new());
+    let (mut old, _) = trading_firm();
+    let site = TestFolder::new();
     let urls = old.call(json!({ "call": "passport-publish", "subject": "B", "base_url": BASE, "out": site.0 }));
     let path = site.0.join(&urls["urls"][0].as_str().unwrap()[BASE.len() + 1..]);
     let page = || std::fs::read_to_string(path.join("index.html")).unwrap();
-    let (before, firm) = (page(), migrate(&mut old));
+    let before = page();
+    let firm = migrate(&mut old);
     publish(&firm, &site);
     assert!(page() == before);
     sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("product", "P")));
@@ -283,7 +288,8 @@ fn page_of_a_sold_out_lot_stays_until_its_product_is_recalled() {
 
 #[test]
 fn every_computer_in_the_network_shows_the_recall_of_a_sold_out_lot() {
-    let ((mut old, _), site) = (trading_firm(), TestFolder::new());
+    let (mut old, _) = trading_firm();
+    let site = TestFolder::new();
     let urls = old.call(json!({ "call": "passport-publish", "subject": "B", "base_url": BASE, "out": site.0 }));
     let url = urls["urls"][0].as_str().unwrap();
     old.stop();
@@ -320,7 +326,8 @@ fn every_computer_in_the_network_shows_the_recall_of_a_sold_out_lot() {
 
 #[test]
 fn new_lot_with_the_same_address_does_not_hide_an_old_recall() {
-    let (mut old, site) = (solo_firm(Some("06901234567892")), TestFolder::new());
+    let mut old = solo_firm(Some("06901234567892"));
+    let site = TestFolder::new();
     let label = label_lot(&old, "A", json!({ "range": { "count": 2 } }));
     sign(&old, "supply-chain.recalled", recall_of(&old.subject("lot", "A")));
     let firm = migrate(&mut old);
@@ -377,7 +384,8 @@ fn damaged_profile_of_a_maker_is_not_signed_again() {
 
 #[test]
 fn old_ledger_does_not_take_back_a_recall_of_the_alliance() {
-    let ((mut old, label), site) = (trading_firm(), TestFolder::new());
+    let (mut old, label) = trading_firm();
+    let site = TestFolder::new();
     publish(&old, &site);
     let firm = migrate(&mut old);
     sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("lot", "A")));
@@ -391,7 +399,8 @@ fn old_ledger_does_not_take_back_a_recall_of_the_alliance() {
         let call = json!({ "call": "passport-publish", "subject": goods, "outdated": true, "out": site.0 });
         old.app().call(call).err().map(|error| error["code"].clone())
     });
-    let (home, moved) = (old.call(json!({ "call": "home" })).to_string(), "passport.moved");
+    let home = old.call(json!({ "call": "home" })).to_string();
+    let moved = "passport.moved";
     assert_eq!(json!(refusals), json!([moved, moved, moved, null]));
     assert!(page_of(&label, &site).contains("Overheats"));
     assert!(home.contains("goods-moved") && !home.contains("passport-outdated"));

@@ -72,7 +72,8 @@ impl<'a> Missing<'a> {
     }
 
     fn add_past(&mut self) -> Result<()> {
-        let (ledger, known) = (&self.source.ledger, labels::former::read(self.workspace, &self.new)?);
+        let ledger = &self.source.ledger;
+        let known = labels::former::read(self.workspace, &self.new)?;
         let mut past = known.clone();
         // A recall does not migrate, so its page must stay where it is.
         if is_labelled(ledger, self.old)? && self.source.skip_reason(self.old) != Some("recalled") {
@@ -211,7 +212,8 @@ impl<'a> Missing<'a> {
     }
 
     fn add_codes_and_passport(&mut self) -> Result<()> {
-        let (source, known) = (self.source, serials::query::code_secrets(self.workspace, &self.new)?);
+        let source = self.source;
+        let known = serials::query::code_secrets(self.workspace, &self.new)?;
         let secrets = match serials::query::code_secrets(&source.ledger, self.old) {
             Err(error) if error.code == ErrorCode::Locked => {
                 self.is_locked = true;
@@ -290,7 +292,8 @@ pub(super) fn carry_over(
     refused: &mut Vec<MigrationRefusal>,
 ) -> Result<usize> {
     let mut count = carry_site(workspace, &source.ledger)?;
-    let (known, mut left) = (former_pages::load(workspace)?, Pages::new());
+    let known = former_pages::load(workspace)?;
+    let mut left = Pages::new();
     for row in &source.rows {
         let old = parse_subject(&row.subject)?;
         let missing = leave_behind(workspace, source, &old, &known, &mut left)

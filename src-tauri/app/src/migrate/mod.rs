@@ -189,7 +189,8 @@ fn sign_batch(
             time: creation.stored.time.min(workspace.clock.now()),
         };
         let payload = rewrite::migrated_payload(workspace, source, creation, provenance)?;
-        let (none, now) = (PrivateValues::new(), workspace.clock.now());
+        let none = PrivateValues::new();
+        let now = workspace.clock.now();
         drafts.extend(composer.draft_document(&identity.party, &payload, &none, now)?);
     }
     let (drafts, salted): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();

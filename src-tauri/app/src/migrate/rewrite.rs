@@ -35,9 +35,10 @@ fn migrated_partner(workspace: &Workspace, source: &SourceLedger, old: &Subject)
     };
     let clear = Subject::owned("partner", &workspace.party(), &partner.number).ok();
     let clear = clear.map(|clear| workspace.node.pending_entry(&clear)).transpose()?;
-    match clear.flatten().is_some() || workspace.node.rule_status().current < RuleSet::Two {
-        true => partner.id = None,
-        false => partner.profile.visibility = Some(Visibility::Unlisted),
+    if clear.flatten().is_some() || workspace.node.rule_status().current < RuleSet::Two {
+        partner.id = None;
+    } else {
+        partner.profile.visibility = Some(Visibility::Unlisted);
     }
     Ok(Some(partner))
 }

@@ -120,7 +120,8 @@ fn line_states(page: &Value) -> Vec<(&str, &str)> {
 
 #[test]
 fn solo_goods_migrate_once_with_their_evidence() {
-    let (old, new) = (TestFolder::new(), TestFolder::new());
+    let old = TestFolder::new();
+    let new = TestFolder::new();
     let anchor = fill_solo_ledger(&old);
     let app = found_alliance(&new);
     let preview = json!({ "call": "bring-look", "folder": old.0 });
@@ -176,7 +177,8 @@ fn solo_goods_migrate_once_with_their_evidence() {
 
 #[test]
 fn migrates_only_from_solo_ledger_to_alliance() {
-    let (old, new) = (TestFolder::new(), TestFolder::new());
+    let old = TestFolder::new();
+    let new = TestFolder::new();
     let app = app_with_firm(&old);
     let preview = |folder: &TestFolder| json!({ "call": "bring-look", "folder": folder.0 });
     assert_eq!(call_error_code(&app, preview(&new)), "not-in-an-alliance");
@@ -190,7 +192,8 @@ fn migrates_only_from_solo_ledger_to_alliance() {
 
 #[test]
 fn lots_are_migrated_as_they_were_corrected_and_counted() {
-    let (old, new) = (TestFolder::new(), TestFolder::new());
+    let old = TestFolder::new();
+    let new = TestFolder::new();
     let app = app_with_firm(&old);
     let sign = |call: Value| {
         let review = call_ok(&app, call)["review"].take();

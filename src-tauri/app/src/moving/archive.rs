@@ -142,9 +142,10 @@ fn read_page(store: &LocalStore, mails: &[String]) -> Result<Option<(String, Pag
 fn read_copy(text: &str, firm: &Party, network: Hash) -> Result<Record> {
     let record = Record::parse(text.as_bytes()).map_err(UserError::bad_reply)?;
     let is_ours = record.party() == firm && record.key() == firm.root_key() && record.network() == network;
-    match is_ours && brought::is_brought(&record) && record.verify_signature().is_ok() {
-        true => Ok(record),
-        false => Err(ErrorCode::MoveDiffers.into()),
+    if is_ours && brought::is_brought(&record) && record.verify_signature().is_ok() {
+        Ok(record)
+    } else {
+        Err(ErrorCode::MoveDiffers.into())
     }
 }
 

@@ -31,7 +31,8 @@ fn event(firm: &Machine, kind: &str, mut body: Value) -> String {
 /// Makes a lot, and sells, delivers and invoices ten pieces of it, all under one number. The invoice is paid.
 fn sell(firm: &Machine, number: &str, made: i64) {
     let own = |of: &str| firm.subject(of, number);
-    let (product, customer) = (firm.subject("product", "P"), firm.subject("partner", "K"));
+    let product = firm.subject("product", "P");
+    let customer = firm.subject("partner", "K");
     event(
         firm,
         "supply-chain.lot-made.1",
@@ -106,10 +107,8 @@ fn credit(firm: &Machine, number: &str) {
 
 fn assert_fsck_finds_damaged_amount(firm: &Machine, invoice: &str) {
     let page = firm.call(json!({ "call": "open", "subject": firm.subject("invoice", invoice) }));
-    let (workspace, id) = (
-        firm.app().workspace().unwrap(),
-        page["timeline"][0]["id"].as_str().unwrap(),
-    );
+    let workspace = firm.app().workspace().unwrap();
+    let id = page["timeline"][0]["id"].as_str().unwrap();
     let intact = workspace.local_store.get("openings", id).unwrap().unwrap();
     workspace.local_store.put("openings", id, &json!("damaged")).unwrap();
     assert_eq!(workspace.node.fsck().unwrap().faults.len(), 1);
@@ -180,9 +179,11 @@ fn finished_business_is_brought_only_when_it_is_needed() {
 
 #[test]
 fn colleagues_and_a_restored_computer_get_the_finished_business() {
-    let (mut main, network) = (firm_with_sales(&[("A", 10), ("B", 10)]), TestNetwork::new(1));
+    let mut main = firm_with_sales(&[("A", 10), ("B", 10)]);
+    let network = TestNetwork::new(1);
     let clerk = main.add_colleague("Wang Fang");
-    let (backup, before) = (main.call(json!({ "call": "backup" })), lists(&main));
+    let backup = main.call(json!({ "call": "backup" }));
+    let before = lists(&main);
     start(&main, &network);
     wait_for(&clerk, "following");
     network.vote(&main.party, "admitted");
@@ -204,7 +205,8 @@ fn colleagues_and_a_restored_computer_get_the_finished_business() {
             .ok_or("the credit note".to_owned())
     });
 
-    let (after, folder) = (lists(&main), TestFolder::new());
+    let after = lists(&main);
+    let folder = TestFolder::new();
     main.stop();
     newcomer.stop();
     call_ok(

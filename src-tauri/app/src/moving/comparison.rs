@@ -167,9 +167,10 @@ impl<'a> Comparison<'a> {
     pub(super) fn divide(self, alliance: Option<&Node>) -> Result<Plan> {
         let mut plan = self.plan;
         let decides = plan.obstacles.is_empty() && !plan.follows;
-        let deals = match decides {
-            true => self.deals.finished(self.old, self.rules, &self.pairs)?,
-            false => vec![0; self.pairs.len()],
+        let deals = if decides {
+            self.deals.finished(self.old, self.rules, &self.pairs)?
+        } else {
+            vec![0; self.pairs.len()]
         };
         plan.archived = saturating_u32(deals.iter().filter(|deal| **deal > 0).collect::<BTreeSet<_>>().len() as u64);
         let mut archived = Vec::new();
@@ -181,9 +182,10 @@ impl<'a> Comparison<'a> {
                 });
             }
             plan.copied += u32::from(pair.is_confirmed);
-            match pair.is_confirmed || deal > 0 {
-                true => plan.confirmed.push(pair),
-                false => plan.missing.push(pair),
+            if pair.is_confirmed || deal > 0 {
+                plan.confirmed.push(pair)
+            } else {
+                plan.missing.push(pair)
             }
         }
         if let Some(alliance) = alliance.filter(|_| decides) {

@@ -131,8 +131,9 @@ impl Copies {
 }
 
 fn require_committed(opening: &Opening, record: &Record) -> Result<()> {
-    match record.commits().iter().any(|commitment| opening.opens(commitment)) {
-        true => Ok(()),
-        false => Err(ErrorCode::MoveField.with("value", &opening.name)),
+    if record.commits().iter().any(|commitment| opening.opens(commitment)) {
+        Ok(())
+    } else {
+        Err(ErrorCode::MoveField.with("value", &opening.name))
     }
 }

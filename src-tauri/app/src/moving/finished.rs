@@ -32,7 +32,8 @@ impl Groups {
     }
 
     fn join(&mut self, one: usize, other: usize) {
-        let (one, other) = (self.first(one), self.first(other));
+        let one = self.first(one);
+        let other = self.first(other);
         self.0[one.max(other)] = one.min(other);
     }
 }

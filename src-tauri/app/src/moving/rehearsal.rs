@@ -62,7 +62,9 @@ impl Rehearsal {
                 records.push(earlier.read()?);
             }
         }
-        let (height, time, alliance) = (self.records.len() as u64 + 1, self.time, &self.alliance);
+        let height = self.records.len() as u64 + 1;
+        let time = self.time;
+        let alliance = &self.alliance;
         let context = Context {
             height,
             time,

@@ -89,7 +89,8 @@ impl Copies {
         if self.0.contains_key(&brought::prefix(&parts.digest)) {
             return Ok(());
         }
-        let (mut name, mut lines) = (None, Vec::<Value>::new());
+        let mut name = None;
+        let mut lines = Vec::<Value>::new();
         for subject in parts.subjects() {
             match old.pending_state(&subject)?.as_deref() {
                 Some(State::DeclarationPart(part)) => lines.extend(self.rewritten::<Vec<Value>>(&part.lines)?),

@@ -73,7 +73,8 @@ fn enter_order_in_parts(firm: &Machine) {
 
 #[test]
 fn a_recovered_firm_keeps_its_lists_and_printed_labels() {
-    let (mut firm, network) = (solo_firm(), TestNetwork::new(1));
+    let mut firm = solo_firm();
+    let network = TestNetwork::new(1);
     fill(&firm);
     enter_order_in_parts(&firm);
     let printed = String::from_utf8(decode_base64(labels(&firm).as_str().unwrap(), "").unwrap()).unwrap();
@@ -82,7 +83,8 @@ fn a_recovered_firm_keeps_its_lists_and_printed_labels() {
         let key = foreign_key(&firm.app().workspace().unwrap(), &firm.subject("partner", "K")).unwrap();
         json!([lists(firm), key]).to_string().replace(&firm.party, "us")
     };
-    let (before, former) = (known(&firm), firm.party.clone());
+    let before = known(&firm);
+    let former = firm.party.clone();
     let preview = move_under_new_party(&mut firm, &network);
     assert!(
         preview["suspect"] == 0 && preview["kinds"]["marketplace.part"] == 2,
@@ -94,10 +96,8 @@ fn a_recovered_firm_keeps_its_lists_and_printed_labels() {
     firm.start();
     assert_eq!(known(&firm), before);
     read_note(&firm, "test report");
-    let (workspace, lot) = (
-        firm.app().workspace().unwrap(),
-        firm.subject("lot", "A").parse().unwrap(),
-    );
+    let workspace = firm.app().workspace().unwrap();
+    let lot = firm.subject("lot", "A").parse().unwrap();
     let cells: Vec<&str> = printed.lines().nth(1).unwrap().split(',').collect();
     assert!(made(&workspace, &lot, cells[3]).unwrap().is_made());
     assert!(is_hidden_code(&workspace, &lot, cells[3], cells[5]).unwrap());
@@ -119,7 +119,8 @@ fn a_recovered_firm_keeps_its_lists_and_printed_labels() {
 
 #[test]
 fn only_a_theft_interrupts_a_move_and_its_records_stay_marked() {
-    let (mut firm, network) = (solo_firm(), TestNetwork::new(1));
+    let mut firm = solo_firm();
+    let network = TestNetwork::new(1);
     super::tests::define(&firm, "P");
     start(&firm, &network);
     wait_for(&firm, "applying");

@@ -53,7 +53,8 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
     if has_grown || !old.node.rejected_records()?.is_empty() {
         return Ok(());
     }
-    let (unsent, party) = (sign_unsent(old, &mut plan, network)?, new_party(old)?);
+    let unsent = sign_unsent(old, &mut plan, network)?;
+    let party = new_party(old)?;
     let archive = plan.archive.take().ok_or(ErrorCode::KeysPartyUnseen)?;
     let identity = old.identity();
     let signer = Signer::new(old, &identity);

@@ -68,7 +68,8 @@ pub(super) fn labels(firm: &Machine) -> Value {
 }
 
 pub(super) fn fill(firm: &Machine) {
-    let (product, now) = (firm.subject("product", "P"), SystemClock.now());
+    let product = firm.subject("product", "P");
+    let now = SystemClock.now();
     let sign = |kind: &str, body| firm.sign(kind, body, json!({}));
     define(firm, "P");
     for lot in ["A", "B"] {
@@ -114,7 +115,8 @@ pub(super) fn lists(firm: &Machine) -> Vec<Value> {
 
 #[test]
 fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
-    let (mut firm, mut network) = (solo_firm(), TestNetwork::new(1));
+    let mut firm = solo_firm();
+    let mut network = TestNetwork::new(1);
     firm.call(json!({ "call": "protect" }));
     fill(&firm);
     let printed = labels(&firm);
@@ -122,7 +124,8 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     network.validators[0].start_on_day(365);
     network.vote(&firm.party, "admitted");
     network.validators[0].wait_until_sent();
-    let (before, written) = (lists(&firm), read_note(&firm, "test report")["at"].take());
+    let before = lists(&firm);
+    let written = read_note(&firm, "test report")["at"].take();
     start(&firm, &network);
     wait_for(&firm, "done");
     firm.wait_until_sent();
@@ -156,7 +159,8 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
         systems::State::Product(_)
     ));
 
-    let (backup, restored) = (firm.call(json!({ "call": "backup" })), TestFolder::new());
+    let backup = firm.call(json!({ "call": "backup" }));
+    let restored = TestFolder::new();
     call_ok(
         &restored.open(),
         json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
@@ -176,7 +180,8 @@ fn a_colleague_follows_to_the_party_of_a_new_root_key() {
 }
 
 fn move_with_colleague(new_party: impl Fn(&Machine) -> String) {
-    let (mut main, mut network) = (solo_firm(), TestNetwork::new(1));
+    let mut main = solo_firm();
+    let mut network = TestNetwork::new(1);
     define(&main, "P");
     let mut clerk = main.add_colleague("Wang Fang");
     define(&clerk, "Q");
@@ -214,7 +219,9 @@ fn move_with_colleague(new_party: impl Fn(&Machine) -> String) {
 
 #[test]
 fn what_cannot_move_is_named_and_nothing_starts() {
-    let (network, firm, elsewhere) = (TestNetwork::new(1), solo_firm(), TestNetwork::new(1));
+    let network = TestNetwork::new(1);
+    let firm = solo_firm();
+    let elsewhere = TestNetwork::new(1);
     let invitation = encode_base64(elsewhere.invitation.to_text().as_bytes());
     let call = |name: &str| json!({ "call": name, "invitation": invitation });
     let _member = network.join("Rhine Home", "DE", "buyer");

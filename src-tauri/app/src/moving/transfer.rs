@@ -56,10 +56,8 @@ pub(crate) fn discard(old: &Workspace) -> Result<()> {
 
 impl Transfer {
     pub(crate) fn open(old: &Workspace, request: Request, options: NodeOptions) -> Result<Self> {
-        let (invitation, path) = (
-            request::parse_invitation(&request.invitation)?,
-            old.path.join(node::MOVING_DIR),
-        );
+        let invitation = request::parse_invitation(&request.invitation)?;
+        let path = old.path.join(node::MOVING_DIR);
         let is_prepared = Invitation::load(&path)?.is_some_and(|known| known.to_text() == invitation.to_text());
         if !is_prepared {
             discard(old)?;
@@ -73,7 +71,8 @@ impl Transfer {
         // For the proxy.
         let settings = old.local_store.list("settings")?.into_iter();
         store.put_all("settings", settings.map(|(key, value, _)| (key, value)))?;
-        let (party, mut guard) = (request.party, old.keys());
+        let party = request.party;
+        let mut guard = old.keys();
         // The old ledger's network has taken the node key out.
         *guard = guard.take().map(Keystore::with_all_keys);
         let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
@@ -150,12 +149,14 @@ impl Transfer {
     }
 
     fn apply(&self) -> Result<MoveStage> {
-        let (applicant, applications) = (self.request.applicant(), self.network.applications());
+        let applicant = self.request.applicant();
+        let applications = self.network.applications();
         if applicant.is_granted(&self.node)? {
             applications.set_own(None);
-            return match self.node.rule_status().current >= RuleSet::Three {
-                true => Ok(MoveStage::Copying),
-                false => Err(ErrorCode::MoveRules.into()),
+            return if self.node.rule_status().current >= RuleSet::Three {
+                Ok(MoveStage::Copying)
+            } else {
+                Err(ErrorCode::MoveRules.into())
             };
         }
         applications.set_own(Some(applicant.application));
@@ -204,7 +205,8 @@ impl Transfer {
     /// Where another computer has made the move, waits for the copies of all that it holds.
     fn follow(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
         // An unsent record may have been confirmed and copied without our hearing of it, and must not count twice.
-        let (mut copies, mut subjects) = (Copies::between(old.party(), self.request.party), Vec::new());
+        let mut copies = Copies::between(old.party(), self.request.party);
+        let mut subjects = Vec::new();
         for record in old.node.outbox()? {
             copies.derive(old, &record, None)?;
             subjects.extend(copies.envelope(&record, record.network())?.subjects);
@@ -243,7 +245,8 @@ impl Transfer {
             .keys()
             .as_ref()
             .and_then(|keys| keys.recipient_secret(DECRYPTION_KEY));
-        let (party, store) = (self.request.party, || Arc::clone(&self.store));
+        let party = self.request.party;
+        let store = || Arc::clone(&self.store);
         self.store.use_storage_key(old.local_store.storage_key());
         let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&self.folder), store())?;
         let private = (Arc::new(attachments), Arc::new(PrivateFields::new(party, store())));

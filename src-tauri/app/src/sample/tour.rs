@@ -42,7 +42,8 @@ pub fn next_step(workspace: &Workspace) -> Result<Option<TourStep>> {
     let mut resolver = script_resolver(workspace, loaded.today, loaded.records);
     let tour = &sample_story()?.thread;
     for (taken, step) in tour.iter().enumerate() {
-        let (about, party) = (resolver.subject(&step.about)?, resolver.party(&step.r#as)?);
+        let about = resolver.subject(&step.about)?;
+        let party = resolver.party(&step.r#as)?;
         if let Some(record) = find_step_record(workspace, step, &about, &party, loaded.height)? {
             resolver.register_record(step, &record);
             continue;

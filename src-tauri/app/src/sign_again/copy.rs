@@ -52,7 +52,8 @@ impl<'a> Copier<'a> {
         let Some(id) = ValidatedPayload::parse(old).ok().and_then(|valid| valid.predecessor()) else {
             return Ok(None);
         };
-        let (node, newest) = (&self.workspace.node, self.successors.newest(id));
+        let node = &self.workspace.node;
+        let newest = self.successors.newest(id);
         let is_known = self.copies.contains(&newest) || node.known_record(&newest)?.is_some();
         is_known
             .then_some(Some(newest))
@@ -60,7 +61,8 @@ impl<'a> Copier<'a> {
     }
 
     pub(super) fn replace(&mut self, original: &'a Original) -> Result<Replacement<'a>> {
-        let (workspace, old) = (self.workspace, original.record());
+        let workspace = self.workspace;
+        let old = original.record();
         // The contact has it, and nothing says that the ledger will not take it from there.
         if original.rejected.violates("exchange.yielded") {
             return Err(ErrorCode::RejectedWithdrawn.into());

@@ -24,7 +24,8 @@ pub(super) fn adjust(
     original: &Original,
     payload: &mut Payload,
 ) -> Result<Option<NaiveDate>> {
-    let (record, now) = (original.record(), workspace.clock.now());
+    let record = original.record();
+    let now = workspace.clock.now();
     let is_ordered = record.subjects().iter().any(|subject| entered.contains(subject));
     match (payload, invoices_are_dated(workspace)) {
         (Payload::Invoiced(invoice), true) => {

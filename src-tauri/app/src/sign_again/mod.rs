@@ -62,7 +62,8 @@ pub(crate) fn sign(workspace: &Workspace, ids: Option<Vec<String>>, options: Opt
     let replacing = workspace.extension::<Replacing>();
     let _guard = replacing.0.lock();
     let mut records = sign_round(workspace, ids, options)?;
-    let (mut proceeds, started) = (!options.dry_run && allows_next_round(&records), Instant::now());
+    let mut proceeds = !options.dry_run && allows_next_round(&records);
+    let started = Instant::now();
     while proceeds && started.elapsed() < MAX_WAIT {
         if !workspace.node.outbox()?.is_empty() {
             std::thread::park_timeout(POLL_INTERVAL);
@@ -149,7 +150,8 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
     let others = originals.iter().filter(|original| !is_chosen(original));
     problems.extend(others.map(|original| (original.id(), ErrorCode::RejectedDepends.into())));
     let replacements = plan::replacements(workspace, &originals, &successors, &mut problems)?;
-    let (mut records, mut signed) = (Vec::new(), replacements.iter().peekable());
+    let mut records = Vec::new();
+    let mut signed = replacements.iter().peekable();
     for original in originals.iter().filter(|original| is_chosen(original)) {
         let replacement = signed.next_if(|next| next.original.id() == original.id());
         records.push(SignedAgainLine {
@@ -201,9 +203,10 @@ fn submit(
         .iter()
         .map(|new| (new.original.record(), &new.record))
         .collect();
-    match options.overwrite {
-        true => edits::note(workspace, &records)?,
-        false => edits::note_replacements(workspace, &replaced)?,
+    if options.overwrite {
+        edits::note(workspace, &records)?;
+    } else {
+        edits::note_replacements(workspace, &replaced)?;
     }
     let pairs = replacements.iter().map(|new| (new.original.id(), new.record.clone()));
     let is_replaced = workspace.node.replace_rejected(pairs.collect())?;
@@ -230,12 +233,14 @@ fn submit(
 
 /// Dismisses a rejected record.
 pub(crate) fn dismiss_rejected(workspace: &Workspace, id: &str) -> Result<()> {
-    let (id, all) = (parse_record_id(id)?, workspace.node.rejected_records()?);
+    let id = parse_record_id(id)?;
+    let all = workspace.node.rejected_records()?;
     if let Some(rejected) = all.iter().find(|rejected| rejected.record.id() == id) {
         numbers::note_discarded(workspace, rejected)?;
     }
-    match workspace.node.dismiss_rejected(id)? {
-        true => Ok(()),
-        false => Err(UserError::new(ErrorCode::DeskSettled)),
+    if workspace.node.dismiss_rejected(id)? {
+        Ok(())
+    } else {
+        Err(UserError::new(ErrorCode::DeskSettled))
     }
 }

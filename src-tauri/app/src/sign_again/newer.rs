@@ -42,7 +42,8 @@ fn replaced_values(record: &Record, payload: &Payload) -> Vec<String> {
 pub(super) fn outdated(workspace: &Workspace, originals: &[Original], successors: &Successors) -> Result<Vec<Hash>> {
     let outbox = workspace.node.outbox()?;
     let last_saved = |subject: &Subject| -> Result<BTreeMap<String, Time>> {
-        let (mut records, mut times) = (Vec::new(), BTreeMap::new());
+        let mut records = Vec::new();
+        let mut times = BTreeMap::new();
         let count = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
         for start in (0..count).step_by(PAGE_SIZE as usize) {
             records.extend(
@@ -62,17 +63,16 @@ pub(super) fn outdated(workspace: &Workspace, originals: &[Original], successors
         }
         Ok(times)
     };
-    let (mut by_subject, mut outdated) = (BTreeMap::new(), Vec::new());
+    let mut by_subject = BTreeMap::new();
+    let mut outdated = Vec::new();
     for original in originals {
         let record = original.record();
         // The newer versions are then those of the namesake.
         if successors.numbers.update(record.body_json(), record) != record.body_json() {
             continue;
         }
-        let (names, signed) = (
-            replaced_values(record, &original.payload),
-            successors.first_signed(record),
-        );
+        let names = replaced_values(record, &original.payload);
+        let signed = successors.first_signed(record);
         for subject in record.subjects().iter().filter(|_| !names.is_empty()) {
             let times = match by_subject.entry(subject) {
                 Entry::Vacant(new) => new.insert(last_saved(subject)?),

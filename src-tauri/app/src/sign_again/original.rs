@@ -52,7 +52,8 @@ pub(super) fn shop_copy(workspace: &Workspace, payload: &Payload, creates: &[Sub
 
 impl Original {
     fn load(workspace: &Workspace, rejected: RejectedRecord) -> Result<Self> {
-        let (record, id) = (&rejected.record, rejected.record.id());
+        let record = &rejected.record;
+        let id = rejected.record.id();
         let payload = Payload::parse(record.kind(), record.body_json())?;
         // A damaged value must not get a new signature.
         let verified = |mut openings: Vec<Opening>| -> SaltedFields {
@@ -76,7 +77,8 @@ impl Original {
         }
         // A malformed body is reported when it is drafted.
         let access = payload.access_set(record.party()).unwrap_or_default();
-        let (mut creates, mut names) = (Vec::new(), access.reads);
+        let mut creates = Vec::new();
+        let mut names = access.reads;
         for write in access.writes {
             match write.access {
                 Access::Create => creates.push(write.subject),
@@ -144,7 +146,8 @@ pub(super) fn load_all(workspace: &Workspace) -> Result<Vec<Original>> {
 /// A record needs those that it refers to, that create its subjects, and that take the turn or revision before its own.
 fn find_needs(originals: &mut [Original]) {
     let ids: BTreeSet<Hash> = originals.iter().map(Original::id).collect();
-    let (mut creators, mut turns) = (BTreeMap::new(), BTreeMap::new());
+    let mut creators = BTreeMap::new();
+    let mut turns = BTreeMap::new();
     for original in originals.iter().rev().filter(|original| original.copy_of.is_none()) {
         creators.extend(original.creates.iter().map(|subject| (subject.clone(), original.id())));
         for (subject, turn) in original.record().seen() {

@@ -26,7 +26,8 @@ pub(super) fn replacements<'a>(
     loop {
         hold_back_parts(originals, problems);
         let known = problems.len();
-        let (mut copier, mut replacements) = (Copier::new(workspace, originals, successors), Vec::new());
+        let mut copier = Copier::new(workspace, originals, successors);
+        let mut replacements = Vec::new();
         for original in originals {
             let replacement = match original.needs.iter().any(|id| problems.contains_key(id)) {
                 _ if problems.contains_key(&original.id()) => continue,

@@ -98,7 +98,8 @@ pub(crate) fn update_fields(fields: &SaltedFields, update: impl Fn(&str) -> Stri
             }
         }
         let whole = update(&texts.iter().map(|text| text.as_str()).collect::<String>());
-        let (mut rest, last) = (whole.chars(), texts.pop());
+        let mut rest = whole.chars();
+        let last = texts.pop();
         for text in texts {
             *text = rest.by_ref().take(text.chars().count()).collect();
         }

@@ -82,9 +82,12 @@ fn save_in(folder: &Path, name: &str, bytes: &[u8]) -> Result<PathBuf> {
 
 /// The file gets its name once it is whole. Until then its `.part` file keeps other windows from taking the name.
 fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let require_unused = || match platform::is_taken(path) {
-        true => Err(io::Error::from(ErrorKind::AlreadyExists)),
-        false => Ok(()),
+    let require_unused = || {
+        if platform::is_taken(path) {
+            Err(io::Error::from(ErrorKind::AlreadyExists))
+        } else {
+            Ok(())
+        }
     };
     require_unused()?;
     let partial = path.with_added_extension("part");

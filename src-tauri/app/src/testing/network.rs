@@ -35,7 +35,8 @@ impl Machine {
 
     /// Invites a colleague with every right to a firm on its own ledger, and sets up that computer.
     pub fn add_colleague(&self, name: &str) -> Self {
-        let (folder, address) = (TestFolder::new(), test_support::ports::reserve_address());
+        let folder = TestFolder::new();
+        let address = test_support::ports::reserve_address();
         let file = self.call(json!({ "call": "colleague-invite", "name": name, "role": "all", "address": address }));
         let app = folder.open();
         call_ok(
@@ -139,7 +140,8 @@ impl TestNetwork {
         let folders: Vec<TestFolder> = (0..count).map(|_| TestFolder::new()).collect();
         let name = |index: usize| format!("Operator {}", index + 1);
         let descriptors = folders.iter().enumerate().map(|(index, folder)| {
-            let (folder, address) = (DataFolder::open(&folder.0).unwrap(), ports::reserve_address());
+            let folder = DataFolder::open(&folder.0).unwrap();
+            let address = ports::reserve_address();
             setup::create_validator(&folder, &lock, &name(index), &address.to_string()).unwrap()
         });
         let invitation = setup::create_network("Rail lane", descriptors.collect()).unwrap();
@@ -178,7 +180,8 @@ impl TestNetwork {
     /// Sets up a further device of a firm and grants it a mandate. The device is returned stopped, with its key.
     pub fn add_device(&self, firm: &Machine, label: &str, kinds: &str) -> (Machine, Value) {
         let folder = TestFolder::new();
-        let (app, invitation) = (folder.open(), STANDARD.encode(self.invitation.to_text()));
+        let app = folder.open();
+        let invitation = STANDARD.encode(self.invitation.to_text());
         let join =
             json!({ "call": "join-firm", "invitation": invitation, "party": firm.party, "passphrase": PASSPHRASE });
         let key = call_ok(&app, join)["key"].clone();

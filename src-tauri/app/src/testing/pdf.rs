@@ -87,8 +87,10 @@ impl<'a> Objects<'a> {
     }
 
     fn read_page(&self, page: &str) -> Lines {
-        let (resources, content) = (self.follow(page, "Resources"), self.stream(page, "Contents"));
-        let (mut maps, mut lines) = (BTreeMap::new(), BTreeMap::<i64, Vec<String>>::new());
+        let resources = self.follow(page, "Resources");
+        let content = self.stream(page, "Contents");
+        let mut maps = BTreeMap::new();
+        let mut lines = BTreeMap::<i64, Vec<String>>::new();
         for object in content.split("\nBT").skip(1) {
             let font = between(object, "Tr/", " ");
             let map = maps
@@ -106,7 +108,9 @@ impl<'a> Objects<'a> {
 
 /// The bytes of the strings before the first operator, which is `Tj` or `TJ`.
 fn shown_bytes(operands: &str) -> Vec<u8> {
-    let (mut rest, mut shown, mut depth) = (operands.bytes(), Vec::new(), 0);
+    let mut rest = operands.bytes();
+    let mut shown = Vec::new();
+    let mut depth = 0;
     while let Some(byte) = rest.next() {
         match (byte, depth) {
             (b'T', 0) => break,

@@ -24,7 +24,8 @@ pub fn start(server: SocketAddr) -> SocketAddr {
 }
 
 fn tunnel(mut client: TcpStream, server: SocketAddr) -> std::io::Result<()> {
-    let (mut head, mut byte) = (String::new(), [0]);
+    let mut head = String::new();
+    let mut byte = [0];
     while !head.ends_with("\r\n\r\n") {
         client.read_exact(&mut byte)?;
         head.push(char::from(byte[0]));
@@ -37,7 +38,8 @@ fn tunnel(mut client: TcpStream, server: SocketAddr) -> std::io::Result<()> {
     }
     let server = TcpStream::connect(server)?;
     client.write_all(b"HTTP/1.1 200 OK\r\n\r\n")?;
-    let (from, to) = (client.try_clone()?, server.try_clone()?);
+    let from = client.try_clone()?;
+    let to = server.try_clone()?;
     std::thread::spawn(move || forward(from, to));
     forward(server, client)
 }

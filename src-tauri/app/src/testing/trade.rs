@@ -103,10 +103,8 @@ pub(crate) fn place(name: &str, locode: &str) -> Value {
 /// Creates a product and a lot of 50 pieces.
 pub(crate) fn create_goods(trade: &TradeFixture) -> (String, String) {
     let seller = &trade.seller;
-    let (product, lot) = (
-        TradeFixture::subject("product", seller, "T-1"),
-        TradeFixture::subject("lot", seller, "TL-1"),
-    );
+    let product = TradeFixture::subject("product", seller, "T-1");
+    let lot = TradeFixture::subject("lot", seller, "TL-1");
     let defined = json!({ "number": "T-1", "name": { "en": "Duvet cover", "zh": "被套" }, "unit": "H87",
         "net_grams": 900, "hs": "630231" });
     trade.submit(seller, "supply-chain.product-defined", defined, json!({}));

@@ -37,7 +37,8 @@ impl Factory {
         }));
         sign_all(&firm, &payloads);
         let lots = (0..lots).map(|index| firm.subject("lot", &format!("L-{index:03}")));
-        let (lots, shipment) = (lots.collect(), firm.subject("shipment", "S-1"));
+        let lots = lots.collect();
+        let shipment = firm.subject("shipment", "S-1");
         Self {
             firm,
             lots,

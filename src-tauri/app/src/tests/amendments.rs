@@ -49,7 +49,8 @@ fn app_with_typos(folder: &TestFolder) -> (App, String, String) {
         "parties.partner-named",
         json!({ "number": "K", "profile": profile }),
     );
-    let (product, partner) = (own_subject(&app, "product", "P"), own_subject(&app, "partner", "K"));
+    let product = own_subject(&app, "product", "P");
+    let partner = own_subject(&app, "partner", "K");
     (app, product, partner)
 }
 

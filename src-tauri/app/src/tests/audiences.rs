@@ -21,7 +21,8 @@ fn sign_event(firm: &Machine, kind: &str, mut body: Value) {
 
 /// Lamps `L-1`, with the piece `SN1`, are made from the wire `WIRE-77`; lamps `L-2` have no inputs.
 fn make_lamps(seller: &Machine) {
-    let (lamp, wire) = (seller.subject("product", "LAMP"), seller.subject("product", "W"));
+    let lamp = seller.subject("product", "LAMP");
+    let wire = seller.subject("product", "W");
     for body in [
         json!({ "number": "LAMP", "name": { "en": "Desk lamp" }, "unit": "H87", "net_grams": 900, "hs": "940521", "gtin": GTIN }),
         json!({ "number": "W", "name": { "en": "Copper wire" }, "unit": "H87", "net_grams": 900, "hs": "854449" }),
@@ -70,7 +71,8 @@ fn shipped(impact: &Value) -> Vec<Value> {
     for holder in impact["holders"].as_array().unwrap() {
         let lines = holder["lines"].as_array().unwrap().iter();
         for line in lines.filter(|line| line["shipment"].is_object()) {
-            let (name, number) = (&holder["name"]["en"], &line["shipment"]["number"]);
+            let name = &holder["name"]["en"];
+            let number = &line["shipment"]["number"];
             found.push(json!([name, number, line["quantity"]["value"], line["serials"]]));
         }
     }
@@ -214,10 +216,8 @@ fn wait_for_stock(firm: &Machine, by: Option<&str>, expected: &Value) {
 #[test]
 fn goods_list_what_was_received_and_no_stock_of_others() {
     let network = TestNetwork::new(1);
-    let (seller, member) = (
-        network.join("Minghui", "CN", "exporter"),
-        network.join("Rheinlicht", "DE", "buyer"),
-    );
+    let seller = network.join("Minghui", "CN", "exporter");
+    let member = network.join("Rheinlicht", "DE", "buyer");
     make_lamps(&seller);
     let lot = seller.subject("lot", "L-1");
     for (number, buyer, count) in [("S-1", &member, 10), ("S-2", &network.validators[0], 150)] {
@@ -257,10 +257,8 @@ fn packing_list(seller: &Machine, shipment: &str) -> Value {
 #[test]
 fn buyer_sees_withheld_goods_and_hidden_recall_and_seller_prints_offline() {
     let mut network = TestNetwork::new(1);
-    let (seller, mut buyer) = (
-        network.join("Minghui", "CN", "exporter"),
-        network.join("Rheinlicht", "DE", "buyer"),
-    );
+    let seller = network.join("Minghui", "CN", "exporter");
+    let mut buyer = network.join("Rheinlicht", "DE", "buyer");
     make_lamps(&seller);
     let [lot, plain, wire] = ["L-1", "L-2", "WIRE-77"].map(|number| seller.subject("lot", number));
     let item = format!("{}.SN1", seller.subject("item", "LAMP"));

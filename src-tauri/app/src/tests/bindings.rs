@@ -91,7 +91,8 @@ impl Api {
 
     /// The bindings file, sorted by type name.
     fn typescript(&self) -> String {
-        let (mut requests, mut replies) = (String::new(), String::new());
+        let mut requests = String::new();
+        let mut replies = String::new();
         for call in &self.calls {
             requests += &format!("\n| {{ \"call\": \"{}\",{}}}", call.name, call.members);
             replies += &format!("\"{}\": {},\n", call.name, call.reply);

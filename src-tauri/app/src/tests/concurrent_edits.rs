@@ -46,8 +46,10 @@ fn entries<'a>(home: &'a Value, code: &str) -> Vec<&'a Value> {
 impl Office {
     fn new() -> Self {
         let mut network = TestNetwork::new(1);
-        let (first, folder) = (network.validators.remove(0), TestFolder::new());
-        let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
+        let first = network.validators.remove(0);
+        let folder = TestFolder::new();
+        let app = folder.open();
+        let invitation = encode_base64(network.invitation.to_text().as_bytes());
         let join =
             json!({ "call": "join-firm", "invitation": invitation, "party": first.party, "passphrase": PASSPHRASE });
         let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "B", "holder": "clerk", "kinds": ["*"] });
@@ -93,11 +95,9 @@ impl Office {
 #[test]
 fn offline_edits_of_different_fields_all_count() {
     let mut office = Office::new();
-    let (shipment, partner, eta) = (
-        office.shipment.clone(),
-        office.partner.clone(),
-        "2031-05-04T00:00:00.000Z",
-    );
+    let shipment = office.shipment.clone();
+    let partner = office.partner.clone();
+    let eta = "2031-05-04T00:00:00.000Z";
     office.work_apart(
         |clerk| {
             amend(clerk, &shipment, "carrier", json!("Rail Co"), json!({ "seal": "Z-1" }));
@@ -169,7 +169,8 @@ fn conflict_names_both_clerks_and_the_dropped_values_can_be_taken() {
         clerk.call(json!({ "call": "letterhead-save", "letterhead": { "signatory": text } }));
     };
     office.work_apart(|clerk| edit(clerk, "MSC"), |clerk| edit(clerk, "ONE"));
-    let (first, call) = (&office.first, json!({ "call": "home" }));
+    let first = &office.first;
+    let call = json!({ "call": "home" });
     let home = first.wait_until(&call, "the conflicts", |home| entries(home, "edit-conflict").len() == 2);
     let letterhead = json!({ "call": "letterhead" });
     first.wait_until(&letterhead, "the merge", |page| page["signatory"] == "ONE");
@@ -208,9 +209,8 @@ fn offline_edits_of_sealed_details_are_merged_row_by_row() {
             .map(|(number, price)| json!({ "number": number, "from": 0, "price": price }));
         json!({ "name": "Retail", "currency": "EUR", "prices": prices })
     };
-    let (read, shows) = (json!({ "call": "price-lists" }), |reply: &Value, list: Value| {
-        reply["lists"] == json!([list])
-    });
+    let read = json!({ "call": "price-lists" });
+    let shows = |reply: &Value, list: Value| reply["lists"] == json!([list]);
     office
         .first
         .call(json!({ "call": "price-list-save", "list": list(10, 20) }));
@@ -352,7 +352,8 @@ fn edit_packing(clerk: &Machine, edit: impl FnOnce(&mut Value)) {
 /// Packs 10 units of the lot `L`, which has serial numbers and a ticket, into the shipment.
 fn pack_lamps(office: &Office) {
     let clerk = &office.first;
-    let (product, lot) = (clerk.subject("product", "P"), clerk.subject("lot", "L"));
+    let product = clerk.subject("product", "P");
+    let lot = clerk.subject("lot", "L");
     let defined = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87" });
     clerk.sign("supply-chain.product-defined.1", defined, json!({}));
     let now = clerk.app().workspace().unwrap().clock.now();
@@ -403,11 +404,10 @@ fn edit_goods(clerk: &Machine, is_late: bool) {
         json!({ "call": "shipment-serials-save", "shipment": shipment, "text": pick("A001..A003", "A003..A006") }),
     );
     clerk.call(json!({ "call": "serials-mark", "subject": lot, "serials": [pick("A020", "A021")], "mark": "copied" }));
-    let input = match is_late {
-        true => {
-            json!({ "emissions": { "installation": "Haiyan", "year": 2026, "direct": "2", "default_values": false } })
-        }
-        false => json!({ "packaging": { "parts": [{ "material": "paper", "grams": "80" }], "within_limits": true } }),
+    let input = if is_late {
+        json!({ "emissions": { "installation": "Haiyan", "year": 2026, "direct": "2", "default_values": false } })
+    } else {
+        json!({ "packaging": { "parts": [{ "material": "paper", "grams": "80" }], "within_limits": true } })
     };
     clerk.call(json!({ "call": "supplier-claim-save", "subject": lot, "input": input }));
     let content =
@@ -428,11 +428,9 @@ fn edit_goods(clerk: &Machine, is_late: bool) {
 fn edited_goods(clerk: &Machine) -> Value {
     let [product, lot, shipment] =
         [("product", "P"), ("lot", "L"), ("shipment", "S")].map(|(of, number)| clerk.subject(of, number));
-    let (workspace, product, lot) = (
-        clerk.app().workspace().unwrap(),
-        product.parse().unwrap(),
-        lot.parse().unwrap(),
-    );
+    let workspace = clerk.app().workspace().unwrap();
+    let product = product.parse().unwrap();
+    let lot = lot.parse().unwrap();
     let packing = clerk.call(json!({ "call": "packing-draft", "subject": shipment }))["input"].take();
     let claims: SupplierClaimSet = records::details::read(&workspace, &lot).unwrap().unwrap();
     let digests = Vec::from_iter(

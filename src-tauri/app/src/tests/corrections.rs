@@ -25,11 +25,9 @@ fn record(firm: &Machine, kind: &str, mut body: Value) -> String {
 fn corrected_journey() -> (Machine, String, String) {
     let folder = TestFolder::new();
     let firm = Machine::new(app_with_firm(&folder), folder);
-    let (lot, from, to) = (
-        firm.subject("lot", "L"),
-        place("Xi'an", "CNXIA"),
-        place("Duisburg", "DEDUI"),
-    );
+    let lot = firm.subject("lot", "L");
+    let from = place("Xi'an", "CNXIA");
+    let to = place("Duisburg", "DEDUI");
     sign(
         &firm,
         "supply-chain.product-defined",

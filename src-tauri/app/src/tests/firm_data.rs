@@ -145,10 +145,8 @@ fn only_current_values_of_our_own_firm_are_kept() {
         stored(&clerk, MAPPINGS, "long") == long && stored(&clerk, MAPPINGS, "b") == "kept"
     });
     store(&clerk, MAPPINGS, "a", json!("new"));
-    let (workspace, topic) = (
-        office.app().workspace().unwrap(),
-        Shared::new(MAPPINGS, EVERYONE).topic(),
-    );
+    let workspace = office.app().workspace().unwrap();
+    let topic = Shared::new(MAPPINGS, EVERYONE).topic();
     let inbox = || node::read_mail(&workspace.local_store, &topic).unwrap().into_iter();
     wait_until("the old value has left the mail", || {
         let batches = inbox().filter_map(|mail| batch::from_parts(vec![serde_json::from_value(mail.body).unwrap()]));

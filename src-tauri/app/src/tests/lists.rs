@@ -237,7 +237,8 @@ fn process(app: &App, input: &str, count: i64, product: &str, outputs: &[&str]) 
 /// Wire `W-1` → cables `C-1`, `C-2` → lamps `L-1`, which are listed and packed into `S`; wire `W-2` → lamps `L-2`.
 fn factory_app(folder: &TestFolder) -> App {
     let app = forwarder_app(folder);
-    let (ningbo, lamp) = (place("Ningbo", "CNNBO"), own_subject(&app, "product", "LAMP"));
+    let ningbo = place("Ningbo", "CNNBO");
+    let lamp = own_subject(&app, "product", "LAMP");
     for number in ["WIRE", "CABLE", "LAMP"] {
         sign(&app, product_payload(number));
     }

@@ -36,7 +36,9 @@ fn private_prices(amount: i64) -> Value {
 /// Creates an order for EUR 500 and a contract with a 50% deposit. Returns both subjects.
 fn order_with_contract(trade: &TradeFixture) -> (String, String) {
     const PRICE_NOT_RECEIVED: &str = "price-not-received";
-    let (seller, buyer, (product, _)) = (&trade.seller, &trade.buyer, create_goods(trade));
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
+    let (product, _) = create_goods(trade);
     let order = TradeFixture::subject("order", buyer, "U-1");
     let lines = |count| json!([{ "product": product, "quantity": pieces(count) }]);
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
@@ -98,11 +100,9 @@ fn issue_invoice(trade: &TradeFixture, order: &str, number: &str) -> (String, Va
 fn binding_answers_require_the_disclosed_amount() {
     const AMOUNT_NOT_RECEIVED: &str = "amount-not-received";
     let trade = TradeFixture::new();
-    let (seller, buyer, lender) = (
-        &trade.seller,
-        &trade.buyer,
-        &json!(party_with_role(&trade.app, "lender")),
-    );
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
+    let lender = &json!(party_with_role(&trade.app, "lender"));
     let (invoice, record) = issue_invoice(&trade, &order_with_contract(&trade).0, "U-R");
     let commitment = TradeFixture::readable_commitment(&trade.open(buyer, &invoice), &record, "amount");
     let owed = json!({ "invoice": invoice, "owed": true, "amount": commitment });

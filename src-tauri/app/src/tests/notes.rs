@@ -27,7 +27,8 @@ fn pieces(value: i64) -> Value {
 
 #[test]
 fn firm_alone_makes_a_lot_from_bought_lots_with_its_report_in_one_signature() {
-    let (folder, downloads) = (TestFolder::new(), TestFolder::new());
+    let folder = TestFolder::new();
+    let downloads = TestFolder::new();
     let app = app_with_firm(&folder);
     let workspace = app.workspace().unwrap();
     let own = |kind: &str, number: &str| format!("{kind}:{}:{number}", workspace.party());

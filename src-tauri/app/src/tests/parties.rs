@@ -59,7 +59,8 @@ fn every_one_of_503_partners_is_found() {
 fn linked_partner_and_its_member_are_one_firm() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let (us, member) = (party_with_role(&app, "exporter"), party_with_role(&app, "buyer"));
+    let us = party_with_role(&app, "exporter");
+    let member = party_with_role(&app, "buyer");
     call_ok(&app, json!({ "call": "step-into", "party": us }));
     let entry = format!("partner:{us}:K-77");
     let ship = |number: &str, consignee: Value| {
@@ -93,7 +94,8 @@ fn linked_partner_and_its_member_are_one_firm() {
 fn a_link_keeps_the_terms_is_offered_once_and_takes_any_key() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
-    let (us, member) = (party_with_role(&app, "exporter"), party_with_role(&app, "buyer"));
+    let us = party_with_role(&app, "exporter");
+    let member = party_with_role(&app, "buyer");
     call_ok(&app, json!({ "call": "step-into", "party": us }));
     let entry = format!("partner:{us}:K-77");
     sign(&app, partner("K-77", "Old Quayside"));

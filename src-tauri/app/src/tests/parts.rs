@@ -81,7 +81,8 @@ fn only_its_sides_read_a_large_order_in_an_alliance() {
     seller.wait_until_sent();
     let ordered = json!({ "number": "PO-1", "seller": seller.party, "lines": lines, "delivery": delivery() });
     let offer = buyer.sign("marketplace.ordered.1", ordered, json!({}));
-    let (order, contract) = (buyer.subject("order", "PO-1"), buyer.subject("contract", "K-1"));
+    let order = buyer.subject("order", "PO-1");
+    let contract = buyer.subject("contract", "K-1");
     let last = &lines[39]["product"];
     seller.wait_until(&open(&order), "all lines", |page| {
         page["view"]["lines"][39]["product"] == *last
@@ -114,10 +115,8 @@ fn only_its_sides_read_a_large_order_in_an_alliance() {
         "orders": [order], "cargo": { "description": "Things", "packages": 1 },
         "legs": [{ "from": delivery()["place"], "to": place("Wien", "ATVIE"), "mode": "rail" }] });
     seller.sign("logistics.shipment-planned.1", plan, json!({}));
-    let (shipment, now) = (
-        seller.subject("shipment", "S-1"),
-        seller.app().workspace().unwrap().clock.now(),
-    );
+    let shipment = seller.subject("shipment", "S-1");
+    let now = seller.app().workspace().unwrap().clock.now();
     let at = json!({ "time": now, "zone": "+08:00" });
     let departed = json!({ "shipment": shipment, "place": delivery()["place"], "at": at, "mode": "rail" });
     seller.sign("logistics.departed.1", departed, json!({}));

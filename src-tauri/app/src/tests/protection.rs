@@ -194,7 +194,9 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
 
 #[test]
 fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
-    let (folder, stick, other) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+    let folder = TestFolder::new();
+    let stick = TestFolder::new();
+    let other = TestFolder::new();
     let app = protected_firm(&folder);
     call_ok(&app, json!({ "call": "set-daily-backup", "folder": stick.0 }));
     let backup = std::fs::read_dir(&stick.0).unwrap().next().unwrap().unwrap().path();
@@ -283,8 +285,11 @@ fn keys_from_the_keychain_get_a_passphrase_and_then_a_lock() {
 
 #[test]
 fn backup_goes_to_the_chosen_drive_and_is_found_there() {
-    let (folder, stick, other) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
-    let (app, chosen) = (protected_firm(&folder), stick.0.join("Sicherungen"));
+    let folder = TestFolder::new();
+    let stick = TestFolder::new();
+    let other = TestFolder::new();
+    let app = protected_firm(&folder);
+    let chosen = stick.0.join("Sicherungen");
     call_ok(&app, json!({ "call": "set-daily-backup", "folder": chosen }));
     let back_up = json!({ "call": "backup", "to_daily_folder": true });
     let newest = call_ok(&app, back_up.clone())["path"].take();

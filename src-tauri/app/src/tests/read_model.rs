@@ -121,7 +121,8 @@ impl Office {
 
     fn ship(&mut self, number: &str, is_delivery: bool) -> Option<()> {
         let [order, lot, shipment] = ["order", "lot", "shipment"].map(|of| self.firm.subject(of, number));
-        let (from, to) = (place("Ningbo", "CNNBO"), place("Wien", "ATVIE"));
+        let from = place("Ningbo", "CNNBO");
+        let to = place("Wien", "ATVIE");
         let at = json!({ "time": self.in_days(0), "zone": "+08:00" });
         if is_delivery {
             self.record(
@@ -352,7 +353,8 @@ mod crowded {
                 .attempt(json!({ "call": "review", "payloads": payloads }))
                 .unwrap();
         }
-        let (firm, home) = (&office.firm, json!({ "call": "home", "limit": 5 }));
+        let firm = &office.firm;
+        let home = json!({ "call": "home", "limit": 5 });
         firm.app().workspace().unwrap().node.read_model().discard().unwrap();
         let first = firm.call(home.clone());
         assert_eq!(

@@ -150,7 +150,8 @@ impl Trade {
 
     /// Packs the order's goods and offers them to the carrier; returns the offer.
     fn pack_and_offer(&self) -> String {
-        let (seller, start) = (&self.seller, place("Shanghai", "CNSHA"));
+        let seller = &self.seller;
+        let start = place("Shanghai", "CNSHA");
         let [product, lot, order, .., shipment] = self.subjects();
         let made = json!({ "number": "1", "product": product, "quantity": pieces(300), "place": start, "at": at(1), "origin": "CN" });
         sign(seller, "supply-chain.lot-made", made);
@@ -249,7 +250,8 @@ impl Trade {
 
     /// The buyer takes delivery and processes the goods, which neither the supplier's lot nor the shipment shows.
     fn assert_processing_stays_with_the_buyer(&self) {
-        let (buyer, end) = (&self.buyer, place("Duisburg", "DEDUI"));
+        let buyer = &self.buyer;
+        let end = place("Duisburg", "DEDUI");
         let [_, lot, .., shipment] = self.subjects();
         let delivered = json!({ "shipment": shipment, "place": end, "at": at(19), "packages": 1 });
         confirmed(buyer, &sign(&self.carrier, "logistics.delivered", delivered));
@@ -288,7 +290,8 @@ impl Trade {
     /// Citing another firm's lot gives no access to it, and the author still learns the outcome.
     fn assert_writing_opens_nothing(&self) {
         let [_, lot, ..] = self.subjects();
-        let (lender, kind) = (&self.lender, "supply-chain.inspected");
+        let lender = &self.lender;
+        let kind = "supply-chain.inspected";
         let inspect = |about: &str| json!({ "about": about, "outcome": "passed", "at": at(21) });
         confirmed(lender, &sign(lender, kind, inspect(&lot)));
         self.assert_readings();

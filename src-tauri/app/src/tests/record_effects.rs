@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 
 /// Places and accepts an order. Returns its subject and the id of the ordering record.
 fn agree_order(trade: &TradeFixture, lines: &Value, by: &str) -> (String, Value) {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let order = TradeFixture::subject("order", buyer, "C-PO");
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": by });
     let ordered = json!({ "number": "C-PO", "seller": seller, "lines": lines, "delivery": delivery });
@@ -20,7 +21,8 @@ fn agree_order(trade: &TradeFixture, lines: &Value, by: &str) -> (String, Value)
 
 /// Concludes a contract with a penalty of 0.5 % per day of delay, capped at 5 %.
 fn conclude_contract(trade: &TradeFixture, order: &str, lines: &Value, by: &str) {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let clause = json!({ "when": { "late": { "grace": 0, "held_apart": true } },
         "owes": { "per-day": { "share": 50, "cap": 500 } } });
     let offered = json!({ "number": "C-V", "order": order, "buyer": buyer, "seller": seller, "lines": lines,
@@ -33,8 +35,10 @@ fn conclude_contract(trade: &TradeFixture, order: &str, lines: &Value, by: &str)
 
 /// Ships the goods and returns the id of the arrival record.
 fn ship_until_arrival(trade: &TradeFixture, order: &str, lot: &str) -> Value {
-    let (seller, shipment) = (&trade.seller, TradeFixture::subject("shipment", &trade.seller, "C-S"));
-    let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
+    let seller = &trade.seller;
+    let shipment = TradeFixture::subject("shipment", &trade.seller, "C-S");
+    let from = place("Changchun", "CNCGC");
+    let to = place("Duisburg", "DEDUI");
     let plan = json!({ "number": "C-S", "consignor": { "party": seller }, "consignee": { "party": trade.buyer },
         "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [order] });
     trade.submit(seller, "logistics.shipment-planned", plan, json!({}));

@@ -111,7 +111,8 @@ fn assert_in_step(main: &Machine, colleague: &Machine) {
 #[test]
 fn locked_colleague_returns_records_private_values_and_documents() {
     let mut dead = main_computer();
-    let (colleague, mut late) = (add_colleague(&dead, "Li Na"), add_colleague(&dead, "Wang Fang"));
+    let colleague = add_colleague(&dead, "Li Na");
+    let mut late = add_colleague(&dead, "Wang Fang");
     let backup = ask(&dead, "backup");
     make_lot_with_report(&dead);
     ship(&dead, "S2");

@@ -21,7 +21,8 @@ impl PreviewFixture {
     fn open() -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
-        let (buyer, seller) = (party_with_role(&app, "buyer"), party_with_role(&app, "manufacturer"));
+        let buyer = party_with_role(&app, "buyer");
+        let seller = party_with_role(&app, "manufacturer");
         Self {
             order: format!("order:{buyer}:RB-2041"),
             contract: format!("contract:{seller}:K-2041"),

@@ -11,7 +11,8 @@ use workspace::open_ledger::Workspace;
 /// A few subjects of every type, and all openings.
 fn sample_subjects(workspace: &Workspace) -> (Vec<Subject>, Vec<Opening>) {
     let (records, _) = workspace.node.records_between(None, None, None, 0, u32::MAX).unwrap();
-    let (mut by_type, mut openings) = (BTreeMap::<String, Vec<Subject>>::new(), Vec::new());
+    let mut by_type = BTreeMap::<String, Vec<Subject>>::new();
+    let mut openings = Vec::new();
     for stored in &records {
         openings.extend(workspace.private.openings(&stored.record.id()).unwrap());
         for subject in stored.record.subjects() {
@@ -33,7 +34,8 @@ fn every_type_of_subject_is_attested_with_the_recalls_of_its_full_evidence() {
     let buyer: Party = party_with_role(&app, "buyer").parse().unwrap();
     let workspace = app.workspace().unwrap();
     let (subjects, openings) = sample_subjects(&workspace);
-    let (mut recalls, mut opened) = (0, 0);
+    let mut recalls = 0;
+    let mut opened = 0;
     for subject in &subjects {
         let full = Evidence::parse(&workspace.node.evidence(subject, Vec::new()).unwrap()).unwrap();
         // The full evidence of these also holds goods that are beside them, not behind them.

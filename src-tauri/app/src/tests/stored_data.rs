@@ -30,7 +30,8 @@ fn in_days(firm: &Machine, days: i64) -> ledger::Time {
 fn attach(firm: &Machine, name: &str, content: &[u8]) {
     let file = json!({ "call": "document-attach", "name": name, "media_type": "application/pdf",
         "file": encode_base64(content) });
-    let (subject, attached) = (firm.subject("product", "A"), [firm.call(file)["id"].take()]);
+    let subject = firm.subject("product", "A");
+    let attached = [firm.call(file)["id"].take()];
     firm.call(
         json!({ "call": "note-add", "subject": subject, "text": "Tested", "attached": attached, "shared": false }),
     );
@@ -173,7 +174,8 @@ fn restore_names_what_a_backup_lacks_with_or_without_its_list() {
         (&["format.json"], &["format.json"]),
         (&["contents.json"], &[]),
     ] {
-        let (half, folder) = (TestFolder::new(), TestFolder::new());
+        let half = TestFolder::new();
+        let folder = TestFolder::new();
         node::fs::copy_folder(&whole, &half.0, left_out).unwrap();
         let app = folder.open();
         let restored = call_ok(&app, json!({ "call": "restore", "folder": half.0 }));
@@ -184,8 +186,10 @@ fn restore_names_what_a_backup_lacks_with_or_without_its_list() {
 
 #[test]
 fn half_copied_backup_is_refused_on_request_or_completed_from_another() {
-    let (firm, folder) = (firm(), TestFolder::new());
-    let (whole, half) = (back_up(&firm), back_up(&firm));
+    let firm = firm();
+    let folder = TestFolder::new();
+    let whole = back_up(&firm);
+    let half = back_up(&firm);
     std::fs::write(half.join("desk.db"), "SQLite format 3").unwrap();
     std::fs::remove_dir_all(half.join("documents")).unwrap();
     let app = folder.open();
@@ -225,7 +229,8 @@ fn repair_does_not_bring_back_what_was_erased() {
 
 #[test]
 fn damaged_attachment_is_reported_at_once_and_its_last_good_copy_is_kept() {
-    let (mut firm, drive) = (firm(), TestFolder::new());
+    let mut firm = firm();
+    let drive = TestFolder::new();
     firm.call(json!({ "call": "set-daily-backup", "folder": drive.0 }));
     damage_report(&firm);
     back_up_on_day(&firm, 1);

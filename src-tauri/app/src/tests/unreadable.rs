@@ -204,7 +204,8 @@ fn a_missing_payment_or_deposit_is_not_taken_for_zero() {
 #[test]
 fn one_damaged_invoice_does_not_take_down_home() {
     let firm = firm();
-    let (damaged, sound) = (invoice(&firm, "R1"), sell(&firm, "SO-2"));
+    let damaged = invoice(&firm, "R1");
+    let sound = sell(&firm, "SO-2");
     damage_fields(&firm, &damaged);
     assert_eq!(on_home(&firm, "deposit-awaited"), json!([sound]));
     let mut marked: Vec<String> = serde_json::from_value(on_home(&firm, "unreadable")).unwrap();
@@ -301,7 +302,8 @@ fn a_random_serial_asks_to_unlock() {
 #[test]
 fn damaged_alarms_neither_clear_a_label_nor_are_overwritten() {
     let firm = firm();
-    let (key, workspace) = (format!("{} F1", make_lot(&firm)), firm.app().workspace().unwrap());
+    let key = format!("{} F1", make_lot(&firm));
+    let workspace = firm.app().workspace().unwrap();
     let code = format!("(01){GTIN}(10)L7(21)F1");
     let scan = |country: &str| json!({ "call": "sighting-record", "code": code, "act": "scan", "country": country });
     firm.call(scan("DE"));
@@ -389,10 +391,8 @@ fn save_draft(firm: &Machine) -> Value {
 fn a_draft_that_outlives_its_signing_is_not_signed_twice() {
     let mut firm = firm();
     invoice(&firm, "R1");
-    let (draft, store) = (
-        save_draft(&firm),
-        Connection::open(firm.folder.0.join("desk.db")).unwrap(),
-    );
+    let draft = save_draft(&firm);
+    let store = Connection::open(firm.folder.0.join("desk.db")).unwrap();
     let pay = |firm: &Machine| {
         let input = json!({ "about": firm.subject("invoice", "R1"), "amount": 100 });
         let review = firm.call(json!({ "call": "payment-review", "input": input }));
@@ -434,7 +434,8 @@ fn a_damaged_attachment_entry_is_an_error_until_it_is_repaired() {
     let mut firm = firm();
     let file = json!({ "call": "document-attach", "name": "a.pdf", "media_type": "application/pdf",
         "file": encode_base64(b"%PDF-1.7") });
-    let (subject, attached) = (firm.subject("product", "A"), [firm.call(file)["id"].take()]);
+    let subject = firm.subject("product", "A");
+    let attached = [firm.call(file)["id"].take()];
     firm.call(json!({ "call": "note-add", "subject": subject, "text": "", "attached": attached, "shared": false }));
     firm.call(json!({ "call": "backup" }));
     let notes = json!({ "call": "notes", "subject": subject });
@@ -456,7 +457,8 @@ fn a_damaged_attachment_entry_is_an_error_until_it_is_repaired() {
 #[test]
 fn malformed_fields_are_neither_passed_over_nor_called_erased() {
     let firm = firm();
-    let (record, workspace) = (invoice(&firm, "R1"), firm.app().workspace().unwrap());
+    let record = invoice(&firm, "R1");
+    let workspace = firm.app().workspace().unwrap();
     store_malformed(&firm, "openings", &record);
     let searched = workspace.private.find_own(&workspace.party(), |_| Some(())).map(drop);
     for outcome in [searched, workspace.private.erase(&record.parse().unwrap(), "amount")] {
@@ -467,7 +469,8 @@ fn malformed_fields_are_neither_passed_over_nor_called_erased() {
 #[test]
 fn no_record_is_composed_on_a_damaged_state() {
     let firm = firm();
-    let (order, workspace) = (sell(&firm, "SO-1"), firm.app().workspace().unwrap());
+    let order = sell(&firm, "SO-1");
+    let workspace = firm.app().workspace().unwrap();
     let body = json!({ "number": "R1", "order": order, "due": workspace.clock.now().plus_millis(DAY_MILLIS) });
     let payload = serde_json::from_value(json!({ "kind": "marketplace.invoiced.1", "body": body })).unwrap();
     let private = PrivateValues::from([("amount".to_owned(), json!({ "amount": 1, "currency": "USD" }))]);
@@ -481,7 +484,8 @@ fn no_record_is_composed_on_a_damaged_state() {
 #[test]
 fn a_damaged_request_does_not_look_unanswered() {
     let firm = firm();
-    let (damaged, workspace) = (make_lot(&firm), firm.app().workspace().unwrap());
+    let damaged = make_lot(&firm);
+    let workspace = firm.app().workspace().unwrap();
     damage_state(&firm, &damaged);
     // A state that cannot be parsed has no type, so any subject serves.
     let mut row = systems::view::Row::from_subject(&damaged.parse().unwrap());
@@ -493,7 +497,8 @@ fn a_damaged_request_does_not_look_unanswered() {
 #[test]
 fn a_damaged_lot_is_not_absent_for_events() {
     let firm = firm();
-    let (lot, workspace) = (make_lot(&firm), firm.app().workspace().unwrap());
+    let lot = make_lot(&firm);
+    let workspace = firm.app().workspace().unwrap();
     let resolver = Resolver::new(&workspace).unwrap();
     damage_state(&firm, &lot);
     assert_eq!(
@@ -505,7 +510,8 @@ fn a_damaged_lot_is_not_absent_for_events() {
 #[test]
 fn a_shipment_whose_position_is_unreadable_shows_no_old_place() {
     let firm = firm();
-    let (shipment, from) = (firm.subject("shipment", "S1"), place("Ningbo", "CNNBO"));
+    let shipment = firm.subject("shipment", "S1");
+    let from = place("Ningbo", "CNNBO");
     let plan = json!({ "number": "S1", "consignor": { "party": firm.party }, "consignee": customer(&firm),
         "legs": [{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel" }] });
     firm.sign("logistics.shipment-planned.1", plan, json!({}));

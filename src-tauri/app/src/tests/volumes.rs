@@ -50,7 +50,8 @@ fn exported(firm: &Machine, subject: &str, format: &str) -> String {
 #[test]
 fn shipment_of_500_lots_with_a_lot_of_200_inputs_is_read_whole() {
     let factory = Factory::solo(699);
-    let (firm, (inputs, others)) = (&factory.firm, factory.lots.split_at(200));
+    let firm = &factory.firm;
+    let (inputs, others) = factory.lots.split_at(200);
     let too_many = assembly(firm, &factory.lots[..201], None, &factory.at);
     assert_eq!(problem(firm, &too_many), json!(["shared.list-length", "inputs"]));
     sign_all(firm, &[assembly(firm, inputs, None, &factory.at)]);
@@ -105,7 +106,8 @@ fn shipment_of_500_lots_with_a_lot_of_200_inputs_is_read_whole() {
     assert!(events.contains("L-199") && events.contains("CTN0001") && events.contains("CTN1000"));
     let workspace = firm.app().workspace().unwrap();
     let evidence = evidence::build(&workspace.node, &factory.shipment.parse().unwrap(), Vec::new());
-    let (evidence, trust) = (evidence.unwrap(), ledger::Trust::Expect(workspace.node.anchor()));
+    let evidence = evidence.unwrap();
+    let trust = ledger::Trust::Expect(workspace.node.anchor());
     assert_eq!(
         ledger::verify(&evidence, &trust, None).verdict(),
         ledger::Verdict::Accepted
@@ -132,7 +134,8 @@ fn buyer_gets_a_large_order_and_shipment_whole_and_learns_of_a_recall() {
     let network = TestNetwork::new(1);
     let [seller, buyer, other] = ["Jilin", "Wien", "Graz"].map(|name| network.join(name, "AT", "buyer"));
     let factory = Factory::new(seller, SIZE, SIZE);
-    let (seller, shipment) = (&factory.firm, factory.shipment.as_str());
+    let seller = &factory.firm;
+    let shipment = factory.shipment.as_str();
     seller.wait_until_sent();
     let line =
         |index: usize| json!({ "product": seller.subject("product", &format!("P-{index}")), "quantity": pieces(4) });

@@ -74,7 +74,8 @@ impl<'a> Updater<'a> {
     /// # Errors
     /// The source does not answer, or its manifest is unsigned, malformed, older, or lacks this platform.
     pub fn check(&self) -> Result<Option<UpdateOffer>> {
-        let (mut bytes, mut signature) = (Vec::new(), Vec::new());
+        let mut bytes = Vec::new();
+        let mut signature = Vec::new();
         self.fetch(&self.source.url, MAX_MANIFEST_BYTES, &mut bytes)?;
         self.fetch(&self.source.signature_url()?, MAX_SIGNATURE_BYTES, &mut signature)?;
         let Some(release) = self.read_release(&bytes, &signature)? else {
@@ -114,7 +115,8 @@ impl<'a> Updater<'a> {
         if let Ok(path) = self.verified_installer() {
             return Ok(path);
         }
-        let (path, draft) = (self.path_of(&release), self.folder.join("download.part"));
+        let path = self.path_of(&release);
+        let draft = self.folder.join("download.part");
         let saved = self.fetch_installer(&release.installer, &draft).and_then(|()| {
             let moved = std::fs::create_dir_all(self.folder.join(INSTALLER_FOLDER));
             let moved = moved.and_then(|()| node::fs::rename(&draft, &path));
@@ -168,9 +170,10 @@ impl<'a> Updater<'a> {
         let mut file = std::fs::File::create(to).map_err(failed)?;
         self.fetch(&self.source.url_beside(&installer.name)?, installer.size, &mut file)?;
         node::fs::sync(&file).map_err(failed)?;
-        match installer.is_at(to) {
-            true => Ok(()),
-            false => Err(ErrorCode::UpdateAltered.with("name", &installer.name)),
+        if installer.is_at(to) {
+            Ok(())
+        } else {
+            Err(ErrorCode::UpdateAltered.with("name", &installer.name))
         }
     }
 

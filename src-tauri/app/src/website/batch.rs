@@ -130,9 +130,10 @@ impl Batch<'_> {
                 continue;
             }
             constant_files += usize::from(is_constant);
-            match is_constant && (self.queue == Queue::Recalls || constant_files > CONSTANT_FILES_PER_BATCH) {
-                true => is_complete = false,
-                false => due.push(file),
+            if is_constant && (self.queue == Queue::Recalls || constant_files > CONSTANT_FILES_PER_BATCH) {
+                is_complete = false;
+            } else {
+                due.push(file)
             }
         }
         Ok((due, is_complete))

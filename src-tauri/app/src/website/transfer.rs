@@ -58,15 +58,17 @@ fn is_foreign(storage: &Storage, path: &str, mark: &str, cancel: &dyn Fn() -> bo
 
 fn put_and_read(storage: &Storage, file: &SiteFile, cancel: &dyn Fn() -> bool) -> Result<()> {
     if let FileRole::Optional { mark } = &file.role {
-        return match is_foreign(storage, &file.path, mark, cancel)? {
-            true => Ok(()),
-            false => storage.put(&file.path, &file.content, cancel),
+        return if is_foreign(storage, &file.path, mark, cancel)? {
+            Ok(())
+        } else {
+            storage.put(&file.path, &file.content, cancel)
         };
     }
     storage.put(&file.path, &file.content, cancel)?;
-    match storage.site.shows(&file.path, &file.content, cancel)? {
-        true => Ok(()),
-        false => Err(ErrorCode::WebsiteNotShown.into()),
+    if storage.site.shows(&file.path, &file.content, cancel)? {
+        Ok(())
+    } else {
+        Err(ErrorCode::WebsiteNotShown.into())
     }
 }
 

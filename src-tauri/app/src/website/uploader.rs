@@ -61,9 +61,10 @@ fn our_website(workspace: &Workspace) -> Result<Website> {
     if !website.is_uploaded_here(workspace)? {
         return Err(ErrorCode::WebsiteNotUploader.into());
     }
-    match workspace.is_locked() {
-        true => Err(ErrorCode::Locked.into()),
-        false => Ok(website),
+    if workspace.is_locked() {
+        Err(ErrorCode::Locked.into())
+    } else {
+        Ok(website)
     }
 }
 
@@ -76,13 +77,15 @@ fn require_synced(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     let last_round = workspace.network().and_then(node::Network::last_sync_round);
-    let is_current = match workspace.node.is_light()? {
-        true => last_round.is_some_and(|ended| ended.elapsed() < MAX_SYNC_AGE),
-        false => is_synced(workspace)?,
+    let is_current = if workspace.node.is_light()? {
+        last_round.is_some_and(|ended| ended.elapsed() < MAX_SYNC_AGE)
+    } else {
+        is_synced(workspace)?
     };
-    match is_current {
-        true => Ok(()),
-        false => Err(marker::refusal(ErrorCode::WebsiteNotSynced)),
+    if is_current {
+        Ok(())
+    } else {
+        Err(marker::refusal(ErrorCode::WebsiteNotSynced))
     }
 }
 

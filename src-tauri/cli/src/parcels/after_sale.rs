@@ -75,10 +75,8 @@ fn parse_line(text: &str) -> Result<(String, u32), &'static str> {
 }
 
 fn minor_units(text: &str, currency: &str) -> Result<i64> {
-    let ((whole, fraction), digits) = (
-        text.split_once(['.', ',']).unwrap_or((text, "")),
-        usize::from(minor_digits(currency)),
-    );
+    let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, ""));
+    let digits = usize::from(minor_digits(currency));
     let amount = format!("{whole}{fraction:0<digits$}").parse().ok();
     amount
         .filter(|_| !whole.is_empty() && fraction.len() <= digits)
@@ -151,7 +149,8 @@ fn print_return(context: &CliContext, known: &ParcelReturns, one: &ParcelReturn)
 }
 
 pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8> {
-    let (client, order) = (Client::open_unlocked(context)?, &args.order);
+    let client = Client::open_unlocked(context)?;
+    let order = &args.order;
     let read = || -> Result<ParcelReturns> {
         client.call_as(json!({ "call": "parcel-return-preview", "order": order, "entry": { "reason": args.reason } }))
     };
@@ -201,9 +200,10 @@ pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8>
 }
 
 fn open(context: &CliContext, is_writing: bool) -> Result<Client> {
-    match is_writing {
-        true => Client::open_unlocked(context),
-        false => Client::open_readable(context),
+    if is_writing {
+        Client::open_unlocked(context)
+    } else {
+        Client::open_readable(context)
     }
 }
 
@@ -212,9 +212,10 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
     let found: ParcelErasure = client.call_as(json!({ "call": "parcels-erase-preview", "person": args.person }))?;
     let (chosen, kept): (Vec<_>, Vec<_>) = found.orders.iter().partition(|one| one.is_certain && !one.is_open);
     let orders = Vec::from_iter(chosen.iter().map(|one| &one.order));
-    let erased = match args.yes {
-        true => client.call(json!({ "call": "parcels-erase", "orders": orders }))?,
-        false => json!(0),
+    let erased = if args.yes {
+        client.call(json!({ "call": "parcels-erase", "orders": orders }))?
+    } else {
+        json!(0)
     };
     print_output(
         &json!({ "erased": erased, "chosen": chosen, "kept": kept, "backups": found.backups }),
@@ -258,7 +259,8 @@ pub(super) fn retention(context: &CliContext, args: &RetentionArgs) -> Result<u8
         found = client.call_as(json!({ "call": "parcels-retention-set", "days": found.days }))?;
     }
     print_output(&found, args.json, |found| {
-        let (days, orders) = (found.days.to_string(), found.orders.to_string());
+        let days = found.days.to_string();
+        let orders = found.orders.to_string();
         let code = match (found.days, args.yes) {
             (0, _) => "after-sale.retention-none",
             (_, true) => "after-sale.retention-saved",

@@ -293,10 +293,8 @@ pub(super) fn unship(context: &CliContext, args: &UnshipArgs) -> Result<u8> {
 }
 
 pub(super) fn further(context: &CliContext, args: &FurtherArgs, is_replacement: bool) -> Result<u8> {
-    let (client, lines) = (
-        Client::open_unlocked(context)?,
-        Some(&args.line).filter(|lines| !lines.is_empty()),
-    );
+    let client = Client::open_unlocked(context)?;
+    let lines = Some(&args.line).filter(|lines| !lines.is_empty());
     let orders = args.named.orders(&client)?;
     let parts = Vec::from_iter(orders.iter().map(|order| json!({ "order": order, "lines": lines })));
     let reply = client.call(json!({ "call": "parcels-further", "parts": parts, "is_replacement": is_replacement }))?;
@@ -331,9 +329,10 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
         append(&mut reply, &confirmations, "warnings");
     }
     let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
-    let hint = match reply["conflicts"] != 0 {
-        true => Some("parcel-batch.hint-replace"),
-        false => (reply["has_statuses"] == true).then_some("parcel-batch.statuses-removed"),
+    let hint = if reply["conflicts"] != 0 {
+        Some("parcel-batch.hint-replace")
+    } else {
+        (reply["has_statuses"] == true).then_some("parcel-batch.statuses-removed")
     };
     report(
         context,
@@ -348,7 +347,8 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
 }
 
 pub(super) fn confirm(context: &CliContext, args: &ConfirmArgs) -> Result<u8> {
-    let (client, mut filter) = (Client::open_readable(context)?, args.selection.filter(None));
+    let client = Client::open_readable(context)?;
+    let mut filter = args.selection.filter(None);
     let is_today = filter["numbers"].is_null() && filter["day"].is_null();
     if is_today {
         filter["day"] = json!(node::calendar::day_of(node::SystemClock.now()).to_string());

@@ -59,7 +59,8 @@ fn entry_name(entry: &Value) -> String {
 /// One value may bring up further entries, so this goes in rounds.
 fn set_details(client: &Client, selection: &Selection, mut preview: Value, mut pairs: Vec<String>) -> Result<()> {
     while let Some(first) = pairs.first().cloned() {
-        let (reply, mut entries) = (client.call(preview.clone())?, Vec::new());
+        let reply = client.call(preview.clone())?;
+        let mut entries = Vec::new();
         for entry in list_field(&reply, "entries") {
             let start = format!("{}=", entry_name(entry));
             let values = pairs.iter().filter_map(|pair| pair.strip_prefix(&start));
@@ -92,7 +93,8 @@ fn write_files(folder: &Path, files: &Value) -> Result<Vec<String>> {
 }
 
 pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
-    let (client, selection) = (Client::open_unlocked(context)?, &args.selection);
+    let client = Client::open_unlocked(context)?;
+    let selection = &args.selection;
     let is_chosen = !selection.numbers.is_empty() || selection.shop.is_some() || selection.day.is_some();
     let orders = is_chosen
         .then(|| selection.orders(&client, Some("shipped")))

@@ -132,7 +132,8 @@ struct ShopSettings {
 fn parse_line(text: &str) -> std::result::Result<Value, &'static str> {
     let parsed = text.split_once('=').and_then(|(line, rest)| {
         let (product, quantity) = rest.rsplit_once(':')?;
-        let (line, quantity): (u32, u32) = (line.parse().ok()?, quantity.parse().ok()?);
+        let line: u32 = line.parse().ok()?;
+        let quantity: u32 = quantity.parse().ok()?;
         Some(json!({ "line": line, "product": product, "quantity": quantity }))
     });
     parsed.ok_or("write it like 2=LAMP-01:3")
@@ -159,7 +160,8 @@ fn message(context: &CliContext, error: &Value) -> String {
 }
 
 fn print_order(context: &CliContext, number: String, order: &Value) {
-    let (sale, currency) = (&order["sale"], text_field(&order["sale"], "currency"));
+    let sale = &order["sale"];
+    let currency = text_field(&order["sale"], "currency");
     let digits = usize::from(minor_digits(&currency));
     let mut total = format!("{:0>1$}", text_field(&sale["amounts"], "total"), digits + 1);
     if digits > 0 {
@@ -177,7 +179,9 @@ fn print_order(context: &CliContext, number: String, order: &Value) {
 }
 
 pub(super) fn list(context: &CliContext, args: &ListArgs) -> Result<u8> {
-    let (client, mut filter, mut rows) = (Client::open_readable(context)?, args.selection.filter(None), Vec::new());
+    let client = Client::open_readable(context)?;
+    let mut filter = args.selection.filter(None);
+    let mut rows = Vec::new();
     (filter["stage"], filter["status"], filter["text"]) = (json!(args.stage), json!(args.status), json!(args.filter));
     for offset in (0_usize..).step_by(PAGE_ROWS) {
         let page =
@@ -206,7 +210,8 @@ pub(super) fn edit(context: &CliContext, args: &EditArgs) -> Result<u8> {
         changes["consumer"][name] = value;
     }
     let sheet = client.call(json!({ "call": "parcel-edit", "order": found[0], "changes": changes }))?;
-    let (order, person) = (&sheet["order"], &sheet["order"]["consumer"]);
+    let order = &sheet["order"];
+    let person = &sheet["order"]["consumer"];
     print_output(order, args.json, |_| {
         print_order(context, text_field(&order["sale"], "number"), order);
         let street = Vec::from_iter(list_field(person, "street").filter_map(Value::as_str)).join(", ");

@@ -39,11 +39,9 @@ pub(super) fn pages(context: &CliContext, args: &PagesArgs) -> Result<u8> {
         }
     }
     print_output(&site, args.json, |site| {
-        let (pages, lots, name) = (
-            site.pages.to_string(),
-            site.lots.to_string(),
-            args.out.display().to_string(),
-        );
+        let pages = site.pages.to_string();
+        let lots = site.lots.to_string();
+        let name = args.out.display().to_string();
         let values = [
             ("pages", &pages),
             ("lots", &lots),

@@ -32,16 +32,20 @@ pub(crate) struct TrackArgs {
 }
 
 pub(super) fn track(context: &CliContext, args: &TrackArgs) -> Result<u8> {
-    let client = match args.set.is_some() || args.remove_last {
-        true => Client::open_unlocked(context)?,
-        false => Client::open_readable(context)?,
+    let client = if args.set.is_some() || args.remove_last {
+        Client::open_unlocked(context)?
+    } else {
+        Client::open_readable(context)?
     };
     let list = |request: Value| -> Result<Vec<Value>> { client.call_as(request) };
     let events = |order: &str| list(json!({ "call": "parcel-events", "order": order }));
-    let (orders, mut problems, mut parcels) = (args.selection.orders(&client, None)?, Vec::new(), Vec::new());
+    let orders = args.selection.orders(&client, None)?;
+    let mut problems = Vec::new();
+    let mut parcels = Vec::new();
     for order in orders.iter().filter(|_| args.remove_last) {
         if let Some(last) = events(order)?.last() {
-            let (at, reported) = (&last["at"], &last["reported"]);
+            let at = &last["at"];
+            let reported = &last["reported"];
             problems.extend(list(
                 json!({ "call": "parcel-remove-event", "order": order, "at": at, "reported": reported }),
             )?);
@@ -53,7 +57,8 @@ pub(super) fn track(context: &CliContext, args: &TrackArgs) -> Result<u8> {
         )?);
     }
     for order in &orders {
-        let (events, number) = (events(order)?, order.rsplit(':').next().unwrap_or_default().to_owned());
+        let events = events(order)?;
+        let number = order.rsplit(':').next().unwrap_or_default().to_owned();
         if events.is_empty() && !args.json {
             print_columns(&[number.clone(), context.translate("parcel-tracking.none", &[])]);
         }

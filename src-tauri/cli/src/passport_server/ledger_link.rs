@@ -48,7 +48,8 @@ impl LedgerLink {
             tenure: Mutex::new(Tenure::Closed(Instant::now())),
             holder: Mutex::default(),
         });
-        let (accepting, keeping) = (Arc::clone(&link), Arc::clone(&link));
+        let accepting = Arc::clone(&link);
+        let keeping = Arc::clone(&link);
         spawn("passport-link", move || accepting.accept(&guest))?;
         link.open(&mut lock(&link.tenure))?;
         spawn("passport-ledger", move || keeping.keep_open(language))?;
@@ -108,7 +109,8 @@ impl LedgerLink {
 
     /// The holder's reply; `None` if no process has the ledger open and unlocked.
     pub(super) fn ask(&self, request: &PassportRequest) -> Option<PassportReply> {
-        let (line, started) = (serde_json::to_string(request).ok()?, Instant::now());
+        let line = serde_json::to_string(request).ok()?;
+        let started = Instant::now();
         loop {
             let mut holder = lock(&self.holder);
             if started.elapsed() >= QUEUE_TIMEOUT {

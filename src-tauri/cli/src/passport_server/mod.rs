@@ -187,7 +187,8 @@ impl Server {
 
     async fn respond(&self, peer: IpAddr, request: Request) -> Response {
         let (head, body) = request.into_parts();
-        let (path, query) = (head.uri.path(), head.uri.query().unwrap_or_default());
+        let path = head.uri.path();
+        let query = head.uri.query().unwrap_or_default();
         let visit = match head.method {
             Method::POST => PassportVisit::Code,
             Method::GET if !is_robot(&head.headers) => PassportVisit::Person,
@@ -214,7 +215,8 @@ impl Server {
             Ok(Err(_)) => return refusal(StatusCode::PAYLOAD_TOO_LARGE),
             Err(_) => return refusal(StatusCode::REQUEST_TIMEOUT),
         };
-        let (path, query) = (path.to_owned(), query.to_owned());
+        let path = path.to_owned();
+        let query = query.to_owned();
         let request = PassportRequest {
             path,
             query,
@@ -239,10 +241,8 @@ impl Server {
     }
 
     async fn ask(&self, request: PassportRequest) -> Option<PassportReply> {
-        let (slot, ledger) = (
-            Arc::clone(&self.waiting).try_acquire_owned().ok()?,
-            Arc::clone(&self.ledger),
-        );
+        let slot = Arc::clone(&self.waiting).try_acquire_owned().ok()?;
+        let ledger = Arc::clone(&self.ledger);
         let asked = tokio::task::spawn_blocking(move || {
             let _slot = slot;
             ledger.ask(&request)

@@ -56,13 +56,13 @@ impl LocalAlliance {
     /// Creates an alliance in a folder, with a validator for each operator.
     pub(super) fn start(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self> {
         let ports = allocate_ports(0, u16::try_from(operators.len()).map_err(founding_error)?)?;
-        let (mut keys, mut descriptors, mut set) = (Vec::new(), Vec::new(), Vec::new());
+        let mut keys = Vec::new();
+        let mut descriptors = Vec::new();
+        let mut set = Vec::new();
         for (party, port) in operators.iter().zip(ports) {
-            let (vote, own, at) = (
-                random_key()?,
-                random_key()?,
-                SocketAddr::from((Ipv4Addr::LOCALHOST, port)),
-            );
+            let vote = random_key()?;
+            let own = random_key()?;
+            let at = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
             let name = format!("validator-{}", descriptors.len() + 1);
             let descriptor =
                 ValidatorDescriptor::new(name, *party, vote.public(), own.public(), vec![Address::from(at)]);
@@ -75,7 +75,8 @@ impl LocalAlliance {
             keys.push((vote, own, at));
         }
         let set = ValidatorSet::new(set).map_err(founding_error)?;
-        let (created, nonce) = (clock.now(), node::random()?);
+        let created = clock.now();
+        let nonce = node::random()?;
         let genesis = Genesis::new("Story", Profile::Alliance, GenesisClock::Simulated, created, nonce, set);
         let invitation = Invitation::new(genesis.map_err(founding_error)?, descriptors);
         let mut running = Vec::new();

@@ -127,7 +127,8 @@ pub(super) fn find_contradictions(node: &Node, filing: &Subject) -> Result<Vec<&
         Some(Payload::FilingAmended(record)) => DeclarationDocument::from(&record.declaration),
         _ => return Err(unknown_subject_error(filing)),
     };
-    let (mut grams, mut packages) = (0, 0);
+    let mut grams = 0;
+    let mut packages = 0;
     for stored in node.history(&state.shipment, 0, u32::MAX)? {
         if let Payload::Packed(record) = parse(stored)? {
             grams += record

@@ -122,7 +122,8 @@ fn print_step(context: &CliContext, report: &StepReport) {
 }
 
 fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> {
-    let (story, today) = (sample::sample_story()?, sample::start_of_day(SystemClock.now()));
+    let story = sample::sample_story()?;
+    let today = sample::start_of_day(SystemClock.now());
     let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
     let key = |name| -> Result<_> { Ok((name, SecretKey::from_seed(&node::random()?))) };
     let keys: BTreeMap<&'static str, SecretKey> =
@@ -162,8 +163,10 @@ fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> 
             steps.push(report);
         }
     }
-    let (contract, secrets) = (runner.contract, runner.secrets);
-    let (apart, deposit) = (runner.offline_valid, runner.deposit_sufficient);
+    let contract = runner.contract;
+    let secrets = runner.secrets;
+    let apart = runner.offline_valid;
+    let deposit = runner.deposit_sufficient;
     let checks = run_final_checks(alliance, path, contract.as_ref(), &secrets)?;
     let filed = |kind: &str, good: fn(&StepReport) -> bool| steps.iter().filter(|report| report.step == kind).any(good);
     let corrected = filed("customs.filed", |report| !report.contradictions.is_empty())

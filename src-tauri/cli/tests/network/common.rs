@@ -80,7 +80,8 @@ impl NodeProcess {
     /// Makes an HTTP call as the UI does and asserts success.
     pub fn call(&self, request: &Value) -> Value {
         let text = |name: &str| self.ready[name].as_str().unwrap();
-        let (host, body) = (text("url").trim_start_matches("http://"), request.to_string());
+        let host = text("url").trim_start_matches("http://");
+        let body = request.to_string();
         let mut stream = TcpStream::connect(host).unwrap();
         write!(
             stream,
@@ -203,7 +204,8 @@ impl Alliance {
 
     /// Joins a company from its own data folder and returns its party id.
     pub fn join(&self, name: &str) -> String {
-        let (file, data) = (self.folder.path_of("lane/invitation.json"), self.folder.path_of(name));
+        let file = self.folder.path_of("lane/invitation.json");
+        let data = self.folder.path_of(name);
         let joined = run_json(&[
             "network",
             "join",

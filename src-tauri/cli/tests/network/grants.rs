@@ -41,7 +41,8 @@ fn score_needs_a_grant_and_keeps_its_json() {
         (&"in-force".into(), &Value::from(&*bank_party))
     );
 
-    let (attested, direct) = (score(&bank), score(&alliance.data_dir(0)));
+    let attested = score(&bank);
+    let direct = score(&alliance.data_dir(0));
     let keys: Vec<&String> = attested.as_object().unwrap().keys().collect();
     assert_eq!(keys, ["as_of", "model", "parts", "score"]);
     assert_eq!(

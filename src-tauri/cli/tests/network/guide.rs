@@ -49,7 +49,8 @@ fn run_page(page: &str, folder: &TempFolder) -> String {
         .process_group(0)
         .spawn()
         .unwrap();
-    let (mut out, mut stderr) = (shell.stdout.take().unwrap(), shell.stderr.take().unwrap());
+    let mut out = shell.stdout.take().unwrap();
+    let mut stderr = shell.stderr.take().unwrap();
     let (sender, receiver) = channel();
     let id = shell.id();
     let reader = std::thread::spawn(move || {

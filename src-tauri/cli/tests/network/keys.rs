@@ -76,15 +76,11 @@ fn assert_clerk_can_sign(alliance: &Alliance, party: &str, recovered: &str, cler
 fn kit_recovers_company_and_clerk_signs_from_third_machine() {
     let alliance = Alliance::create(1);
     let party = alliance.join("jilin");
-    let (stolen, recovered, clerk) = (
-        alliance.folder.path_of("jilin"),
-        alliance.folder.path_of("found"),
-        alliance.folder.path_of("clerk"),
-    );
-    let (file, out) = (
-        alliance.folder.path_of("lane/invitation.json"),
-        alliance.folder.path_of("kit.html"),
-    );
+    let stolen = alliance.folder.path_of("jilin");
+    let recovered = alliance.folder.path_of("found");
+    let clerk = alliance.folder.path_of("clerk");
+    let file = alliance.folder.path_of("lane/invitation.json");
+    let out = alliance.folder.path_of("kit.html");
     let desktop = NodeProcess::start(&["serve", "--data", &stolen]);
     assert_eq!(alliance.admit(0, &party)["status"], "confirmed");
     let old = wait_for_keys(&stolen, "it has registered", |page| {

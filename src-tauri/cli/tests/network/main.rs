@@ -71,7 +71,8 @@ fn desktop_joins_is_admitted_and_gets_records_confirmed() {
 #[test]
 fn tolerates_one_outage_and_loses_nothing_with_two() {
     let mut alliance = Alliance::create(4);
-    let (first, second) = (alliance.join("first"), alliance.join("second"));
+    let first = alliance.join("first");
+    let second = alliance.join("second");
     alliance.kill(3);
     assert_eq!(alliance.admit(0, &first)["status"], "confirmed");
     alliance.start(3);
@@ -98,7 +99,8 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
     let folder = TempFolder::new("main");
     let mut validator_files = Vec::new();
     for name in ["bern", "wien"] {
-        let (data, out) = (folder.path_of(name), folder.path_of(&format!("{name}.json")));
+        let data = folder.path_of(name);
+        let out = folder.path_of(&format!("{name}.json"));
         // No peer connects to this address: only one of the two validators is started, on another port.
         let output = sealroad(&[
             "network",
@@ -129,7 +131,8 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         &dir,
         "--json",
     ]);
-    let (file, data) = (folder.path_of("founded/invitation.json"), folder.path_of("bern"));
+    let file = folder.path_of("founded/invitation.json");
+    let data = folder.path_of("bern");
     let join = [
         "network",
         "join",

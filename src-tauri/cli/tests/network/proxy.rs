@@ -31,7 +31,8 @@ impl ThrottlingProxy {
                 let Ok(server) = TcpStream::connect(target) else {
                     continue;
                 };
-                let (client_reader, server_reader) = (client.try_clone().unwrap(), server.try_clone().unwrap());
+                let client_reader = client.try_clone().unwrap();
+                let server_reader = server.try_clone().unwrap();
                 std::thread::spawn(move || forward(client_reader, server, |_| {}));
                 let budget = Arc::clone(&shared);
                 std::thread::spawn(move || forward(server_reader, client, |count| acquire_budget(&budget, count)));

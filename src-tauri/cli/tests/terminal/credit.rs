@@ -19,7 +19,8 @@ fn mutual_ratings(name: &str, count: usize) -> String {
 #[test]
 fn collusion_ring_ranks_below_trusted_parties() {
     let folder = TempFolder::new("credit");
-    let (file, bad) = (folder.path_of("ratings.csv"), folder.path_of("bad.csv"));
+    let file = folder.path_of("ratings.csv");
+    let bad = folder.path_of("bad.csv");
     let ratings = mutual_ratings("firm", 40) + &mutual_ratings("ring", 12) + "firm1,thief,-10,3\nfirm2,thief,-8,3.5\n";
     std::fs::write(&file, &ratings).unwrap();
     let ranked = sealroad(&["credit", "rank", &file]);

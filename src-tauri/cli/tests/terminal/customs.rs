@@ -56,7 +56,8 @@ fn ceb_export_validates_against_published_schema() {
         let folder = TempFolder::new("customs");
         let data = folder.path_of("data");
         let filings = file_declaration(&data, &format!("cn{mode}"), in_ten_digits);
-        let (filing, out) = (format!("{filings}:{number}"), folder.path_of(mode));
+        let filing = format!("{filings}:{number}");
+        let out = folder.path_of(mode);
         let written = sealroad(&["ceb", "export", &filing, "--out", &out, "--data", &data]);
         assert_eq!(written.status.code(), Some(0), "{written:?}");
         let messages = ["303-RB-2041", "505-ES400117", &format!("603-{number}")]
@@ -72,7 +73,8 @@ fn ceb_export_validates_against_published_schema() {
 #[test]
 fn filing_is_checked_and_exported_as_ceb() {
     let folder = TempFolder::new("customs");
-    let (data, out) = (folder.path_of("data"), folder.path_of("out"));
+    let data = folder.path_of("data");
+    let out = folder.path_of("out");
     let filing = file_declaration(&data, "cn9710", |declaration| {
         declaration["gross_grams"] = json!(414_000)
     }) + ":cn9710";
@@ -169,11 +171,9 @@ fn wco_file_receipts_and_rules_pass_through_the_commands() {
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         output
     };
-    let (filing, xml, pack) = (
-        format!("{filings}:eu-h1"),
-        folder.path_of("h1.xml"),
-        folder.path_of("pack.json"),
-    );
+    let filing = format!("{filings}:eu-h1");
+    let xml = folder.path_of("h1.xml");
+    let pack = folder.path_of("pack.json");
     succeeds(&["data", &filing, "--as", "wco", "--out", &xml]);
     succeeds(&["rules", "--out", &pack]);
     let lacks_office = |args: &[&str]| {

@@ -12,10 +12,8 @@ const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 #[test]
 fn outside_client_captures_and_queries() {
     let folder = TempFolder::new("epcis");
-    let (data, file) = (
-        folder.path_of("data"),
-        format!("{ROOT}/tests/fixtures/import/files/epcis-1.2.xml"),
-    );
+    let data = folder.path_of("data");
+    let file = format!("{ROOT}/tests/fixtures/import/files/epcis-1.2.xml");
     let imported = sealroad(&["import", &file, "--as", "epcis", "--data", &data, "--json"]);
     assert_eq!(stdout_json(&imported)["rows"], 3, "{imported:?}");
     let server = Server::start(&data);

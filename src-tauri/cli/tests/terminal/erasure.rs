@@ -6,7 +6,8 @@ use test_support::TempFolder;
 #[test]
 fn erase_shows_first_and_destroys_only_when_confirmed() {
     let folder = TempFolder::new("erasure");
-    let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("sheet.csv");
     let sheet = "Shipment;Shipper;Consignee;From;To;Mode;Remarks\nS1;My firm;Ottilie Quandt;CNSHG;DEHAM;sea;Call Ottilie Quandt\n";
     std::fs::write(&file, sheet).unwrap();
     let run = |arguments: &[&str]| sealroad(&[arguments, &["--data", &data]].concat());
@@ -33,7 +34,8 @@ fn erase_shows_first_and_destroys_only_when_confirmed() {
 #[test]
 fn email_address_spares_a_contact_of_the_same_name() {
     let folder = TempFolder::new("erasure");
-    let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("sheet.csv");
     let sheet = "Number,Name,Country,Contact,Email\nK1,Nova,DE,Li,a@nova.example\nK1,Nova,DE,Li,b@nova.example\n";
     std::fs::write(&file, sheet).unwrap();
     assert!(

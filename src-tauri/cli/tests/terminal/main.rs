@@ -65,7 +65,8 @@ fn demo_leaves_an_invoice_a_label_and_a_passport() {
         let text = Command::new("pdftotext").args([&file, "-"]).output().unwrap();
         assert!(String::from_utf8_lossy(&text.stdout).contains(expected), "{text:?}");
     }
-    let (passport, anchor) = (format!("{out}/passport.html"), format!("{out}/anchor.json"));
+    let passport = format!("{out}/passport.html");
+    let anchor = format!("{out}/anchor.json");
     assert_eq!(
         sealroad(&["verify", &passport, "--anchor", &anchor]).status.code(),
         Some(0)
@@ -75,11 +76,13 @@ fn demo_leaves_an_invoice_a_label_and_a_passport() {
 #[test]
 fn verify_exits_with_right_codes_on_demo_evidence() {
     let folder = TempFolder::new("main");
-    let (out, data) = (folder.path_of("out"), folder.path_of("data"));
+    let out = folder.path_of("out");
+    let data = folder.path_of("data");
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
     assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: Delivered JL-0117"));
-    let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
+    let evidence = format!("{out}/evidence.json");
+    let anchor = format!("{out}/anchor.json");
     let accepted = sealroad(&["verify", &evidence, "--anchor", &anchor, "--json"]);
     let report = stdout_json(&accepted);
     assert_eq!(
@@ -125,7 +128,8 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
 #[test]
 fn verify_prints_recall_first() {
     let folder = TempFolder::new("main");
-    let (data, file) = (folder.path_of("data"), folder.path_of("lot.json"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("lot.json");
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
     let views = rusqlite::Connection::open(Path::new(&data).join("sample/views.db")).unwrap();
@@ -211,7 +215,8 @@ fn each_demo_has_its_own_network() {
 #[test]
 fn import_into_new_folder_prints_stable_report() {
     let folder = TempFolder::new("main");
-    let (data, file) = (folder.path_of("data"), folder.path_of("products.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n002,Case,boxes\n").unwrap();
     let dry = sealroad(&[
         "import",
@@ -268,11 +273,9 @@ fn import_into_new_folder_prints_stable_report() {
 #[test]
 fn restores_backup_into_another_folder() {
     let folder = TempFolder::new("main");
-    let (data, out, other) = (
-        folder.path_of("data"),
-        folder.path_of("backup"),
-        folder.path_of("other"),
-    );
+    let data = folder.path_of("data");
+    let out = folder.path_of("backup");
+    let other = folder.path_of("other");
     let file = folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
     assert!(
@@ -457,7 +460,8 @@ fn interrupted_ledger_creation_resumes() {
 #[cfg_attr(not(unix), ignore = "needs Unix: /dev/zero")]
 fn rejects_endless_input_and_failed_write_keeps_old_file() {
     let folder = TempFolder::new("main");
-    let (out, data) = (folder.path_of("out"), folder.path_of("data"));
+    let out = folder.path_of("out");
+    let data = folder.path_of("data");
     assert!(sealroad(&["demo", "--out", &out, "--data", &data]).status.success());
     let endless = sealroad(&["verify", "/dev/zero", "--json"]);
     assert_eq!(
@@ -549,7 +553,8 @@ fn broken_pipe_succeeds_but_failed_output_is_an_error() {
     let folder = TempFolder::new("main");
     let out = folder.path_of("out");
     assert!(sealroad(&["demo", "--out", &out]).status.success());
-    let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
+    let evidence = format!("{out}/evidence.json");
+    let anchor = format!("{out}/anchor.json");
     let verify = || sealroad_command(&["verify", &evidence, "--anchor", &anchor]);
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);

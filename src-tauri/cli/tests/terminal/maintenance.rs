@@ -110,7 +110,8 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
 #[test]
 fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
     let folder = TempFolder::new("maintenance");
-    let (data, out) = (create_ledger(&folder), folder.path_of("U 盘"));
+    let data = create_ledger(&folder);
+    let out = folder.path_of("U 盘");
     let hash = node::BlobStore::in_folder(Path::new(&data))
         .put(b"a bill of lading")
         .unwrap();
@@ -159,7 +160,8 @@ fn backup_and_restore_say_what_is_not_in_the_backup() {
 #[test]
 fn passphrase_file_may_be_utf16() {
     let folder = TempFolder::new("maintenance");
-    let (data, file) = (create_ledger(&folder), folder.path_of("passphrase.txt"));
+    let data = create_ledger(&folder);
+    let file = folder.path_of("passphrase.txt");
     let text = format!("\u{feff}{PASSPHRASE}\r\n");
     std::fs::write(
         &file,
@@ -184,7 +186,8 @@ fn passphrase_file_may_be_utf16() {
 fn corrupt_backup_is_reported_and_not_restored() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let (backup, to) = (folder.path_of("backup"), folder.path_of("to"));
+    let backup = folder.path_of("backup");
+    let to = folder.path_of("to");
     run(&["backup", "--out", &backup, "--data", &data]);
     corrupt(&Path::new(&backup).join("ledger.db"));
     assert_fails_with(&run(&["restore", &backup, "--data", &to]), &["ledger.db"]);
@@ -198,7 +201,8 @@ fn corrupt_backup_is_reported_and_not_restored() {
 /// Overwrites the second quarter of the file.
 fn corrupt(file: &Path) {
     let mut bytes = std::fs::read(file).unwrap();
-    let (from, to) = (bytes.len() / 4, bytes.len() / 2);
+    let from = bytes.len() / 4;
+    let to = bytes.len() / 2;
     bytes[from..to].fill(0xa5);
     std::fs::write(file, bytes).unwrap();
 }
@@ -363,7 +367,8 @@ fn copy_all(from: &Path, to: &Path) {
 #[test]
 fn fsck_names_each_damaged_or_missing_company_file() {
     let folder = TempFolder::new("maintenance");
-    let (data, file) = (folder.path_of("data"), product_csv(&folder, "001"));
+    let data = folder.path_of("data");
+    let file = product_csv(&folder, "001");
     // The passphrase is stored in the data folder, so that `fsck` can open the keys.
     let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
     assert_eq!(imported.status.code(), Some(0), "{imported:?}");
@@ -403,7 +408,8 @@ fn tampered_views_are_rebuilt() {
 #[test]
 fn commands_create_nothing_without_a_ledger() {
     let folder = TempFolder::new("maintenance");
-    let (data, out) = (folder.path_of("none"), folder.path_of("anchor.json"));
+    let data = folder.path_of("none");
+    let out = folder.path_of("anchor.json");
     for arguments in [
         ["fsck", "--json"].as_slice(),
         &["network", "id"],
@@ -438,7 +444,8 @@ fn generated_passphrase_location_is_printed_once() {
 #[test]
 fn prints_invitation_network_id_before_joining() {
     let folder = TempFolder::new("maintenance");
-    let (dir, file) = (folder.path_of("lane"), folder.path_of("lane/invitation.json"));
+    let dir = folder.path_of("lane");
+    let file = folder.path_of("lane/invitation.json");
     let new = [
         "network",
         "new",
@@ -484,7 +491,8 @@ fn invalid_evidence_is_not_written() {
 fn export_rejects_conflicting_or_incomplete_options() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let (out, nowhere) = (folder.path_of("out.json"), folder.path_of("nowhere/out.json"));
+    let out = folder.path_of("out.json");
+    let nowhere = folder.path_of("nowhere/out.json");
     let export = |arguments: &[&str]| run(&[&["export", "--data", &data], arguments].concat());
     assert_eq!(export(&["--as", "anchor", "--out", &out]).status.code(), Some(0));
     std::fs::remove_file(&out).unwrap();
@@ -527,7 +535,8 @@ fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
 fn reads_from_read_only_folder() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let (point, out) = (folder.path_of("point"), folder.path_of("anchor.json"));
+    let point = folder.path_of("point");
+    let out = folder.path_of("anchor.json");
     let script = format!(
         "mount --bind \"$1\" \"$2\" && mount -o remount,bind,ro \"$2\" && \"$3\" fsck --json --data \"$2\" && \"$3\" export --anchor --out '{out}' --data \"$2\""
     );

@@ -49,7 +49,8 @@ fn start_public(data: &str) -> Server {
     command
         .env("SEALROAD_PASSPHRASE", "correct horse")
         .stdout(Stdio::piped());
-    let (mut child, mut line) = (command.spawn().unwrap(), String::new());
+    let mut child = command.spawn().unwrap();
+    let mut line = String::new();
     BufReader::new(child.stdout.take().unwrap())
         .read_line(&mut line)
         .unwrap();
@@ -68,7 +69,8 @@ fn start_public(data: &str) -> Server {
 
 /// The status of the answer to a request head.
 fn status(server: &Server, start: &str, headers: &str) -> String {
-    let (mut stream, mut response) = (TcpStream::connect(&server.address).unwrap(), Vec::new());
+    let mut stream = TcpStream::connect(&server.address).unwrap();
+    let mut response = Vec::new();
     let head = format!("{start} HTTP/1.1\r\nhost: lamps.example\r\n{headers}\r\n");
     stream.write_all(head.as_bytes()).unwrap();
     // A request that was not read to its end is answered and then reset.

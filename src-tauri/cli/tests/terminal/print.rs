@@ -77,7 +77,8 @@ fn ending_chooses_the_format_and_a_refusal_writes_nothing() {
 #[test]
 fn transport_documents_are_chosen_by_number_train_or_customer() {
     let folder = TempFolder::new("print");
-    let (data, sheet) = (folder.path_of("data"), folder.path_of("in.csv"));
+    let data = folder.path_of("data");
+    let sheet = folder.path_of("in.csv");
     let rows = "Job No,Shipper,Consignee,Mode,Train No,POL,POD,Commodity,Pkgs\n\
         S-1,Longteng,Weber,Rail,X8153,Xi'an,Duisburg,Lamps,2\nS-2,Huaxin,Becker,Rail,X8153,Xi'an,Duisburg,Discs,3\n";
     std::fs::write(&sheet, rows).unwrap();

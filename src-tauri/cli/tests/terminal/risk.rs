@@ -27,7 +27,8 @@ fn scores_come_in_input_order_and_add_up() {
         assert!(output.status.success(), "{output:?}");
         String::from_utf8(output.stdout).unwrap()
     };
-    let (plain, explained) = (score(&[]), score(&["--explain"]));
+    let plain = score(&[]);
+    let explained = score(&["--explain"]);
     let (ids, scores): (Vec<&str>, Vec<&str>) = plain.lines().map(|line| line.rsplit_once(',').unwrap()).unzip();
     assert_eq!(
         (ids, scores[0]),

@@ -6,11 +6,9 @@ use test_support::TempFolder;
 #[test]
 fn orders_are_imported_and_exported_without_the_passphrase() {
     let folder = TempFolder::new("tables");
-    let (data, file, out) = (
-        folder.path_of("data"),
-        folder.path_of("in.csv"),
-        folder.path_of("out.csv"),
-    );
+    let data = folder.path_of("data");
+    let file = folder.path_of("in.csv");
+    let out = folder.path_of("out.csv");
     let import = |kind: &str, text: &str| {
         std::fs::write(&file, text).unwrap();
         let mut command = sealroad_command(&["import", &file, "--as", kind, "--json", "--data", &data]);
@@ -43,7 +41,8 @@ fn orders_are_imported_and_exported_without_the_passphrase() {
 #[test]
 fn a_status_sheet_is_imported_and_a_conflict_needs_overwrite() {
     let folder = TempFolder::new("tables");
-    let (data, file) = (folder.path_of("data"), folder.path_of("in.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("in.csv");
     let import = |kind: &str, text: &str, flag: &str| {
         std::fs::write(&file, text).unwrap();
         let mut command = sealroad_command(&["import", &file, "--as", kind, flag, "--data", &data]);

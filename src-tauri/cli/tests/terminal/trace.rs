@@ -7,7 +7,8 @@ use test_support::TempFolder;
 #[test]
 fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_passphrase() {
     let folder = TempFolder::new("trace");
-    let (data, file) = (folder.path_of("data"), folder.path_of("in.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("in.csv");
     for (kind, text) in [
         ("products", "SKU,Name,Unit\n007,Lamp,pcs\n"),
         (

@@ -34,7 +34,8 @@ fn serve_release() -> String {
 fn manifest_is_written_as_it_was_signed() {
     let folder = TempFolder::new("update");
     let signed = std::fs::read(fixture("update.json")).unwrap();
-    let (out, notes) = (folder.path_of("update.json"), folder.path_of("notes.txt"));
+    let out = folder.path_of("update.json");
+    let notes = folder.path_of("notes.txt");
     std::fs::write(&notes, "Imports are faster.\n").unwrap();
     let manifest: serde_json::Value = serde_json::from_slice(&signed).unwrap();
     let file = |platform: &String| format!("--file={platform}={}", fixture("setup.bin").display());

@@ -7,7 +7,8 @@ use test_support::TempFolder;
 #[test]
 fn void_shows_what_follows_and_counts_once() {
     let folder = TempFolder::new("void");
-    let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
+    let data = folder.path_of("data");
+    let file = folder.path_of("sheet.csv");
     let sheet =
         "Invoice No,Customer,Invoice date,Due date,Currency,Amount\nR-7,Nova,2026-01-05,2026-02-05,USD,1200.50\n";
     std::fs::write(&file, sheet).unwrap();

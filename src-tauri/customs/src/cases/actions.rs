@@ -61,7 +61,8 @@ pub(crate) fn pending_actions(view: &FilingView) -> Vec<PendingAction> {
     let (Some(authority), Ok(declarant)) = (view.declaration.authority, view.owner.parse::<Party>()) else {
         return Vec::new();
     };
-    let (authority, declarant) = (PartyRef::Party(authority), PartyRef::Party(declarant));
+    let authority = PartyRef::Party(authority);
+    let declarant = PartyRef::Party(declarant);
     let by_authority = |kind| PendingAction {
         kind,
         by: authority.clone(),

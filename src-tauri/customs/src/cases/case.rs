@@ -72,10 +72,8 @@ pub fn pending_cases(workspace: &Workspace) -> Result<Vec<CustomsCase>> {
 /// The trade documents of a declaration that is being typed, without earlier declarations.
 pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
     let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
-    let (values, persons) = (
-        base::json::from_value(member("values")).ok(),
-        base::json::from_value(member("persons")).ok(),
-    );
+    let values = base::json::from_value(member("values")).ok();
+    let persons = base::json::from_value(member("persons")).ok();
     let mut declared = DeclarationDocument::from_json(&input.declaration)
         .with_private_fields(values.as_ref(), persons.as_ref())
         .with_terms(base::json::from_value(member("valuation")).ok());
@@ -172,10 +170,8 @@ pub(crate) fn trade_documents(workspace: &Workspace, view: &FilingView) -> Resul
         cargo.follow_receipt(workspace, Some(&sum_by_product(declared)))?;
     }
     let cargo = cargo.with_details(cases::trade_documents::details_of(workspace, view)?);
-    let (declared, latest) = (
-        cases::trade_documents::declaration_document(workspace, view)?,
-        view.versions.last(),
-    );
+    let declared = cases::trade_documents::declaration_document(workspace, view)?;
+    let latest = view.versions.last();
     let earlier = earlier_declarations(
         workspace,
         &declared,
@@ -188,9 +184,10 @@ pub(crate) fn trade_documents(workspace: &Workspace, view: &FilingView) -> Resul
 
 pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: bool) -> Result<CustomsCase> {
     let (cargo, documents) = trade_documents(workspace, view)?;
-    let findings = match view.owner == workspace.party().to_string() {
-        true => declarant_findings(workspace, &cargo, &documents)?,
-        false => weighted_findings(workspace, &documents)?,
+    let findings = if view.owner == workspace.party().to_string() {
+        declarant_findings(workspace, &cargo, &documents)?
+    } else {
+        weighted_findings(workspace, &documents)?
     };
     let holds = declarant_holds(workspace, view)?;
     let mut agreed = checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding));
@@ -208,9 +205,10 @@ pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: b
         findings,
         holds,
         outdated,
-        file: match with_file {
-            true => Some(Box::new(case_file(workspace, view, &cargo, documents)?)),
-            false => None,
+        file: if with_file {
+            Some(Box::new(case_file(workspace, view, &cargo, documents)?))
+        } else {
+            None
         },
     })
 }

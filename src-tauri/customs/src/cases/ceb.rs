@@ -108,7 +108,8 @@ fn build_messages(
     particulars: &Particulars,
 ) -> Result<BuiltMessages> {
     let fob_errors = fob::convert_to_fob(&mut trade_documents);
-    let (mut found, mut measures) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut measures = Vec::new();
     if let Some(declared) = &mut trade_documents.declaration {
         found = units::fill_statutory_quantities(declared, particulars.units.as_deref().unwrap_or_default());
         measures = declared.lines.iter().map(|line| line.measures.clone()).collect();

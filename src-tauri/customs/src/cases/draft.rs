@@ -257,16 +257,12 @@ impl DraftBuilder<'_> {
     }
 
     fn draft_persons(&mut self, previous: &[Persons]) -> Result<Persons> {
-        let (consignor, consignee) = (
-            self.cargo.shipment.consignor.clone(),
-            self.cargo.shipment.consignee.clone(),
-        );
+        let consignor = self.cargo.shipment.consignor.clone();
+        let consignee = self.cargo.shipment.consignee.clone();
         let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&NamedParty>| {
             let mut person = party_details(&self.pending, who, self.side)?;
-            let (source, addressed) = (
-                creating_record_id(&self.pending, &names::subject_of(who))?,
-                person.address.is_some(),
-            );
+            let source = creating_record_id(&self.pending, &names::subject_of(who))?;
+            let addressed = person.address.is_some();
             let before = previous
                 .iter()
                 .filter_map(pick)
@@ -343,7 +339,8 @@ impl DraftBuilder<'_> {
 
     fn draft_line(&mut self, at: usize, ioss: bool) -> Value {
         let line = &self.cargo.goods[at];
-        let (product, page) = (&line.product.view, line.product.listing_page.as_ref());
+        let product = &line.product.view;
+        let page = line.product.listing_page.as_ref();
         let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
         let identifiers = Identifiers {
             merchant: own.merchant.or_else(|| Some(product.number.clone())),
@@ -358,7 +355,9 @@ impl DraftBuilder<'_> {
         let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();
         certificates.sort_unstable();
         certificates.truncate(MAX_CERTIFICATES);
-        let (defined, listed, produced) = (line.product.record, page.map(|(record, _)| *record), line.record);
+        let defined = line.product.record;
+        let listed = page.map(|(record, _)| *record);
+        let produced = line.record;
         let cells = [
             ("tariff", defined, product.hs.is_some()),
             ("description", defined, !description.is_empty()),

@@ -84,10 +84,8 @@ pub(crate) fn earlier_declarations(
     declarant: &str,
     until: Option<Time>,
 ) -> Result<Vec<EarlierDeclaration>> {
-    let (model, last) = (
-        read_model::current(workspace, TYPES)?,
-        until.map_or(i64::MAX, Time::millis),
-    );
+    let model = read_model::current(workspace, TYPES)?;
+    let last = until.map_or(i64::MAX, Time::millis);
     let mut found = Vec::from_iter(last_use(model, current, last)?);
     let Some(buyer) = current.consignee.as_ref().filter(|_| !is_export(current)) else {
         return Ok(found);

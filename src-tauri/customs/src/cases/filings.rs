@@ -15,7 +15,8 @@ pub(crate) fn load_filings(
     workspace: &Workspace,
     subjects: impl IntoIterator<Item = Subject>,
 ) -> Result<Vec<FilingView>> {
-    let (pending, mut found) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
     for subject in subjects {
         if let Some(View::Filing(view)) = pending.view_with_outbox(&subject)? {
             found.push(*view);

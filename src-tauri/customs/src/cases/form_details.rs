@@ -53,7 +53,8 @@ pub(crate) fn unit_cells(units: &StatutoryUnits) -> Cells {
 
 /// Replaces the particulars for which a declaration has a value.
 pub(super) fn apply_details(particulars: &mut Particulars, details: &DeclarationDetails, lines: &[DeclaredLine]) {
-    let (boxes, cells) = (&details.boxes, details.cells_by_product());
+    let boxes = &details.boxes;
+    let cells = details.cells_by_product();
     let party = |name: B, code: B| {
         Some(NamedParty {
             name: Some(boxes.get(&name)?.clone()),

@@ -129,7 +129,8 @@ fn common_delivery(cargo: &Cargo) -> Option<&Delivery> {
 
 /// The entries that follow from the records, and the codes of an ordinary purchase.
 fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
-    let (shipment, packs) = (&cargo.shipment, rule_files::packs(workspace)?);
+    let shipment = &cargo.shipment;
+    let packs = rule_files::packs(workspace)?;
     let us = party_details(
         &PendingView::new(workspace),
         &PartyRef::Party(workspace.party()),
@@ -229,7 +230,8 @@ fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record
 
 /// Without an order, exporter and importer are taken for seller and buyer.
 fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
-    let (shipment, declared) = (&cargo.shipment, documents.declaration.as_ref());
+    let shipment = &cargo.shipment;
+    let declared = documents.declaration.as_ref();
     let more = shipment
         .plan
         .iter()

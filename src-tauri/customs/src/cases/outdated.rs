@@ -153,10 +153,8 @@ impl<'a> Filed<'a> {
             .versions
             .last()
             .and_then(|version| parse_record_id(&version.record));
-        let (history, shipment) = (
-            pending.history(&parse_subject(&view.subject)?)?,
-            parse_subject(&view.shipment)?,
-        );
+        let history = pending.history(&parse_subject(&view.subject)?)?;
+        let shipment = parse_subject(&view.shipment)?;
         let version = history
             .into_iter()
             .find(|decoded| Some(decoded.stored.record.id()) == newest);
@@ -170,7 +168,8 @@ impl<'a> Filed<'a> {
 
     /// Whether a record was signed or confirmed after it.
     fn precedes(&self, change: &DecodedRecord) -> bool {
-        let (filed, change) = (&self.version.stored, &change.stored);
+        let filed = &self.version.stored;
+        let change = &change.stored;
         change.height > filed.height || change.record.claimed() > filed.record.claimed()
     }
 
@@ -211,7 +210,9 @@ impl<'a> Filed<'a> {
 
     /// The differences in quantities and value.
     fn figures(&self) -> Result<Differences> {
-        let (pending, later, mut found) = (self.pending, self.later_records()?, Differences::default());
+        let pending = self.pending;
+        let later = self.later_records()?;
+        let mut found = Differences::default();
         let is_repacked = later
             .iter()
             .any(|decoded| is_packing(decoded) && decoded.stored.record.subjects().contains(&self.shipment));
@@ -235,7 +236,8 @@ impl<'a> Filed<'a> {
             (false, false) => declared.clone(),
         };
         for product in declared.keys().chain(held.keys()).collect::<BTreeSet<_>>() {
-            let (declared, held) = (declared.get(product), held.get(product));
+            let declared = declared.get(product);
+            let held = held.get(product);
             if !declared
                 .zip(held)
                 .is_some_and(|(declared, held)| is_same_quantity(declared, held))
@@ -262,10 +264,8 @@ impl<'a> Filed<'a> {
 
     /// The figures, and the origins that were corrected since.
     fn differences(&self) -> Result<Differences> {
-        let (mut found, packages) = (
-            self.figures()?,
-            shipments::shipment_view(self.pending, &self.shipment)?.packages,
-        );
+        let mut found = self.figures()?;
+        let packages = shipments::shipment_view(self.pending, &self.shipment)?.packages;
         let contents = packages
             .iter()
             .flat_map(|package| &package.contents)
@@ -343,7 +343,8 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
 
 /// Lists the filings that state the former origin of our lot.
 pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
-    let (pending, lot) = (derivation.pending, derivation.subject);
+    let pending = derivation.pending;
+    let lot = derivation.subject;
     if !derivation.is_ours() || origin_correction(pending, lot)?.is_none() {
         return Ok(());
     }
@@ -366,7 +367,8 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
 
 /// A released filing cannot be amended here. A further change flags it again.
 pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> {
-    let (pending, view) = (PendingView::new(workspace), find_filing(workspace, filing)?);
+    let pending = PendingView::new(workspace);
+    let view = find_filing(workspace, filing)?;
     let Some(found) = Filed::read(&pending, &view)?
         .map(|filed| filed.differences())
         .transpose()?
@@ -381,7 +383,8 @@ pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> 
 
 /// Names the filings that a correction outdates.
 pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let (pending, mut effects) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut effects = Vec::new();
     for shipment in affected_subjects(workspace, correction)?
         .iter()
         .filter(|subject| subject.type_name() == "shipment")

@@ -32,7 +32,8 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
         .and_then(|version| parse_record_id(&version.record));
     let values = newest.map(|record| read_private_field(workspace, &record, "values"));
     let persons = newest.map(|record| read_private_field(workspace, &record, "persons"));
-    let (mut source_records, mut lot_origins) = (Vec::new(), Vec::new());
+    let mut source_records = Vec::new();
+    let mut lot_origins = Vec::new();
     for decoded in timeline::history(workspace, &subject)? {
         // The filing's history also holds the shipment's movements and decisions on other filings.
         let about_this_filing = decoded

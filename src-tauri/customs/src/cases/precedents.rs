@@ -53,7 +53,8 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     let relate =
         |field: &str, topic: &str| derivation.relate_ranked(PRECEDENTS, &format!("{field} {topic}"), rank, None);
     let persons: Persons = read_private_field(derivation.workspace, &record, "persons")?.unwrap_or_default();
-    let (side, mut topics) = (BorderSide::from_regime(view.declaration.regime), Vec::new());
+    let side = BorderSide::from_regime(view.declaration.regime);
+    let mut topics = Vec::new();
     let firms = firms_of(derivation.pending, &parse_subject(&view.shipment)?)?;
     for ((role, firm), person) in firms.iter().zip([persons.exporter, persons.consignee]) {
         topics.extend(person.map(|person| firm_topic(role, firm, person.name)));
@@ -77,7 +78,8 @@ pub(super) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject, side: B
     for (role, firm) in firms_of(pending, shipment)? {
         topics.push(firm_topic(role, &firm, party_details(pending, &firm, side)?.name));
     }
-    let (model, mut found) = (read_model::current(pending.workspace, TYPES)?, BTreeSet::new());
+    let model = read_model::current(pending.workspace, TYPES)?;
+    let mut found = BTreeSet::new();
     for field in [persons_field(side), import_form::FIELD] {
         for topic in &topics {
             let last = model

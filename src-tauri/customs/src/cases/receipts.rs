@@ -51,7 +51,8 @@ pub(crate) fn of_filing(
         || is_our_export(workspace, &find_filing(workspace, filing)?);
     let key = if is_ours { filing } else { "" };
     if let Some(mistaken) = mistaken {
-        let (mut all, open) = (load(workspace, ALL, key)?, load(workspace, OPEN, key)?);
+        let mut all = load(workspace, ALL, key)?;
+        let open = load(workspace, OPEN, key)?;
         let before = standing(&all);
         all.retain(|receipt| receipt != mistaken);
         // A hold that it had ended stands again.
@@ -128,11 +129,14 @@ fn keep(
     matched: BTreeMap<Subject, Vec<CustomsReceipt>>,
     result: &mut CustomsReceiptsRead,
 ) -> Result<()> {
-    let (mut all_rows, mut open_rows) = (Vec::new(), Vec::new());
+    let mut all_rows = Vec::new();
+    let mut open_rows = Vec::new();
     for (filing, read) in matched {
-        let (subject, number) = (filing.to_string(), names::number_of(&filing));
+        let subject = filing.to_string();
+        let number = names::number_of(&filing);
         let mut all = load(workspace, ALL, &subject)?;
-        let (before, was_open) = (all.clone(), load(workspace, OPEN, &subject)?);
+        let before = all.clone();
+        let was_open = load(workspace, OPEN, &subject)?;
         for receipt in read {
             // What is cut from a parcel's remark depends on its present tracking number.
             let is_same = |one: &CustomsReceipt| match filing.type_name() {

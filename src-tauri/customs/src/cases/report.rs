@@ -56,7 +56,8 @@ pub struct Origin {
 
 impl CustomsCase {
     pub fn build_sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
-        let (filing, declaration) = (&self.filing, &self.filing.declaration);
+        let filing = &self.filing;
+        let declaration = &self.filing.declaration;
         let mut sheet = source.new_sheet(f, "customs-case", &filing.number, &[&source.by]);
         let authority = self.authority.as_ref().map(|authority| authority.to_cell(f));
         let status = Cell::new(Style::Strong, f.enum_name("filing", filing.status));
@@ -170,7 +171,8 @@ impl CustomsCase {
             row
         };
         let strong = |text: String| Cell::new(Style::Strong, text);
-        let (mut rows, mut total) = (Vec::new(), row(strong(f.message("total")), Cell::default()));
+        let mut rows = Vec::new();
+        let mut total = row(strong(f.message("total")), Cell::default());
         if let Some(values) = &self.values {
             let amount = |amount: i64| f.amount(amount, &values.currency);
             if values.freight != 0 {
@@ -297,9 +299,10 @@ fn certificate_numbers<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = 
     let numbers: Vec<String> = certificates
         .map(|certificate| Row::from_subject(certificate).number)
         .collect();
-    match numbers.is_empty() {
-        true => String::new(),
-        false => f.translate("certificates", &[("numbers", &numbers.join(", "))]),
+    if numbers.is_empty() {
+        String::new()
+    } else {
+        f.translate("certificates", &[("numbers", &numbers.join(", "))])
     }
 }
 

@@ -146,7 +146,9 @@ fn filled(boxes: impl IntoIterator<Item = (B, Option<String>)>) -> Boxes {
 
 /// The boxes that the records fill, and that cannot be entered.
 pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
-    let (seller, buyer, packing) = (&consignment.seller, &consignment.buyer, &consignment.packing);
+    let seller = &consignment.seller;
+    let buyer = &consignment.buyer;
+    let packing = &consignment.packing;
     let transport = consignment.transport.as_ref();
     let number = |scheme: IdentifierScheme| {
         let known = seller.identifiers.iter().find(|known| known.scheme == scheme);
@@ -159,7 +161,8 @@ pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
         .iter()
         .filter_map(|one| one.number.as_deref())
         .collect();
-    let (cartons, pallets) = (packing.totals.packages, packing.pallets.len());
+    let cartons = packing.totals.packages;
+    let pallets = packing.pallets.len();
     let loading = (pallets > 0).then(|| format!("共{cartons}箱，{pallets}个托盘"));
     let marks = packing.marks.as_deref().map(tidy).into_iter().chain(loading);
     let gross = packing.with_pallets.gross_grams.filter(|grams| *grams > 0);
@@ -190,7 +193,8 @@ fn chinese_name(place: &Place) -> String {
 
 /// The boxes that the records suggest. Customs name ports and packaging more finely than the records do.
 pub(crate) fn proposed_boxes(consignment: &Consignment) -> Boxes {
-    let (transport, packing) = (consignment.transport.as_ref(), &consignment.packing);
+    let transport = consignment.transport.as_ref();
+    let packing = &consignment.packing;
     let mut kinds = packing.ranges.iter().map(|range| range.kind.as_str());
     let kind = kinds.next().filter(|first| kinds.all(|kind| kind == *first));
     let has_pallets = !packing.pallets.is_empty();

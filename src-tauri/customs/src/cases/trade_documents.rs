@@ -130,11 +130,13 @@ impl Cargo {
         side: BorderSide,
         enclosed: &EnclosedFields,
     ) -> Result<Self> {
-        let (subject, pending) = (parse_subject(shipment)?, &PendingView::new(workspace));
+        let subject = parse_subject(shipment)?;
+        let pending = &PendingView::new(workspace);
         let Some(View::Shipment(shipment)) = pending.signed_view(&subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
-        let (orders, mut documents) = (shipment_orders(pending, &subject)?, TradeDocuments::default());
+        let orders = shipment_orders(pending, &subject)?;
+        let mut documents = TradeDocuments::default();
         for order in &orders {
             documents.orders.push(order_document(pending, order, side, enclosed)?);
             documents
@@ -257,7 +259,8 @@ impl Cargo {
         workspace: &Workspace,
         mut declared: DeclarationDocument,
     ) -> Result<TradeDocuments> {
-        let (mut documents, pending) = (self.documents.clone(), &PendingView::new(workspace));
+        let mut documents = self.documents.clone();
+        let pending = &PendingView::new(workspace);
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
         }
@@ -294,7 +297,8 @@ pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> R
 
 /// The orders whose goods a shipment carries.
 pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let (state, mut orders) = (pending.signed_state(shipment)?, Vec::new());
+    let state = pending.signed_state(shipment)?;
+    let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
         if let Some(View::Order(view)) = pending.signed_view(order)? {
@@ -306,7 +310,8 @@ pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> 
 
 /// What the readable invoices of an order take off its prices.
 fn invoiced_discount(workspace: &Workspace, order: &OrderView, currency: &str) -> Result<i64> {
-    let (pending, mut discount) = (PendingView::new(workspace), 0_i64);
+    let pending = PendingView::new(workspace);
+    let mut discount = 0_i64;
     for invoice in &order.invoices {
         let sheet = if_here(billing::query::read_invoice(
             &pending,
@@ -348,11 +353,13 @@ fn order_document(
     let priced = priced.unwrap_or_default();
     let money = |amount: i64| is_priced.then(|| money_decimal(amount, &priced.currency));
     let values: Vec<i64> = priced.by_product().iter().map(ProductValue::customs_value).collect();
-    let (goods, tax) = (values.iter().sum::<i64>(), priced.total - priced.net);
+    let goods = values.iter().sum::<i64>();
+    let tax = priced.total - priced.net;
     let freight = priced.fees_of(FeeKind::Freight) + priced.fees_of(FeeKind::Insurance);
-    let total = match is_priced {
-        true => priced.total - invoiced_discount(pending.workspace, order, &priced.currency)?,
-        false => 0,
+    let total = if is_priced {
+        priced.total - invoiced_discount(pending.workspace, order, &priced.currency)?
+    } else {
+        0
     };
     // With the value of free goods, which is declared and not paid.
     let discount = goods + freight + tax - total;
@@ -464,7 +471,8 @@ fn packed_line(line: &Goods) -> PackedGoods {
 /// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
 /// standard.
 fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
-    let (today, mut found) = (Day::local(pending.workspace.clock.now()), Vec::<Certificate>::new());
+    let today = Day::local(pending.workspace.clock.now());
+    let mut found = Vec::<Certificate>::new();
     let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);
@@ -610,10 +618,8 @@ pub(crate) fn declaration_document(workspace: &Workspace, filing: &FilingView) -
     let declaration = DeclarationDocument::from(&filing.declaration);
     let declaration = match &record {
         Some(record) => {
-            let (values, persons) = (
-                read_private_field(workspace, record, "values")?,
-                read_private_field(workspace, record, "persons")?,
-            );
+            let values = read_private_field(workspace, record, "values")?;
+            let persons = read_private_field(workspace, record, "persons")?;
             declaration
                 .with_private_fields(values.as_ref(), persons.as_ref())
                 .with_terms(read_private_field(workspace, record, "valuation")?)

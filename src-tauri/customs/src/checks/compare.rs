@@ -12,7 +12,8 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 
 fn check_references(checker: &mut Checker<'_>) {
     let documents = checker.documents;
-    let (waybill, declaration) = (documents.waybill.as_ref(), documents.declaration.as_ref());
+    let waybill = documents.waybill.as_ref();
+    let declaration = documents.declaration.as_ref();
     let mut named = vec![
         ("waybill.order".to_owned(), waybill.and_then(|it| it.order.as_ref())),
         (
@@ -49,8 +50,10 @@ fn check_references(checker: &mut Checker<'_>) {
 /// China's customs matches the parties on all documents; elsewhere third parties may pay and ship.
 fn check_parties(checker: &mut Checker<'_>) {
     let documents = checker.documents;
-    let (order, payment) = (documents.orders.first(), documents.payments.first());
-    let (waybill, declaration) = (documents.waybill.as_ref(), documents.declaration.as_ref());
+    let order = documents.orders.first();
+    let payment = documents.payments.first();
+    let waybill = documents.waybill.as_ref();
+    let declaration = documents.declaration.as_ref();
     let consignees = [
         ("orders.0.consignee", order.and_then(|it| it.consignee.as_ref())),
         ("waybill.consignee", waybill.and_then(|it| it.consignee.as_ref())),

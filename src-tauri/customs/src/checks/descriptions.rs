@@ -6,7 +6,8 @@ use super::pairs::{LineMatch, line_number};
 use crate::trade_documents::DeclarationDocument;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
-    let (documents, packs) = (checker.documents, checker.packs);
+    let documents = checker.documents;
+    let packs = checker.packs;
     let lexicon = Lexicon::from_rules(&packs.words);
     let waybill_text = documents
         .waybill

@@ -102,7 +102,8 @@ type Amount<'a> = Option<(Decimal, Option<&'a str>)>;
 
 /// Both quantities, if they differ and can be converted to the unit of the first.
 fn quantity_mismatch(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
-    let ((one, unit), (other, other_unit)) = (one?, other?);
+    let (one, unit) = one?;
+    let (other, other_unit) = other?;
     let other = convert_quantity(other, other_unit.or(unit), unit.or(other_unit))?;
     (one != other).then_some((one, other))
 }

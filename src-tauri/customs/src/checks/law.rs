@@ -111,7 +111,8 @@ fn check_procedures(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
 
 /// Checks that an H7 declaration has a code for how VAT is paid, and that IOSS comes with its number.
 fn check_vat(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
-    let (eu, declaration) = (&checker.packs.eu, case.declaration);
+    let eu = &checker.packs.eu;
+    let declaration = case.declaration;
     let schemes = eu.vat_schemes.iter().filter(|scheme| scheme.rule.is_in_force(case.day));
     let schemes: Vec<&str> = schemes.map(|scheme| scheme.code.as_str()).collect();
     let known = |code: &&str| {

@@ -116,7 +116,8 @@ impl<'a> Lexicon<'a> {
 
     /// The expected tariff prefixes and their rule, if `code` does not fit the described goods.
     pub(super) fn tariff_mismatch(&self, text: &str, code: &str) -> Option<(&'a [String], &'a RuleInfo)> {
-        let (all, head_noun) = (singular_tokens(text), strip_plurals(head_phrase(text)));
+        let all = singular_tokens(text);
+        let head_noun = strip_plurals(head_phrase(text));
         let named = |names: &KeywordRule<'_>| {
             let mentioned = |phrase: &Vec<String>| {
                 if names.head_only {

@@ -79,7 +79,8 @@ fn check_payment(checker: &mut Checker<'_>) {
 
 /// The amount payable, if the order states it.
 fn amount_due(order: &Order) -> Option<Decimal> {
-    let (tax, discount) = (order.tax.unwrap_or_default(), order.discount.unwrap_or_default());
+    let tax = order.tax.unwrap_or_default();
+    let discount = order.discount.unwrap_or_default();
     order
         .total
         .or_else(|| Some(order.goods? + order.freight? + tax - discount))

@@ -109,9 +109,10 @@ pub(super) fn convert_quantity(quantity: Decimal, from: Option<&str>, to: Option
         let unit: Unit = base::json::from_value(unit?.into()).ok()?;
         Some(Decimal::from_minor(unit.grams()?, 0))
     };
-    match from == to {
-        true => Some(quantity),
-        false => Some(quantity.pro_rata(grams(from)?, grams(to)?)),
+    if from == to {
+        Some(quantity)
+    } else {
+        Some(quantity.pro_rata(grams(from)?, grams(to)?))
     }
 }
 

@@ -38,7 +38,8 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         let (Some(goods), Some(freight), Some(total)) = (order.goods, order.freight, order.total) else {
             continue;
         };
-        let (tax, discount) = (order.tax.unwrap_or_default(), order.discount.unwrap_or_default());
+        let tax = order.tax.unwrap_or_default();
+        let discount = order.discount.unwrap_or_default();
         // Where shops show prices with tax, it is in the goods already.
         let sums = [goods + freight + tax - discount, goods + freight - discount];
         let near = |sum: &Decimal| sum.abs_diff(total) <= minor_unit(order.currency.as_deref());

@@ -66,8 +66,8 @@ fn run_case(
         &documents,
         run_checks(&documents, Packs::bundled(), RequiredCertificates::default(), source),
     );
-    let (found, wanted): (BTreeSet<&str>, BTreeSet<&str>) =
-        (codes.iter().copied().collect(), sentences.iter().copied().collect());
+    let found: BTreeSet<&str> = codes.iter().copied().collect();
+    let wanted: BTreeSet<&str> = sentences.iter().copied().collect();
     if found != wanted {
         let details = findings
             .iter()
@@ -154,7 +154,8 @@ fn edition_is_named_after_last_rule_change() {
 
 #[test]
 fn finding_names_its_records() {
-    let (order, filing) = (Hash::of(b"order"), Hash::of(b"filing"));
+    let order = Hash::of(b"order");
+    let filing = Hash::of(b"filing");
     let cells = [
         ("orders.0.record", json!(order)),
         ("declaration.record", json!(filing)),
@@ -202,7 +203,8 @@ fn amounts_in_findings_name_their_currency() {
 fn long_filings_are_checked_line_by_line() {
     let mut documents = load_fixture("parcel", &[]);
     let grow = |documents: &mut TradeDocuments| {
-        let (order, declaration) = (&mut documents.orders[0], documents.declaration.as_mut().unwrap());
+        let order = &mut documents.orders[0];
+        let declaration = documents.declaration.as_mut().unwrap();
         for at in 2..200 {
             let item = Some(format!("TS-{at}"));
             order.lines.push(crate::trade_documents::OrderLine {

@@ -98,7 +98,8 @@ pub(super) fn head_matches(head: &[String], phrase: &[String]) -> bool {
 
 /// Whether two numbers of a document are the same: `PO-1001`, `po 1001` and `Invoice for PO-1001` are.
 pub(super) fn same_number(one: &str, other: &str) -> bool {
-    let (one, other) = (tokenize(one), tokenize(other));
+    let one = tokenize(one);
+    let other = tokenize(other);
     one.concat() == other.concat() || contains_phrase(&one, &other) || contains_phrase(&other, &one)
 }
 
@@ -130,7 +131,8 @@ pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
     if one.contains(is_chinese) {
         return compare_chinese_names(one, other);
     }
-    let (one, other) = (significant_tokens(one), significant_tokens(other));
+    let one = significant_tokens(one);
+    let other = significant_tokens(other);
     let (short, long) = if one.len() <= other.len() {
         (one, other)
     } else {
@@ -188,7 +190,8 @@ fn compare_chinese_names(one: &str, other: &str) -> NameMatch {
             .split_whitespace()
             .fold(joined, |name, form| name.replace(form, ""))
     };
-    let (one, other) = (plain(one), plain(other));
+    let one = plain(one);
+    let other = plain(other);
     let (short, long) = if one.len() <= other.len() {
         (one, other)
     } else {

@@ -22,7 +22,8 @@ const PRICE_DECIMALS: u32 = 4;
 /// Builds the form. What is unknown stays blank.
 pub(super) fn build(declared: &DeclarationDocument, details: &DeclarationDetails) -> DeclarationForm {
     let currency = declared.currency.clone().unwrap_or_default();
-    let (cells, none) = (details.cells_by_product(), Cells::new());
+    let cells = details.cells_by_product();
+    let none = Cells::new();
     let item = |(line, total): (&DeclaredLine, Option<Decimal>)| {
         let cells = cells.get(line.item.as_deref().unwrap_or_default()).copied();
         line_item(line, total, cells.unwrap_or(&none))
@@ -92,7 +93,8 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
 /// item is its total divided by its quantity.
 fn merge(lines: impl Iterator<Item = DeclarationItem>) -> Vec<DeclarationItem> {
     let add = |one: Option<Decimal>, other: Option<Decimal>| Some(one? + other?);
-    let (mut items, mut places) = (Vec::<DeclarationItem>::new(), BTreeMap::new());
+    let mut items = Vec::<DeclarationItem>::new();
+    let mut places = BTreeMap::new();
     for line in lines {
         let units = line.statutory.iter().chain([&line.sold]).map(|amount| &amount.unit);
         let texts = [&line.code, &line.name, &line.elements, &line.origin].into_iter();
@@ -139,9 +141,10 @@ fn declared_boxes(declared: &DeclarationDocument) -> Boxes {
 /// third is the FOB value. The mark `3` says that an amount is a total, not a rate.
 fn cost_boxes(valuation: &Valuation) -> Boxes {
     let sum = |costs: &[Cost]| valuation.sum_of(costs).unwrap_or_default();
-    let freight = match is_prepaid(valuation.incoterm) {
-        true => sum(&[Cost::InvoicedFreight, Cost::Freight, Cost::OnCarriage]),
-        false => Decimal::ZERO,
+    let freight = if is_prepaid(valuation.incoterm) {
+        sum(&[Cost::InvoicedFreight, Cost::Freight, Cost::OnCarriage])
+    } else {
+        Decimal::ZERO
     };
     let others = sum(&[Cost::PreCarriage, Cost::Loading]) - sum(&[Cost::Unloading, Cost::Duties]);
     let amounts = [

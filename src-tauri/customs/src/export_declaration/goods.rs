@@ -176,7 +176,8 @@ fn complete_elements(elements: &str, boxes: &Boxes) -> String {
     let parts: Vec<&str> = elements.split(['|', '｜']).map(str::trim).collect();
     let elements = parts.join("|");
     let chosen = |name: DeclarationBox| boxes.get(&name).map(String::as_str);
-    let (brand, preference) = (chosen(DeclarationBox::BrandType), chosen(DeclarationBox::Preference));
+    let brand = chosen(DeclarationBox::BrandType);
+    let preference = chosen(DeclarationBox::Preference);
     match (split_elements(&elements), brand.zip(preference)) {
         (Some((brand, own, rest)), _) => format!("{brand}|{}|{rest}", preference.unwrap_or(own)),
         (None, Some((brand, preference))) if !elements.is_empty() => format!("{brand}|{preference}|{elements}"),

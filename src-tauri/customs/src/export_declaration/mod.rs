@@ -68,11 +68,14 @@ pub(crate) struct Prepared {
 /// The declaration of a shipment with the input so far, and the findings of the checks.
 pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<DeclarationDraft> {
     let prepared = prepare(workspace, shipment, input)?;
-    let (documents, issues, regime) = (&prepared.documents, &prepared.issues, prepared.draft.regime);
+    let documents = &prepared.documents;
+    let issues = &prepared.issues;
+    let regime = prepared.draft.regime;
     // While entries are missing, the obstacles to the messages would only repeat them.
-    let findings = match issues.problems.is_empty() && issues.warnings.is_empty() {
-        true => case::declarant_findings(workspace, &prepared.cargo, documents)?,
-        false => case::weighted_findings(workspace, documents)?,
+    let findings = if issues.problems.is_empty() && issues.warnings.is_empty() {
+        case::declarant_findings(workspace, &prepared.cargo, documents)?
+    } else {
+        case::weighted_findings(workspace, documents)?
     };
     let agreed = checks::verified_aspects(documents, findings.iter().map(|found| &found.finding));
     let today = Day::local(workspace.clock.now());

@@ -187,10 +187,8 @@ fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>
     let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {
         let filing = find_filing(workspace, subject.as_str())?;
-        let (is_open, own) = (
-            filing.status.is_undecided() || filing.status == FilingStatus::Held,
-            filing.declaration.regime,
-        );
+        let is_open = filing.status.is_undecided() || filing.status == FilingStatus::Held;
+        let own = filing.declaration.regime;
         if is_open && own.is_chinese() && regime.is_none_or(|regime| regime == own) {
             return Ok(Some(filing));
         }
@@ -225,7 +223,8 @@ impl Sources<'_> {
         let of_messages = saved.as_ref().map(boxes_of).unwrap_or_default();
         let mut earlier = self.earlier.boxes.clone();
         earlier.retain(|name, _| OF_THE_SHIPMENT.contains(name));
-        let (ours, here) = (&firm.boxes, firm.boxes_at(exit));
+        let ours = &firm.boxes;
+        let here = firm.boxes_at(exit);
         let layers = [&of_messages, ours, &proposed, &here, &earlier, &entered, &recorded];
         let mut boxes = boxes::resolve(self.regime, &layers);
         boxes.retain(|name, _| recorded.contains_key(name) || asked.iter().any(|(asked, _)| asked == name));
@@ -242,10 +241,12 @@ impl Sources<'_> {
         let goods = &self.cargo.goods;
         let mut products: Vec<Vec<usize>> = source::lines_by_product(goods).into_values().collect();
         products.sort_unstable();
-        let (earlier, mut rows) = (self.earlier.cells_by_product(), Vec::new());
+        let earlier = self.earlier.cells_by_product();
+        let mut rows = Vec::new();
         for places in &products {
             let Some(first) = places.first() else { continue };
-            let (product, unit) = (&goods[*first].product.view, lines[*first].quantity.unit);
+            let product = &goods[*first].product.view;
+            let unit = lines[*first].quantity.unit;
             let own = || places.iter().map(|at| &lines[*at]);
             let lacking = [
                 own().any(|line| line.net.is_none()).then_some(C::Net),
@@ -373,9 +374,10 @@ impl Sources<'_> {
         let mut take = |name: &str| draft.private.remove(name).unwrap_or_default();
         let ordered: Option<Prices> = base::json::from_value(take("values")).ok();
         let mut persons: Persons = base::json::from_value(take("persons")).unwrap_or_default();
-        let values = match self.consignment.lines.is_empty() {
-            true => ordered,
-            false => source::prices(&self.consignment, lines),
+        let values = if self.consignment.lines.is_empty() {
+            ordered
+        } else {
+            source::prices(&self.consignment, lines)
         };
         let code = (details.boxes.get(&B::CustomsCode)).or(details.boxes.get(&B::CreditCode));
         if let (Some(exporter), Some(code)) = (&mut persons.exporter, code) {
@@ -405,7 +407,8 @@ fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issu
             issues.warnings.push(warning);
         }
         // Mail may go by any mode.
-        let (declared, planned) = (text_of(boxes, B::Transport), codes::transport(transport.mode));
+        let declared = text_of(boxes, B::Transport);
+        let planned = codes::transport(transport.mode);
         if declared != planned && codes::mode_of(declared).is_some() {
             let warning = ErrorCode::DeclarationOtherTransport.with("value", planned);
             issues.warnings.push(warning.at("boxes.transport"));

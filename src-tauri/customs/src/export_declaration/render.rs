@@ -222,7 +222,8 @@ impl Layout<'_> {
             ]);
             row
         };
-        let (figure, word) = (fitted_column(true), fitted_column(false));
+        let figure = fitted_column(true);
+        let word = fitted_column(false);
         let columns = [
             (figure, "项号"),
             (word, "商品编号"),

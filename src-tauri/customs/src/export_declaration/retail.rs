@@ -35,7 +35,8 @@ pub fn our_firm(pending: &PendingView<'_>) -> Result<(BTreeMap<B, String>, Named
     let party = pending.workspace.party();
     let us = |side| party_details(pending, &PartyRef::Party(party), side);
     let stored: Option<FirmDeclaration> = DetailsReader::sharing(pending)?.read(&Subject::party(&party))?;
-    let (mut boxes, china) = (stored.unwrap_or_default().boxes, us(BorderSide::China)?);
+    let mut boxes = stored.unwrap_or_default().boxes;
+    let china = us(BorderSide::China)?;
     boxes.extend(china.name.map(|name| (B::Shipper, name)));
     let code = china.number.filter(|number| Uscc::parse(number).is_ok());
     boxes.extend(code.map(|code| (B::CreditCode, code)));

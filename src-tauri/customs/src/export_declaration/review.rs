@@ -38,11 +38,12 @@ pub(crate) fn file(
 
 /// A locked device, or one whose mandate lacks annotations, still gets its form; the input then stays in its draft.
 fn remember(workspace: &Workspace, prepared: &Prepared) {
-    let signed = prepared
-        .remember(workspace)
-        .and_then(|changes| match changes.is_empty() {
-            true => Ok(()),
-            false => sign_changes(workspace, changes).map(drop),
-        });
+    let signed = prepared.remember(workspace).and_then(|changes| {
+        if changes.is_empty() {
+            Ok(())
+        } else {
+            sign_changes(workspace, changes).map(drop)
+        }
+    });
     warn_on_error("remember declaration", signed);
 }

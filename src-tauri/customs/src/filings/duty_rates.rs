@@ -68,7 +68,8 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
     let numbers = rows.iter().filter_map(|row| row.get(columns[1]?));
     let numbers: Vec<&Cell> = numbers.filter(|cell| cell.is_numeric && cell.text != "0").collect();
     let are_fractions = numbers.iter().filter(|cell| cell.text.starts_with("0.")).count() * 2 > numbers.len();
-    let (empty, mut found) = (Cell::default(), BTreeMap::new());
+    let empty = Cell::default();
+    let mut found = BTreeMap::new();
     for row in rows {
         let [code, rate, origin, from, to] = columns.map(|at| at.and_then(|at| row.get(at)).unwrap_or(&empty));
         if code.text.is_empty() && rate.text.is_empty() {
@@ -109,9 +110,10 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
             return Err(ErrorCode::FilingsRatesTwice.with("code", excerpt(code)));
         }
     }
-    match found.is_empty() {
-        true => Err(ErrorCode::FilingsRatesColumns.into()),
-        false => Ok(found.into_values().collect()),
+    if found.is_empty() {
+        Err(ErrorCode::FilingsRatesColumns.into())
+    } else {
+        Ok(found.into_values().collect())
     }
 }
 

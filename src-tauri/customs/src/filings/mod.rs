@@ -62,7 +62,8 @@ pub fn element_label(element: &DataElement, language: Language) -> String {
 
 /// A file of a filing.
 pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, language: &str) -> Result<GeneratedFile> {
-    let (view, language) = (find_filing(workspace, filing)?, parse_language(language)?);
+    let view = find_filing(workspace, filing)?;
+    let language = parse_language(language)?;
     let declaration = import_form::filed_elements(workspace, &view)?;
     let packs = rule_files::packs(workspace)?;
     let all = |column: Column| review(&declaration, column, &packs);
@@ -80,9 +81,10 @@ pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, la
 /// Denmark's schemas would refuse the file, since a broker may fill the others.
 pub fn xml_file(declaration: &Declaration, format: FilingFormat, packs: &Packs, language: Language) -> Result<Vec<u8>> {
     let is_danish = format == FilingFormat::Dms;
-    let found = match is_danish {
-        true => danish_problems(declaration, packs),
-        false => review(declaration, declaration.data_set.into(), packs),
+    let found = if is_danish {
+        danish_problems(declaration, packs)
+    } else {
+        review(declaration, declaration.data_set.into(), packs)
     };
     if let Some(wrong) = found.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
         return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));

@@ -73,7 +73,8 @@ fn check_members(written: &Value, understood: &Value, rule: &str) -> Result<()> 
 
 /// Every consignment must meet a duty, a VAT scheme and at most one VAT rate.
 fn check_charges(packs: &Packs) -> Result<()> {
-    let (eu, is_lasting) = (&packs.eu, |rule: &RuleInfo| rule.from.is_none() && rule.until.is_none());
+    let eu = &packs.eu;
+    let is_lasting = |rule: &RuleInfo| rule.from.is_none() && rule.until.is_none();
     let has_duty = eu.duties.iter().any(|duty| {
         let is_general = duty.up_to.is_none() && !duty.consumers && duty.except.is_empty();
         is_lasting(&duty.rule) && is_general && duty.reckoning == DutyCalculation::ByTariff

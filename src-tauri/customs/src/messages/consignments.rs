@@ -46,7 +46,9 @@ impl CollectedDocuments {
         let loose = |order: &&Order| order.number.is_none() || !named.contains(&order.number.as_deref());
         let loose = self.orders.iter().filter(loose).map(|order| (None, Some(order)));
 
-        let (mut all, mut used, mut settled) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        let mut all = Vec::new();
+        let mut used = BTreeSet::new();
+        let mut settled = BTreeSet::new();
         for (declaration, order) in declared.chain(loose) {
             let number = declaration.map_or(order.and_then(|order| order.number.as_deref()), |document| {
                 document.order.as_deref()
@@ -93,7 +95,8 @@ impl CollectedDocuments {
 
     /// Payments grouped by order, deduplicated by transaction number.
     fn payments_by_order(&self) -> BTreeMap<&str, Vec<Payment>> {
-        let (mut numbers, mut orders) = (BTreeSet::new(), BTreeMap::<&str, Vec<Payment>>::new());
+        let mut numbers = BTreeSet::new();
+        let mut orders = BTreeMap::<&str, Vec<Payment>>::new();
         for (number, payment) in &self.payments {
             if number.as_ref().is_none_or(|number| numbers.insert(number)) {
                 let order = payment.order.as_deref().unwrap_or_default();

@@ -77,11 +77,13 @@ impl Levels {
 
     /// A level for each combination that occurs. `rows` are this feature's sorted rows.
     fn paired(&self, rows: &[usize], other: &Self) -> Self {
-        let (mut of_row, mut count) = (vec![0; self.of_row.len()], 1);
+        let mut of_row = vec![0; self.of_row.len()];
+        let mut count = 1;
         // For each level of the other: our level when it was last seen, and that of the pair.
         let mut seen = vec![(0, 0); other.count];
         for row in rows {
-            let (ours, theirs) = (self.of_row[*row], other.of_row[*row]);
+            let ours = self.of_row[*row];
+            let theirs = other.of_row[*row];
             if theirs > 0 && seen[theirs].0 != ours {
                 seen[theirs] = (ours, count);
                 count += 1;

@@ -210,7 +210,8 @@ impl Model {
     pub(crate) fn patterns(&self, table: &Declarations, row: usize) -> Vec<Pattern> {
         let pattern = |term: &Term| {
             let key = self.key(term, table, row)?;
-            let (points, (offences, rows)) = (*term.points.get(&key)?, *term.counts.get(&key)?);
+            let points = *term.points.get(&key)?;
+            let (offences, rows) = *term.counts.get(&key)?;
             let values = term.features.iter().map(|one| self.feature_value(one, table, row));
             let values = values.collect::<Option<Vec<_>>>()?;
             (points > 0 && self.is_above_chance(offences, rows)).then_some(Pattern {

@@ -113,7 +113,8 @@ fn candidates(table: &Declarations, label: usize, options: &TrainOptions) -> Res
             let numbers = values.iter().filter(|text| Decimal::parse(text).is_ok()).count();
             values.len() > MAX_UNBANDED && numbers * 10 >= values.len() * 9
         };
-        let (column, edges) = (column.clone(), Vec::new());
+        let column = column.clone();
+        let edges = Vec::new();
         match column.field {
             Some(Field::Id | Field::Mrn | Field::Date) => {}
             Some(Field::Tariff) => features.extend([6, 4, 2].map(|digits| Feature::Tariff { digits })),
@@ -152,7 +153,8 @@ fn with_edges(feature: &Feature, table: &Declarations, rows: &[Labelled], curren
 
 /// Numbers a feature's values, and returns them by level too.
 fn levels(values: impl Iterator<Item = Option<String>>) -> (Levels, Vec<String>) {
-    let (mut known, mut names) = (BTreeMap::new(), vec![String::new()]);
+    let mut known = BTreeMap::new();
+    let mut names = vec![String::new()];
     let mut level = |value: String| {
         *known.entry(value).or_insert_with_key(|value: &String| {
             names.push(value.clone());
@@ -187,7 +189,8 @@ fn fit_terms(model: &mut Model, table: &Declarations, rows: &[Labelled], candida
                     .features
                     .iter()
                     .map(|at| names[*at][encoded[*at].of_row[row]].as_str());
-                let (key, given) = (values.collect::<Vec<_>>().join(JOINER), points(term.weights[*level]));
+                let key = values.collect::<Vec<_>>().join(JOINER);
+                let given = points(term.weights[*level]);
                 if given > 0 {
                     let count = counts.entry(key.clone()).or_default();
                     *count = (count.0 + u32::from(rows[row].1), count.1 + 1);
@@ -214,7 +217,8 @@ pub fn trial(model: &Model, table: &Declarations, rows: &[Labelled]) -> RiskTria
     ranked.order_by_key(|(score, _)| std::cmp::Reverse(*score));
     let share = |percent: usize| {
         let taken = (ranked.len() * percent).div_ceil(100).max(1);
-        let (mut left, mut found) = (taken, 0);
+        let mut left = taken;
+        let mut found = 0;
         for tied in ranked.chunk_by(|one, next| one.0 == next.0) {
             let part = left.min(tied.len());
             found += tied.iter().filter(|(_, label)| *label).count() * part * 10_000 / tied.len();

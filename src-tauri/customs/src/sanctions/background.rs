@@ -30,7 +30,8 @@ pub(super) fn is_screening(workspace: &Arc<Workspace>, catalogue: &Catalogue) ->
     if let Some(has_ended) = ended.get(&catalogue.revision) {
         return Ok(!has_ended);
     }
-    let (weak, revision) = (Arc::downgrade(workspace), catalogue.revision.clone());
+    let weak = Arc::downgrade(workspace);
+    let revision = catalogue.revision.clone();
     workspace.add_background(BackgroundTask::spawn("sanctions", move |_| {
         let Some(workspace) = weak.upgrade() else { return };
         // Home then screens again, and shows the error.

@@ -91,7 +91,8 @@ pub(crate) fn clear(workspace: &Workspace, hit: &str, note: Option<&str>) -> Res
 
 /// The hits of all partners and documents as a file, cleared ones included.
 pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) -> Result<GeneratedFile> {
-    let (language, screening) = (parse_language(language)?, screen_all(workspace)?);
+    let language = parse_language(language)?;
+    let screening = screen_all(workspace)?;
     let row = |hit: &SanctionsHit| {
         let list = screening.lists.iter().find(|list| list.name == hit.list);
         let cleared = hit.cleared.as_ref();

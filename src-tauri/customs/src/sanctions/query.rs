@@ -90,7 +90,8 @@ struct Screener {
 
 impl Screener {
     fn load(workspace: &Workspace, catalogue: &Catalogue) -> Result<Self> {
-        let (mut all, mut owners) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
+        let mut owners = Vec::new();
         for list in &catalogue.lists {
             let listed = entries(workspace, &list.name)?;
             if listed.len() != list.entries as usize {
@@ -116,7 +117,8 @@ impl Screener {
         if let Some(hits) = self.remembered.get(name) {
             return hits.clone();
         }
-        let (mut hits, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut hits = Vec::new();
+        let mut seen = BTreeSet::new();
         for found in self.index.search(name) {
             let (number, place) = self.owners[found.name];
             if !seen.insert(number) {
@@ -190,7 +192,8 @@ impl From<&str> for Screened {
 fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) -> Result<SanctionsScreening> {
     let catalogue = catalogue(workspace)?;
     let all = if catalogue.lists.is_empty() { Vec::new() } else { who()? };
-    let (cache, mut hits) = (workspace.extension::<Mutex<Screener>>(), Vec::new());
+    let cache = workspace.extension::<Mutex<Screener>>();
+    let mut hits = Vec::new();
     for firm in &all {
         let mut screener = cache.lock();
         if screener.revision != catalogue.revision {
@@ -225,7 +228,8 @@ pub(crate) fn screen_names(workspace: &Workspace, texts: &[&str]) -> Result<Sanc
 
 /// Our partners that are not archived, and the other firms of the network.
 fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
-    let (us, mut all) = (workspace.party(), Vec::new());
+    let us = workspace.party();
+    let mut all = Vec::new();
     let query = RowQuery {
         type_filter: vec!["party".to_owned(), "partner".to_owned()],
         chip: "active".to_owned(),
@@ -263,7 +267,8 @@ fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> 
         let Some(record) = find_record(pending.workspace, id)? else {
             continue;
         };
-        let (document, mut firms) = (main_subject(&record)?, NamedFirms::default());
+        let document = main_subject(&record)?;
+        let mut firms = NamedFirms::default();
         firms.add(pending, &document)?;
         if firms.stated.contains(name) {
             return Ok(Some(document));
@@ -290,7 +295,8 @@ fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<
     })?
     .hits;
     let listed: BTreeSet<String> = hits.into_iter().map(|hit| hit.name).collect();
-    let (pending, mut all) = (PendingView::new(workspace), BTreeMap::new());
+    let pending = PendingView::new(workspace);
+    let mut all = BTreeMap::new();
     for (text, records) in records {
         if Screened::stated(&text).names.iter().all(|name| !listed.contains(name)) {
             all.insert(text, None);
@@ -339,7 +345,8 @@ pub fn screen_firms(
         let mut firms = NamedFirms::default();
         collect(&mut firms, &PendingView::new(workspace))?;
         firms.parties.remove(&Subject::party(&workspace.party()));
-        let (mut all, mut known) = (Vec::new(), own_names(workspace)?);
+        let mut all = Vec::new();
+        let mut known = own_names(workspace)?;
         for party in &firms.parties {
             let row = names::row(workspace, party)?;
             known.extend(row.name.texts().map(spelling_key));

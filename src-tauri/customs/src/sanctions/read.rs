@@ -324,7 +324,8 @@ fn cells<'a>(row: &'a [Cell], columns: &[usize]) -> Vec<&'a str> {
 }
 
 fn table_entries(header: &[Cell], rows: &[Vec<Cell>]) -> Result<Vec<ListEntry>> {
-    let (mut whole, mut parts) = (columns(header, NAME_HEADINGS), columns(header, NAME_PART_HEADINGS));
+    let mut whole = columns(header, NAME_HEADINGS);
+    let mut parts = columns(header, NAME_PART_HEADINGS);
     // Beside a column of first names alone, `Name` is the surname.
     if parts.len() == 1 {
         parts.extend(columns(header, "name"));

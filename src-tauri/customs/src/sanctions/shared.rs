@@ -28,7 +28,8 @@ fn to_units(mut stored: Entries) -> Result<Entries> {
 }
 
 fn to_stored(units: &Entries) -> Result<BTreeMap<String, Value>> {
-    let (mut catalogue, mut stored) = (Catalogue::default(), BTreeMap::new());
+    let mut catalogue = Catalogue::default();
+    let mut stored = BTreeMap::new();
     for (name, (unit, _)) in units {
         catalogue
             .lists

@@ -205,7 +205,8 @@ impl Valuation {
     /// None where the regime needs no conversion, or the Incoterm or the price of a line is not known.
     #[must_use]
     pub fn from_declared(declared: &DeclarationDocument) -> Option<Self> {
-        let (basis, incoterm) = (Basis::for_regime(declared.regime?)?, declared.incoterm?);
+        let basis = Basis::for_regime(declared.regime?)?;
+        let incoterm = declared.incoterm?;
         let currency = declared.currency.clone()?;
         let digits = u32::from(minor_digits(&currency));
         let prices: Vec<Decimal> = declared.lines.iter().map(|line| line.total).collect::<Option<_>>()?;

@@ -182,7 +182,9 @@ impl<'a> Assessor<'a> {
         workspace: &Workspace,
         assessed: impl Iterator<Item = (usize, &'c Case)>,
     ) -> Result<()> {
-        let (mut keys, mut mrns, mut positions) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let mut keys = BTreeSet::new();
+        let mut mrns = BTreeSet::new();
+        let mut positions = BTreeMap::new();
         for (at, case) in assessed {
             keys.extend(Prices::keys_of(&case.lines));
             mrns.extend(valid_mrn(case));
@@ -217,9 +219,10 @@ impl<'a> Assessor<'a> {
         let (_, firm) = others.next()?;
         // A table may list a filing again.
         let is_same_firm = spelling_key(firm) == spelling_key(&case.shown.firm);
-        let (key, points) = match is_same_firm {
-            true => ("risk.reasons.mrn-twice", 0),
-            false => ("risk.reasons.mrn-shared", SHARED_MRN_POINTS),
+        let (key, points) = if is_same_firm {
+            ("risk.reasons.mrn-twice", 0)
+        } else {
+            ("risk.reasons.mrn-shared", SHARED_MRN_POINTS)
         };
         Some(reason(RiskSource::Identifier, points, key, &[("firm", firm.as_str())]))
     }
@@ -232,7 +235,8 @@ impl<'a> Assessor<'a> {
             .get(&firm_key(case))
             .map_or(0, |count| count.saturating_sub(own));
         let shared = self.shared_mrn(at, case);
-        let (shown, lines) = (&mut case.shown, &case.lines);
+        let shown = &mut case.shown;
+        let lines = &case.lines;
         shown.reasons.extend(shared);
         let compare = |row: usize| {
             self.prices

@@ -100,7 +100,8 @@ fn total_value(lines: &Declarations) -> Option<Money> {
 
 /// A filing's lines. Values are in euros where it states the rate.
 pub(super) fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations {
-    let (importer, exporter) = (declared.consignee.as_ref(), declared.exporter.as_ref());
+    let importer = declared.consignee.as_ref();
+    let exporter = declared.exporter.as_ref();
     let is_european = declared.regime.is_some_and(|regime| !regime.is_chinese());
     let currency = declared
         .in_euros(1.into())
@@ -210,7 +211,8 @@ pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
 
 /// Our open and reopened filings, those among `closed` that we have closed, and the declarations from tables.
 pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subject>) -> Result<Vec<Case>> {
-    let (pending, language) = (PendingView::new(workspace), settings::language(&workspace.local_store)?);
+    let pending = PendingView::new(workspace);
+    let language = settings::language(&workspace.local_store)?;
     let concerned = on_desk(workspace)?;
     let reopened = concerned.iter().filter(|(_, found)| found.is_reopened);
     let reopened = BTreeSet::from_iter(reopened.map(|(filing, _)| filing.clone()));

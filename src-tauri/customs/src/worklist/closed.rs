@@ -31,7 +31,8 @@ const COMPARED_FILINGS: u32 = 1_000;
 
 pub(crate) fn derive(derivation: &Derivation<'_>, view: &FilingView, declared: &DeclarationDocument) -> Result<()> {
     // The declarant's name may change, so queries add it.
-    let (lines, mrn) = (filing_lines(declared, ""), recorded_mrn(derivation.pending, view)?);
+    let lines = filing_lines(declared, "");
+    let mrn = recorded_mrn(derivation.pending, view)?;
     let rank = view
         .decisions
         .last()
@@ -63,7 +64,8 @@ pub(super) fn matching(workspace: &Workspace, search: &mut Search, limit: u32) -
     if search.is_empty() {
         return CLOSED.page(workspace, "", 0, limit);
     }
-    let (mut declarants, mut rows) = (BTreeMap::new(), Vec::new());
+    let mut declarants = BTreeMap::new();
+    let mut rows = Vec::new();
     for related in CLOSED.page(workspace, "", 0, u32::MAX)?.rows {
         let declarant: &String = match declarants.entry(related.subject.owner()) {
             Entry::Occupied(known) => known.into_mut(),

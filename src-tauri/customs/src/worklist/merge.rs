@@ -51,14 +51,16 @@ pub(super) fn merge(lines: &mut Declarations, later: &Declarations) -> Vec<Chang
             continue;
         };
         for (at, after) in line.1.into_iter().enumerate() {
-            let (column, cell) = (&lines.columns[at], &mut lines.rows[row].1[at]);
+            let column = &lines.columns[at];
+            let cell = &mut lines.rows[row].1[at];
             if says_nothing(&after) {
                 continue;
             }
             if says_nothing(cell) {
                 *cell = after;
             } else if !means_the_same(column, cell, &after) {
-                let (column, before) = (column.clone(), std::mem::replace(cell, after.clone()));
+                let column = column.clone();
+                let before = std::mem::replace(cell, after.clone());
                 changes.push(ChangedCell { column, before, after });
             }
         }

@@ -69,10 +69,10 @@ fn assess_cases(workspace: &Workspace, all: &mut [Case], positions: &[usize]) ->
 
 /// The first `count` of all cases that match.
 fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<WorklistPage> {
-    let (mut search, is_wanted) = (Search::new(&query.text), |source| {
-        query.source.is_none_or(|wanted| wanted == source)
-    });
-    let (mut closed_filings, mut closed_total) = (Vec::new(), 0);
+    let mut search = Search::new(&query.text);
+    let is_wanted = |source| query.source.is_none_or(|wanted| wanted == source);
+    let mut closed_filings = Vec::new();
+    let mut closed_total = 0;
     if is_wanted(OfficerCaseSource::Ledger) {
         let found = closed::matching(workspace, &mut search, if query.closed { count } else { 0 })?;
         (closed_filings, closed_total) = (found.rows, found.total);
@@ -113,9 +113,10 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
         let decided = case.decisions.last().map(|last| last.at.clone());
         decided.or_else(|| Some(case.row.as_ref()?.at.clone()))
     };
-    match query.closed {
-        true => page.cases.sort_by_cached_key(|case| Reverse(changed(case))),
-        false => (page.cases).sort_by_cached_key(|case| {
+    if query.closed {
+        page.cases.sort_by_cached_key(|case| Reverse(changed(case)));
+    } else {
+        (page.cases).sort_by_cached_key(|case| {
             let rank = (
                 concerns::is_recalled(case),
                 sanctions::has_open_hit(case),
@@ -123,7 +124,7 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
                 case.waited,
             );
             (Reverse(rank), case.number.clone())
-        }),
+        });
     }
     page.cases.truncate(count as usize);
     Ok(page)
@@ -164,7 +165,8 @@ pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Don
     if !id.starts_with("filing:") {
         return tables::save_mrn(workspace, id, mrn);
     }
-    let (view, us) = (find_filing(workspace, id)?, workspace.party());
+    let view = find_filing(workspace, id)?;
+    let us = workspace.party();
     if view.declaration.authority != Some(us) && view.owner != us.to_string() {
         return Err(ErrorCode::RiskUnknownCase.at("id"));
     }
@@ -176,7 +178,8 @@ pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Don
 
 fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell> {
     let text = |text: Option<&String>| text.map_or(Cell::Empty, |text| Cell::Text(text.clone()));
-    let (value, last) = (case.value.as_ref(), case.decisions.last());
+    let value = case.value.as_ref();
+    let last = case.decisions.last();
     let amount = value.map(|value| Decimal::from_minor(value.amount, minor_digits(&value.currency).into()));
     let reasons: Vec<&str> = case
         .reasons
@@ -219,7 +222,8 @@ pub(crate) fn export(
     format: ListFormat,
     language: &str,
 ) -> Result<GeneratedFile> {
-    let (language, page) = (parse_language(language)?, select(workspace, query, u32::MAX)?);
+    let language = parse_language(language)?;
+    let page = select(workspace, query, u32::MAX)?;
     let columns = "id mrn importer eori goods value currency points reasons decision date note".split(' ');
     // Closed cases are not assessed.
     let columns = columns.filter(|name| !(query.closed && matches!(*name, "points" | "reasons")));

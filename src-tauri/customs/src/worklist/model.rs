@@ -47,7 +47,8 @@ fn closed_cases(workspace: &Workspace) -> Result<Declarations> {
     let mut all = cases::load(workspace, CLOSED.subjects(workspace, "")?)?;
     all.sort_by_cached_key(|case| case.shown.decisions.last().map(|last| last.at.clone()));
     let mut table = Declarations::default();
-    let (name, field) = (OUTCOME.to_owned(), None);
+    let name = OUTCOME.to_owned();
+    let field = None;
     table.columns.push(Column { name, field });
     for case in all {
         let Some(offence) = case.offence else { continue };
@@ -71,7 +72,8 @@ pub(crate) fn train(workspace: &Workspace, file: Option<&str>, label: Option<Str
         Some(bytes) => risk::train(&Declarations::read(&bytes)?, &options(label))?,
         None => risk::train(&closed_cases(workspace)?, &options(Some(OUTCOME.to_owned())))?,
     };
-    let (summary, loaded) = (model.summary.clone(), workspace.extension::<Loaded>());
+    let summary = model.summary.clone();
+    let loaded = workspace.extension::<Loaded>();
     let mut kept = loaded.0.lock();
     workspace.local_store.put(NAMESPACE, KEY, &json!(model))?;
     *kept = Some(Arc::new(model));

@@ -58,7 +58,8 @@ impl Search {
         if self.is_empty() {
             return true;
         }
-        let (shown, lines) = (&case.shown, &case.lines);
+        let shown = &case.shown;
+        let lines = &case.lines;
         let own = [&shown.number].into_iter().chain(&shown.mrn);
         let notes = shown.decisions.iter().map(|decision| &decision.note);
         let cells = lines.rows.iter().flat_map(|(_, cells)| cells);

@@ -27,7 +27,8 @@ fn cell_problem(table: &Declarations, row: usize, field: Field) -> Option<&'stat
 
 /// Each problem as the positions of its row and column, and the key of its message.
 fn problems(table: &Declarations, goods: usize) -> Vec<(usize, usize, &'static str)> {
-    let (rows, width) = (table.rows.len(), table.columns.len());
+    let rows = table.rows.len();
+    let width = table.columns.len();
     let is_usual = |at: &usize| (0..rows).filter_map(|row| table.cell(row, *at)).count() * 2 >= rows;
     let expected = EXPECTED.into_iter().filter_map(|field| table.position(field));
     let expected: Vec<usize> = expected.filter(is_usual).collect();

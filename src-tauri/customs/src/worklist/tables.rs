@@ -155,7 +155,8 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
     let mut found: BTreeMap<String, (String, Declarations)> = BTreeMap::new();
     for (row, number) in table.ids(None)?.into_iter().enumerate() {
         let (_, lines) = found.entry(declaration_key(&table, row)).or_insert_with(|| {
-            let (columns, rows) = (table.columns.clone(), Vec::new());
+            let columns = table.columns.clone();
+            let rows = Vec::new();
             (number, Declarations { columns, rows })
         });
         lines.rows.push(table.rows[row].clone());
@@ -196,7 +197,9 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
 /// Takes back what a table said of declarations that have no decision. Those of other tables too stay, as these had them.
 pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
     let packs = crate::cases::packs(workspace)?;
-    let (mut removed, mut restored, mut decided) = (Vec::new(), Vec::new(), 0);
+    let mut removed = Vec::new();
+    let mut restored = Vec::new();
+    let mut decided = 0;
     for (key, mut stored) in all(workspace)?.into_iter().filter(|(_, stored)| stored.is_in(name)) {
         stored.tables.retain(|(table, _)| table != name);
         if !stored.decisions.is_empty() {

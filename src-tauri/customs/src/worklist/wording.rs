@@ -45,9 +45,10 @@ pub fn figure(number: &str, places: usize, language: Language) -> String {
         }
         text.push(digit);
     }
-    match places == 0 && fraction.is_empty() {
-        true => text,
-        false => format!("{text}{mark}{fraction:0<places$}"),
+    if places == 0 && fraction.is_empty() {
+        text
+    } else {
+        format!("{text}{mark}{fraction:0<places$}")
     }
 }
 
@@ -55,8 +56,9 @@ pub fn figure(number: &str, places: usize, language: Language) -> String {
 pub fn cell_text(column: &Column, text: &str, language: Language) -> String {
     let is_number = column.field.map_or(text.contains('.'), Field::is_amount) && Decimal::parse(text).is_ok();
     let is_money = column.field == Some(Field::Value) && text.contains('.');
-    match is_number {
-        true => figure(text, if is_money { 2 } else { 0 }, language),
-        false => text.to_owned(),
+    if is_number {
+        figure(text, if is_money { 2 } else { 0 }, language)
+    } else {
+        text.to_owned()
     }
 }

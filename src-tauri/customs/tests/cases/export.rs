@@ -267,7 +267,8 @@ fn total_less_freight_and_insurance_plus_other_costs_is_the_fob_value() {
     ] {
         firm.sell(incoterm, (3, 10), incoterm, &json!({ "freight": invoiced }));
         let draft = firm.draft(&firm.ship(incoterm, (3, 1, 10), &json!({})), &json!({ "costs": costs }));
-        let (form, boxes) = (&draft["form"], &draft["form"]["boxes"]);
+        let form = &draft["form"];
+        let boxes = &draft["form"]["boxes"];
         let found = json!([
             boxes["terms"],
             form["total"],

@@ -38,8 +38,10 @@ fn ship_and_draft(
         json!({ "number": number, "profile": profile }),
         json!({}),
     );
-    let (us, buyer) = (json!({ "party": trade.seller }), json!({ "partner": own("partner") }));
-    let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
+    let us = json!({ "party": trade.seller });
+    let buyer = json!({ "partner": own("partner") });
+    let from = place("Changchun", "CNCGC");
+    let to = place("Duisburg", "DEDUI");
     let mut plan = json!({ "number": number, "consignor": us, "consignee": buyer,
         "legs": [{ "from": from, "to": to, "mode": "rail" }] });
     if let Some(incoterm) = incoterm {

@@ -25,11 +25,9 @@ impl BorderFixture {
     fn open() -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
-        let (exporter, importer, authority) = (
-            party_with_role(&app, "manufacturer"),
-            party_with_role(&app, "buyer"),
-            party_with_role(&app, "authority"),
-        );
+        let exporter = party_with_role(&app, "manufacturer");
+        let importer = party_with_role(&app, "buyer");
+        let authority = party_with_role(&app, "authority");
         Self {
             app,
             exporter,
@@ -210,7 +208,8 @@ fn officer_sees_why_case_waits_and_its_sources() {
 fn officer_sees_warnings_about_serials() {
     let border = BorderFixture::open();
     border.act_as(&border.exporter);
-    let (lot, serials) = (format!("lot:{}:DC-1101", border.exporter), json!(["DC1101-0014"]));
+    let lot = format!("lot:{}:DC-1101", border.exporter);
+    let serials = json!(["DC1101-0014"]);
     let mark = json!({ "call": "serials-mark", "subject": lot, "serials": serials, "mark": "copied" });
     call_ok(&border.app, mark);
     border.act_as(&border.authority);
@@ -338,11 +337,10 @@ fn a_small_order_is_proposed_as_h7_only_for_a_consumer() {
         let profile =
             json!({ "name": { "en": number }, "country": "DE", "identifiers": identifiers, "roles": ["buyer"] });
         sign_as_seller("parties.partner-named", json!({ "number": number, "profile": profile }));
-        let (us, buyer) = (
-            json!({ "party": seller }),
-            json!({ "partner": TradeFixture::subject("partner", seller, number) }),
-        );
-        let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
+        let us = json!({ "party": seller });
+        let buyer = json!({ "partner": TradeFixture::subject("partner", seller, number) });
+        let from = place("Changchun", "CNCGC");
+        let to = place("Duisburg", "DEDUI");
         let order = json!({ "number": number, "buyer": buyer, "seller": us,
             "lines": [{ "product": TradeFixture::subject("product", seller, "P"), "quantity": pieces(1) }],
             "delivery": { "incoterm": "DAP", "place": to, "by": trade.days_from_now(30) },

@@ -75,7 +75,8 @@ fn table_is_ranked_decided_and_found_again() {
     );
     let later = json!({ "call": "worklist", "query": {}, "offset": 1, "limit": 2 });
     assert_eq!(numbers(&call_ok(&app, later)), ["HEAVY", "EORI"]);
-    let (cheap, id) = (&page["cases"][0], &page["cases"][0]["id"]);
+    let cheap = &page["cases"][0];
+    let id = &page["cases"][0]["id"];
     assert_eq!(
         cheap["reasons"][0]["text"]["en"],
         "2.00 EUR per kg is 10 % of the median for 630231, 20.00 EUR (lines compared: 22)."
@@ -201,10 +202,8 @@ fn check_filters(office: &Machine, cheap: &Value) {
 #[test]
 fn light_authority_finds_undervalued_filing_and_shares_its_mrn() {
     let network = TestNetwork::new(1);
-    let (firm, office) = (
-        network.join("Rhein Home", "DE", "buyer"),
-        network.join("Zollamt", "DE", "authority"),
-    );
+    let firm = network.join("Rhein Home", "DE", "buyer");
+    let office = network.join("Zollamt", "DE", "authority");
     network.vote(&office.party, "authority");
     let product = json!({ "number": "P", "name": { "en": "Cover" }, "unit": "H87" });
     firm.sign("supply-chain.product-defined.1", product, json!({}));
@@ -233,7 +232,8 @@ fn light_authority_finds_undervalued_filing_and_shares_its_mrn() {
     let page = office.wait_until(&list_call(false, ""), "all values are compared", |page| {
         page["open"] == 4 && page["cases"][0]["prices"][0]["count"] == 3
     });
-    let (cheap, id) = (&page["cases"][0], firm.subject("filing", "CHEAP"));
+    let cheap = &page["cases"][0];
+    let id = firm.subject("filing", "CHEAP");
     assert_eq!(
         (&cheap["id"], &cheap["prices"][0]["percent"]),
         (&json!(id), &json!(15)),

@@ -156,11 +156,15 @@ impl CashReceiptDraft {
                 .transpose()
         };
         let last = self.allocations.iter().rposition(|allocation| allocation.amount > 0);
-        let (mut parts, mut value_used, mut gross_used, mut charges_left) = (Vec::new(), 0, 0, self.charges);
+        let mut parts = Vec::new();
+        let mut value_used = 0;
+        let mut gross_used = 0;
+        let mut charges_left = self.charges;
         for (at, allocation) in self.allocations.iter().enumerate() {
-            let value = match self.exchange_difference && Some(at) == last {
-                true => self.value() - value_used,
-                false => allocation.amount.min(self.value() - value_used),
+            let value = if self.exchange_difference && Some(at) == last {
+                self.value() - value_used
+            } else {
+                allocation.amount.min(self.value() - value_used)
             };
             value_used += value;
             let gross = pro_rata(self.gross(), value_used, self.value()) - gross_used;

@@ -142,16 +142,18 @@ fn reopen_for_credit(workspace: &Workspace, correction: &mut Correction, invoice
     let pending = PendingView::new(workspace);
     let history = pending.history(invoice)?;
     let mut earlier = history.iter().take_while(|decoded| decoded.stored.record.id() != note);
-    match earlier.any(|decoded| closes(&decoded.payload)) && account_payments(&pending, invoice)?.0.is_empty() {
-        true => Ok(()),
-        false => reopen(workspace, correction, invoice),
+    if earlier.any(|decoded| closes(&decoded.payload)) && account_payments(&pending, invoice)?.0.is_empty() {
+        Ok(())
+    } else {
+        reopen(workspace, correction, invoice)
     }
 }
 
 /// The new invoice that a part of a void one pays: of several, the one with the most orders in common.
 fn replacement(workspace: &Workspace, correction: &Correction, part: &Part, voided: &Step) -> Result<Option<Subject>> {
     let is_invoice = |step: &&Step| matches!(step.payload, Payload::Invoiced(_));
-    let (pending, customer) = (PendingView::new(workspace), names::resolve(workspace, &part.customer)?);
+    let pending = PendingView::new(workspace);
+    let customer = names::resolve(workspace, &part.customer)?;
     let mut found = Vec::new();
     for step in correction.added.iter().filter(is_invoice) {
         let subject = main_subject(&step.record)?;
@@ -266,7 +268,8 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
 
 fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
     let read = || MoneyHolder::read(&PendingView::new(workspace), subject);
-    let (after, number) = (read()?, names::number_of(subject));
+    let after = read()?;
+    let number = names::number_of(subject);
     let party = names::display_name(workspace, &after.customer)?;
     let say = |code: &str, amount: i64, currency: &str| {
         effect_message(code, [("amount", money(amount, currency)), ("party", party.clone())])

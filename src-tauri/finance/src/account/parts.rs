@@ -54,9 +54,10 @@ pub(super) fn record_of(line: &PaymentLine) -> Result<Hash> {
 /// Like [`MoneyHolder::read`], for a change that would lose what this device cannot read.
 pub(super) fn read_complete(workspace: &Workspace, subject: &Subject) -> Result<MoneyHolder> {
     let holder = MoneyHolder::read(&PendingView::new(workspace), subject)?;
-    match holder.is_incomplete {
-        true => Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, subject)?.number)),
-        false => Ok(holder),
+    if holder.is_incomplete {
+        Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, subject)?.number))
+    } else {
+        Ok(holder)
     }
 }
 
@@ -64,7 +65,8 @@ impl Part {
     /// Reads a record that is not void. The amount of an older one may follow only from its invoice.
     pub(super) fn read(workspace: &Workspace, step: &Step) -> Result<Self> {
         let subject = holder_of(step).ok_or(ErrorCode::AccountNoReceipt)?;
-        let (holder, record) = (read_complete(workspace, subject)?, step.record.id().to_string());
+        let holder = read_complete(workspace, subject)?;
+        let record = step.record.id().to_string();
         let confirmation = match &step.payload {
             Payload::PaymentConfirmed(confirmation) => Some(confirmation),
             _ => None,
@@ -113,12 +115,14 @@ impl Part {
 
     /// Keeps at most `most`, and returns the rest as money on account.
     pub(super) fn split_off(&mut self, most: i64) -> Option<Self> {
-        let (gross, most) = (self.line.gross(), most.max(0));
+        let gross = self.line.gross();
+        let most = most.max(0);
         if gross <= most {
             return None;
         }
         let mut rest = self.clone().on_account();
-        let (kept, left) = (&mut self.line.transfer, &mut rest.line.transfer);
+        let kept = &mut self.line.transfer;
+        let left = &mut rest.line.transfer;
         let all_charges = kept.charges;
         kept.charges = all_charges.min(most);
         left.charges -= kept.charges;

@@ -38,7 +38,8 @@ pub(super) fn open_items(workspace: &Workspace, aliases: &[Subject]) -> Result<V
 
 /// Whether a text holds a number, and not just the beginning or end of another.
 pub(super) fn mentions(text: &str, number: &str) -> bool {
-    let (text, number) = (text.to_lowercase(), number.to_lowercase());
+    let text = text.to_lowercase();
+    let number = number.to_lowercase();
     let continues = |sign: char| sign.is_ascii_alphanumeric() || sign == '-';
     text.match_indices(&number)
         .any(|(at, _)| !text[..at].ends_with(continues) && !text[at + number.len()..].starts_with(continues))

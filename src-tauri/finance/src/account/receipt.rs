@@ -176,9 +176,10 @@ impl Basis<'_> {
             .or(usual)
             .or(self.about.free.keys().next());
         let currency = currency.map_or("USD", String::as_str);
-        match is_currency(currency) {
-            true => Ok(currency.to_owned()),
-            false => Err(ErrorCode::SalesCurrency.at("currency").with("value", currency)),
+        if is_currency(currency) {
+            Ok(currency.to_owned())
+        } else {
+            Err(ErrorCode::SalesCurrency.at("currency").with("value", currency))
         }
     }
 
@@ -300,7 +301,8 @@ impl Basis<'_> {
 
     /// The value at the rate of the replaced receipt, if that was between the same currencies.
     fn earlier_worth(&self, draft: &CashReceiptDraft) -> Option<i64> {
-        let (mut value, mut gross) = (0, 0);
+        let mut value = 0;
+        let mut gross = 0;
         for part in self
             .replaced
             .iter()
@@ -326,7 +328,8 @@ impl Basis<'_> {
         if draft.fee.is_some() && (!is_sent || self.moves()) {
             return Err(ErrorCode::AccountCharges.at("fee"));
         }
-        let (input, available) = (&self.input, self.available(&draft.currency));
+        let input = &self.input;
+        let available = self.available(&draft.currency);
         let amount = check_amount(input.amount, "amount")?.or(self.moves().then_some(available));
         let invoices = self.purchase_invoices(&draft.currency)?;
         let awaited = self.about.awaited + invoices.iter().map(|invoice| invoice.open).sum::<i64>();
@@ -368,8 +371,10 @@ impl Basis<'_> {
     }
 
     fn draft(&self) -> Result<CashReceiptDraft> {
-        let (workspace, input) = (self.pending.workspace, &self.input);
-        let (mut items, today) = (self.open_items()?, days::today(workspace));
+        let workspace = self.pending.workspace;
+        let input = &self.input;
+        let mut items = self.open_items()?;
+        let today = days::today(workspace);
         let day = input
             .day
             .as_ref()
@@ -479,7 +484,8 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));
     }
-    let (currency, allocated) = (draft.currency.as_str(), draft.allocated_currency());
+    let currency = draft.currency.as_str();
+    let allocated = draft.allocated_currency();
     let sums = [
         (
             transferred,
@@ -523,7 +529,8 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
         // A waiver closes its invoice, so other payments must come before it.
         corrections::enter_again(workspace, &mut correction)?;
     }
-    let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
     for part in parts {
         changes.extend(part.into_changes(&pending)?);
     }

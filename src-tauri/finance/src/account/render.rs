@@ -202,7 +202,8 @@ impl Tables<'_> {
 }
 
 fn build_sheet(workspace: &Workspace, statement: &Statement, f: LocaleFormat) -> Result<Sheet> {
-    let (title, stationery) = (f.message("account.title"), stationery(workspace)?);
+    let title = f.message("account.title");
+    let stationery = stationery(workspace)?;
     let mut sheet = Sheet::form(&title, &statement.to.to_string(), Paper::Portrait);
     let seller = letterhead(workspace, &PartyRef::Party(workspace.party()))?.to_cell(&f);
     let logo = Cell::default().with_picture(stationery.logo.as_ref(), [150, 50]);

@@ -31,9 +31,10 @@ fn period(workspace: &Workspace, query: &SalesQuery) -> Result<RangeInclusive<i3
     };
     let to = parse(query.to.as_ref(), "to", month_number(days::today(workspace)))?;
     let from = parse(query.from.as_ref(), "from", to - 11)?;
-    match (0..MAX_MONTHS).contains(&(to - from)) {
-        true => Ok(from..=to),
-        false => Err(problem("from")),
+    if (0..MAX_MONTHS).contains(&(to - from)) {
+        Ok(from..=to)
+    } else {
+        Err(problem("from"))
     }
 }
 
@@ -108,7 +109,8 @@ pub(super) fn export(
     language: Language,
 ) -> Result<GeneratedFile> {
     let word = |code: &str| translate(language, &format!("account.sales.{code}"), &[]);
-    let (head, mut rows) = (report(workspace, query, None, (0, 0))?, Vec::new());
+    let head = report(workspace, query, None, (0, 0))?;
+    let mut rows = Vec::new();
     for currency in &head.currencies {
         let cells = |name: String, number: &str, sums: &SalesSums| -> Vec<Cell> {
             let amounts = sums.months.iter().chain([&sums.net, &sums.opening]);

@@ -19,9 +19,10 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
     let us = us.to_string();
     let is_third_party = us != view.buyer && us != view.seller;
     let is_active = matches!(view.stage, ContractStage::Offered | ContractStage::Binding);
-    match is_third_party && is_active {
-        true => vec![(KindId::GuaranteeOffered, None)],
-        false => Vec::new(),
+    if is_third_party && is_active {
+        vec![(KindId::GuaranteeOffered, None)]
+    } else {
+        Vec::new()
     }
 }
 
@@ -68,7 +69,9 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
 pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) -> Vec<AvailableAction> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     let us = us.to_string();
-    let (drawn, repaid, ended) = (KindId::FinanceDrawn, KindId::FinanceRepaid, KindId::FinanceEnded);
+    let drawn = KindId::FinanceDrawn;
+    let repaid = KindId::FinanceRepaid;
+    let ended = KindId::FinanceEnded;
     let pledged = Some("credit.invoice-pledged").filter(|rule| view.obstacle.as_deref() == Some(*rule));
     let kinds = match (view.stage, view.seller == us) {
         (Asked, true) => {
@@ -104,13 +107,15 @@ pub(crate) fn inquiry_pending_actions(view: &InquiryView) -> Vec<PendingAction> 
 
 pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingAction> {
     let open = view.stage == GuaranteeStage::Offered && !view.over;
-    let (by, to) = (&view.creditor, &view.guarantor);
+    let by = &view.creditor;
+    let to = &view.guarantor;
     let answer = PendingAction::between(KindId::GuaranteeAccepted, by, to, Some(&view.until));
     answer.into_iter().filter(|_| open).collect()
 }
 
 pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> {
-    let (seller, due) = (&view.seller, view.due.as_ref());
+    let seller = &view.seller;
+    let due = view.due.as_ref();
     match (view.stage, accepted_lender(view)) {
         (FinanceStage::Asked, _) if view.obstacle.is_none() => {
             let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);

@@ -39,7 +39,9 @@ pub(super) fn is_required(workspace: &Workspace) -> Result<bool> {
 
 /// The attested report, or the last one if the validators give none now.
 pub(super) fn attested_page(workspace: &Workspace, question: &CreditQuestion) -> Result<CreditPage> {
-    let (node, store, us) = (&workspace.node, &workspace.local_store, workspace.party());
+    let node = &workspace.node;
+    let store = &workspace.local_store;
+    let us = workspace.party();
     let key = match question {
         CreditQuestion::Firm(party) => party.to_string(),
         CreditQuestion::Inquiry(inquiry) => inquiry.to_string(),

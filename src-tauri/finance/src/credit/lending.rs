@@ -73,11 +73,13 @@ fn agreement_effects(
     [lender, borrower]: [&PartyRef; 2],
     schedule: &LoanSchedule,
 ) -> Result<Vec<SigningEffect>> {
-    let (workspace, amount) = (signing.workspace, &schedule.amount);
+    let workspace = signing.workspace;
+    let amount = &schedule.amount;
     let lends = *lender == PartyRef::Party(*signing.us);
-    let (code, other) = match lends {
-        true => ("consequence.loan-lent", borrower),
-        false => ("consequence.loan-borrowed", lender),
+    let (code, other) = if lends {
+        ("consequence.loan-lent", borrower)
+    } else {
+        ("consequence.loan-borrowed", lender)
     };
     let values = [
         ("party", names::display_name(workspace, other)?),
@@ -105,7 +107,8 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
     let Some(loan) = if_here(loan::read(&PendingView::new(signing.workspace), &record.loan))? else {
         return Ok(Vec::new());
     };
-    let (state, sheet) = (&loan.state, &loan.sheet);
+    let state = &loan.state;
+    let sheet = &loan.sheet;
     let Some(schedule) = &sheet.schedule else {
         return Ok(Vec::new());
     };

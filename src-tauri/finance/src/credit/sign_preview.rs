@@ -178,7 +178,8 @@ fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result
         return Ok(Vec::new());
     };
     let amount = invoice_amount(workspace, &invoice)?;
-    let (id, mut offers) = (record.offer.to_string(), finance.offers.iter());
+    let id = record.offer.to_string();
+    let mut offers = finance.offers.iter();
     let (Some(offer), Some(amount)) = (offers.find(|offer| offer.record == id), amount) else {
         return Ok(Vec::new());
     };

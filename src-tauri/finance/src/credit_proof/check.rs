@@ -63,7 +63,8 @@ pub fn check(
 
 /// Checks a proof of our own network, by its clock and the validators that we know.
 pub(super) fn check_here(workspace: &Workspace, bytes: &[u8], terms: &CreditProofTerms) -> Result<CreditProofCheck> {
-    let (anchor, known) = (workspace.node.anchor(), workspace.node.headers_naming_validators()?);
+    let anchor = workspace.node.anchor();
+    let known = workspace.node.headers_naming_validators()?;
     check(bytes, (&anchor, &known), terms, workspace.clock.now())
 }
 
@@ -95,7 +96,9 @@ pub(crate) fn check_file(
 }
 
 fn claim_of(proof: &CreditProof) -> CreditProofClaim {
-    let (statement, block, head) = (&proof.statement, &proof.block, &proof.block.head);
+    let statement = &proof.statement;
+    let block = &proof.block;
+    let head = &proof.block.head;
     let name = |language: &str| statement.name.get(language).cloned();
     let set = block.validators(head.height);
     let signers = proof.attestation.signatures.iter().filter_map(|one| set.get(&one.key));

@@ -119,7 +119,8 @@ fn schedule_sheet(workspace: &Workspace, subject: &str, language: Language) -> R
         let name = names::display_name(workspace, side)?;
         head.push(Cell::Text(in_language(&name, language).to_owned()));
     }
-    let (currency, mut left) = (&schedule.amount.currency, schedule.amount.amount);
+    let currency = &schedule.amount.currency;
+    let mut left = schedule.amount.amount;
     let row = |line: &LoanLine| {
         left -= line.principal;
         let amounts = [line.principal, line.interest, line.amount(), left, line.paid];

@@ -22,7 +22,8 @@ const NOTICE_DAYS: i64 = 7;
 type Line = (&'static str, HomeColumn, i64);
 
 pub(super) fn add(derivation: &Derivation<'_>, loan: &Loan) -> Result<()> {
-    let (row, us) = (derivation.row, derivation.workspace.party());
+    let row = derivation.row;
+    let us = derivation.workspace.party();
     let entry = |code, time| entry_with_party(code, row, time, row.other.clone().unwrap_or_default());
     if derivation.is_open() {
         for (code, column, amount) in loan_lines(derivation, loan) {
@@ -53,7 +54,8 @@ pub(super) fn add(derivation: &Derivation<'_>, loan: &Loan) -> Result<()> {
 }
 
 fn loan_lines(derivation: &Derivation<'_>, loan: &Loan) -> Vec<Line> {
-    let (state, sheet) = (&loan.state, &loan.sheet);
+    let state = &loan.state;
+    let sheet = &loan.sheet;
     let lends = state.lender == PartyRef::Party(derivation.workspace.party());
     let can = |step: LoanStep| sheet.steps.contains(&step);
     let principal = sheet.schedule.as_ref().map_or(0, |schedule| schedule.amount.amount);

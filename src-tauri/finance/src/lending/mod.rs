@@ -75,8 +75,10 @@ const fn plain_step(loan: Subject, step: LoanStep) -> LoanUpdated {
 
 /// Reviews a proposal. A loan with a partner without a key is paid out with it, unless it starts later.
 pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Review> {
-    let (party, today) = (workspace.party(), days::today(workspace));
-    let (us, other) = (PartyRef::Party(party), resolve(workspace, &input.other)?);
+    let party = workspace.party();
+    let today = days::today(workspace);
+    let us = PartyRef::Party(party);
+    let other = resolve(workspace, &input.other)?;
     let is_one_sided = matches!(other, PartyRef::Partner(_));
     let schedule = query::schedule::build(input.amount, input.terms)?;
     let number = match input.number {
@@ -184,7 +186,8 @@ pub(crate) fn save_limit(
     if amount.is_some_and(|amount| !(0..=MAX_BILLED).contains(&amount)) {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
-    let (firm, subject) = (resolve(workspace, firm)?, names::subject_of(firm));
+    let subject = names::subject_of(firm);
+    let firm = resolve(workspace, firm)?;
     if workspace.pending_state(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("firm").with("value", &subject));
     }

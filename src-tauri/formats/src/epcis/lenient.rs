@@ -156,9 +156,10 @@ pub(super) fn remove_ignored(json: &mut Json, context: &Context) -> Option<Strin
     match json {
         Json::Object(members) => members.retain_mut(|(name, value)| {
             let is_ignored = name.contains(':') && context.ignores(&context.expand_name(name));
-            let found = match is_ignored {
-                true => Some(name.clone()),
-                false => remove_ignored(value, context),
+            let found = if is_ignored {
+                Some(name.clone())
+            } else {
+                remove_ignored(value, context)
             };
             removed = removed.take().or(found);
             !is_ignored

@@ -20,7 +20,8 @@ pub struct WholeEvent {
 impl WholeEvent {
     /// `None` unless the JSON is one valid event.
     pub fn new(json: Json) -> Option<Self> {
-        let (event, context) = (Event::new(json, None).ok()?, Context::default());
+        let event = Event::new(json, None).ok()?;
+        let context = Context::default();
         let hash = event_hash(&event, &context);
         Some(Self {
             text: to_text(event.json()),

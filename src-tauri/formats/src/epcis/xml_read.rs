@@ -94,7 +94,8 @@ fn choose_prefixes(tree: &xml_tree::Tree) -> Vec<String> {
         }
         node.children.iter().for_each(|child| collect(child, taken));
     }
-    let (mut taken, mut prefixes) = (BTreeSet::from([String::new()]), Vec::new());
+    let mut taken = BTreeSet::from([String::new()]);
+    let mut prefixes = Vec::new();
     collect(&tree.root, &mut taken);
     for (namespace, own) in &tree.namespaces {
         let is_standard = Context::default().expand(&format!("{own}:")) == *namespace && !prefixes.contains(own);
@@ -140,7 +141,8 @@ impl Converter {
 
     /// One member for each name; a name that repeats has a list.
     fn members(&self, nodes: Vec<&Node>, convert: impl Fn(&Node) -> Json) -> Vec<(String, Json)> {
-        let (mut places, mut groups) = (BTreeMap::new(), Vec::<(String, Vec<Json>)>::new());
+        let mut places = BTreeMap::new();
+        let mut groups = Vec::<(String, Vec<Json>)>::new();
         for node in nodes {
             let place = *places.entry(self.name(node)).or_insert(groups.len());
             if place == groups.len() {
@@ -197,9 +199,10 @@ impl Converter {
         };
         let attribute = |node: &Node| {
             let parts = node.children.iter().filter(|child| child.name != "id").collect();
-            let value = match node.text.is_empty() {
-                true => Json::Object(self.members(parts, |part| self.extension(part))),
-                false => text(&node.text),
+            let value = if node.text.is_empty() {
+                Json::Object(self.members(parts, |part| self.extension(part)))
+            } else {
+                text(&node.text)
             };
             object([("id", own(node, "id")), ("attribute", value)])
         };

@@ -30,9 +30,10 @@ pub fn write(events: &[Json], schema: Schema, is_query: bool, created: &str) -> 
         body.push('\n');
     }
     body += "</EventList>";
-    let (root, space) = match is_query {
-        true => ("EPCISQueryDocument", "epcis-query"),
-        false => ("EPCISDocument", "epcis"),
+    let (root, space) = if is_query {
+        ("EPCISQueryDocument", "epcis-query")
+    } else {
+        ("EPCISDocument", "epcis")
     };
     if is_query {
         let results = format!("<queryName>SimpleEventQuery</queryName><resultsBody>{body}</resultsBody>");
@@ -65,10 +66,8 @@ fn layout(kind: &str, schema: Schema) -> String {
             "",
         ),
     };
-    let (time, later) = (
-        "eventTime recordTime eventTimeZoneOffset",
-        "sensorElementList persistentDisposition",
-    );
+    let time = "eventTime recordTime eventTimeZoneOffset";
+    let later = "sensorElementList persistentDisposition";
     let rest = format!("{quantities} sourceList destinationList");
     let base = "<baseExtension eventID errorDeclaration <extension certificationInfo > >";
     match (schema, kind) {
@@ -137,7 +136,8 @@ impl Writer {
     fn each(&mut self, parent: &str, name: &str, json: &Json) -> Written {
         let mut out = String::new();
         for value in values(json) {
-            let (mut attributes, mut content) = (String::new(), String::new());
+            let mut attributes = String::new();
+            let mut content = String::new();
             if is_typed(name) || matches!(name, "sensorMetadata" | "sensorReport") {
                 (attributes, content) = self.attributes(name, value, name)?;
             } else if matches!(value, Json::Object(_)) {
@@ -153,12 +153,14 @@ impl Writer {
 
     /// An object as attributes, but for the member that is the element's text.
     fn attributes(&mut self, parent: &str, object: &Json, text_member: &str) -> Result<(String, String), String> {
-        let (mut attributes, mut content) = (String::new(), String::new());
+        let mut attributes = String::new();
+        let mut content = String::new();
         for (name, value) in object.members() {
             let text = self.scalar(parent, name, value)?;
-            match name == text_member {
-                true => content = text,
-                false => attributes += &format!(r#" {}="{text}""#, self.name(name)?),
+            if name == text_member {
+                content = text;
+            } else {
+                attributes += &format!(r#" {}="{text}""#, self.name(name)?);
             }
         }
         Ok((attributes, content))

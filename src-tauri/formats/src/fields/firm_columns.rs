@@ -70,7 +70,8 @@ fn address_columns(table: &Table) -> Vec<(usize, AddressColumn)> {
     let part = |at: Option<usize>| Some(all.get(at?)?.as_ref()?.part);
     let found = all.iter().enumerate().filter_map(|(at, column)| Some((at, (*column)?)));
     let fitting = found.filter(|(at, column)| {
-        let (before, after) = (part(at.checked_sub(1)), part(Some(at + 1)));
+        let before = part(at.checked_sub(1));
+        let after = part(Some(at + 1));
         let has_own_town = all
             .iter()
             .flatten()
@@ -133,7 +134,8 @@ fn map_addresses(sheet: SheetKind, table: &Table, mapping: &mut Mapping) {
 
 fn map_partner(table: &Table) -> Mapping {
     let sheet = SheetKind::Partners;
-    let (mut headers, mut under_roles) = (Vec::new(), Vec::new());
+    let mut headers = Vec::new();
+    let mut under_roles = Vec::new();
     for (column, header) in table.headers.iter().enumerate() {
         match field_under_role(table, column) {
             Some(field) => under_roles.push((header.clone(), field.to_owned())),

@@ -145,7 +145,10 @@ struct Token {
 }
 
 fn split_tokens(text: &str) -> Vec<Token> {
-    let (mut tokens, mut section, mut depth, mut before) = (Vec::<Token>::new(), 0, 0_usize, ' ');
+    let mut tokens = Vec::<Token>::new();
+    let mut section = 0;
+    let mut depth = 0_usize;
+    let mut before = ' ';
     let is_letter = |c: char| (c.is_alphabetic() && !is_han(c)) || matches!(c, '\u{300}'..='\u{36f}');
     for (at, c) in text.char_indices() {
         let continues = (is_letter(before) && is_letter(c) && !(before.is_lowercase() && c.is_uppercase()))
@@ -227,8 +230,10 @@ impl<'a> Parser<'a> {
     }
 
     fn phrase(&self, start: usize, end: usize) -> Option<Phrase<'a>> {
-        let (text, in_brackets) = (self.slice(start, end), self.tokens[start].in_brackets);
-        let (key, before) = (spelling_key(text), self.neighbour(start, start.wrapping_sub(1)));
+        let text = self.slice(start, end);
+        let in_brackets = self.tokens[start].in_brackets;
+        let key = spelling_key(text);
+        let before = self.neighbour(start, start.wrapping_sub(1));
         if text.ends_with('/') {
             return None;
         }
@@ -307,7 +312,8 @@ impl<'a> Parser<'a> {
 
     /// Whether a word that can be a unit is one here.
     fn is_unit(&self, start: usize, end: usize, unit: Measure, name: Option<&str>, is_attached: bool) -> bool {
-        let (text, next) = (self.slice(start, end), self.neighbour(start, end));
+        let text = self.slice(start, end);
+        let next = self.neighbour(start, end);
         let is_announced =
             self.tokens[start].in_brackets || self.neighbour(start, start.wrapping_sub(1)).eq_ignore_ascii_case("in");
         match name {
@@ -334,7 +340,8 @@ impl<'a> Parser<'a> {
         fn set<T: PartialEq + Copy>(slot: &mut Option<T>, value: T) -> bool {
             *slot.get_or_insert(value) == value
         }
-        let (text, mut role) = (self.slice(start, end), Role::Part);
+        let text = self.slice(start, end);
+        let mut role = Role::Part;
         let stands_apart = self.neighbour(start, start.wrapping_sub(1)).is_empty();
         let header = &mut self.header;
         let multiple = match phrase {
@@ -387,7 +394,9 @@ impl<'a> Parser<'a> {
     }
 
     fn finish(mut self) -> Header {
-        let (mut name, mut copied, mut is_announced) = (String::new(), 0, false);
+        let mut name = String::new();
+        let mut copied = 0;
+        let mut is_announced = false;
         let mut unknown: Vec<Range<usize>> = Vec::new();
         for (i, token) in self.tokens.iter().enumerate() {
             let text = self.slice(i, i + 1);
@@ -482,7 +491,8 @@ fn money_or_multiple(text: &str, is_announced: bool) -> Option<Phrase<'_>> {
     }
     let lower = text.to_ascii_lowercase();
     let (count, rest) = units::split_count(&lower).filter(|(count, _)| count.scale == 0)?;
-    let (count, rest) = (count.digits, &text[text.len() - rest.len()..]);
+    let count = count.digits;
+    let rest = &text[text.len() - rest.len()..];
     let is_round = count >= 100 && 10_i64.pow(count.ilog10()) == count;
     match Measure::from_word(rest) {
         Some(unit) if unit.dimension == Dimension::Percent => None,

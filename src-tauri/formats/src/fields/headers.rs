@@ -45,7 +45,8 @@ pub(super) fn guess_mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
         }
     }
     candidates.sort_unstable();
-    let (mut mapping, mut taken) = (Mapping::default(), BTreeSet::new());
+    let mut mapping = Mapping::default();
+    let mut taken = BTreeSet::new();
     for (_, column, field) in candidates {
         if !mapping.columns.contains_key(&headers[column]) && taken.insert(field) {
             mapping.columns.insert(headers[column].clone(), field.to_owned());

@@ -258,10 +258,8 @@ impl SheetKind {
     }
 
     fn products_or_shipments(headers: &[String]) -> Self {
-        let (products, shipments) = (
-            Self::Products.guess_mapping(headers),
-            Self::Shipments.guess_mapping(headers),
-        );
+        let products = Self::Products.guess_mapping(headers);
+        let shipments = Self::Shipments.guess_mapping(headers);
         let more = products.columns.len() > shipments.columns.len();
         if !has_required_fields(Self::Shipments, &shipments) && (more || has_required_fields(Self::Products, &products))
         {

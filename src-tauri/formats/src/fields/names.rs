@@ -40,7 +40,8 @@ pub(super) struct HeaderTable {
 }
 
 pub(super) static HEADER_TABLE: LazyLock<HeaderTable> = LazyLock::new(|| {
-    let (mut list, mut rank) = (HeaderTable::default(), 0);
+    let mut list = HeaderTable::default();
+    let mut rank = 0;
     for cells in vocabulary::split_lines(include_str!("../../../../assets/import/headers.tsv")) {
         for written in cells[3].split('|') {
             rank += 1;
@@ -63,7 +64,8 @@ pub(super) static HEADER_TABLE: LazyLock<HeaderTable> = LazyLock::new(|| {
 
 /// The listed names by their concepts. A slash or a percent sign would get lost among them.
 static BY_CONCEPTS: LazyLock<BTreeMap<Concepts, Meanings>> = LazyLock::new(|| {
-    let (mut index, known) = (BTreeMap::<Concepts, Meanings>::new(), Memo::default());
+    let mut index = BTreeMap::<Concepts, Meanings>::new();
+    let known = Memo::default();
     for meaning in HEADER_TABLE.headers.values().flatten() {
         let concepts = known.get(meaning.written, || words::concepts(meaning.written));
         let is_divided = meaning.written.contains('/') && (concepts.contains("carton") || concepts.contains("weight"));
@@ -202,7 +204,8 @@ impl Column {
 
     /// The concepts of a name with what the other parts add to them, the fullest first: `Gross kg` is a weight.
     fn readings(&self, name: &str) -> Vec<Concepts> {
-        let (header, mut concepts) = (&self.header, words::concepts(name));
+        let header = &self.header;
+        let mut concepts = words::concepts(name);
         let with = |concepts: &Concepts, more: &str| -> Concepts {
             concepts
                 .iter()
@@ -279,7 +282,8 @@ impl Column {
     /// A name in two languages. One half is enough only across scripts, and only if the other adds nothing.
     fn bilingual(&self) -> Option<(Certainty, Meanings)> {
         let name = &self.header.name;
-        let (han, latin) = (name.replace(|c| !is_han(c), ""), name.replace(is_han, " "));
+        let han = name.replace(|c| !is_han(c), "");
+        let latin = name.replace(is_han, " ");
         let by_script = !han.is_empty() && latin.contains(char::is_alphabetic);
         let lines = self
             .header

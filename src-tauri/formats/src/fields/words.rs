@@ -71,7 +71,8 @@ pub(super) fn sequence(name: &str) -> Vec<String> {
             words.push(without_umlauts(&word));
         }
     }
-    let (mut found, mut start) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut start = 0;
     while let Some(word) = words.get(start) {
         let mut ends = (start + 1..=words.len().min(start + MAX_WORDS)).rev();
         let listed = ends.find_map(|end| Some((end, vec![*WORDS.get(&words[start..end].concat())?])));

@@ -20,7 +20,8 @@ pub fn search_places(query: &PlaceQuery) -> Result<Vec<PlaceMatch>> {
 }
 
 fn unambiguous_zone(place: &Place) -> Option<String> {
-    let (zones, now) = (possible_zones(place), Utc::now());
+    let zones = possible_zones(place);
+    let now = Utc::now();
     let clock = |zone: &Tz| now.with_timezone(zone).naive_local();
     let first = zones.first()?;
     let agree = zones.iter().all(|zone| clock(zone) == clock(first));

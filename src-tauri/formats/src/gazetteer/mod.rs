@@ -52,9 +52,12 @@ impl GazetteerEntry {
     pub fn from_code(code: &str) -> Option<Self> {
         let is_code = code.len() > 3 && code.starts_with(|c: char| c.is_ascii_uppercase());
         let mut cells = table::row(code).filter(|_| is_code)?.split('\t');
-        let (code, official_name) = (cells.next()?, cells.next()?);
+        let code = cells.next()?;
+        let official_name = cells.next()?;
         let mut next = || cells.next().unwrap_or_default();
-        let (region, lat, lon) = (next(), next().parse::<i64>().ok(), next().parse::<i64>().ok());
+        let region = next();
+        let lat = next().parse::<i64>().ok();
+        let lon = next().parse::<i64>().ok();
         Some(Self {
             code,
             official_name,

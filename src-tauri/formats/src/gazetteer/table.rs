@@ -7,7 +7,8 @@ static TABLE: &str = include_str!("../../../../assets/reference/gazetteer.tsv");
 pub(super) fn lines_starting_with(start: &str) -> impl Iterator<Item = &'static str> {
     let bytes = TABLE.as_bytes();
     // Both bounds are always the beginning of a line.
-    let (mut low, mut high) = (0, bytes.len());
+    let mut low = 0;
+    let mut high = bytes.len();
     while low < high {
         let middle = low.midpoint(high);
         let before = bytes[low..middle].iter().rposition(|byte| *byte == b'\n');

@@ -63,14 +63,16 @@ static CACHE: LazyLock<Mutex<Cache>> = LazyLock::new(Mutex::default);
 
 /// A lower bound of the kilometres between any places of two countries; 0 for neighbours and unknown countries.
 pub fn least_distance_km(one: &str, other: &str) -> i64 {
-    let (mut cache, pair) = (CACHE.lock(), [one, other].map(str::to_owned));
+    let mut cache = CACHE.lock();
+    let pair = [one, other].map(str::to_owned);
     if let Some(known) = cache.distances.get(&pair) {
         return *known;
     }
     for country in &pair {
         cache.cells.entry(country.clone()).or_insert_with(|| cells(country));
     }
-    let (ours, theirs) = (&cache.cells[one], &cache.cells[other]);
+    let ours = &cache.cells[one];
+    let theirs = &cache.cells[other];
     let cosines = (ours.iter()).flat_map(|a| theirs.iter().map(move |b| a[0] * b[0] + a[1] * b[1] + a[2] * b[2]));
     let angle = cosines.reduce(f64::max).unwrap_or(1.0).min(1.0).acos();
     let distance = (angle * EARTH_RADIUS_KM - MARGIN_KM).max(0.0) as i64;

@@ -67,7 +67,8 @@ impl Clause {
 
 /// Whether a new clause begins with `rest` although no mark says so.
 fn starts_clause(head: &[Token], rest: &[Token]) -> bool {
-    let (token, so_far) = (&rest[0], senses_of(head));
+    let token = &rest[0];
+    let so_far = senses_of(head);
     if token.has(BREAK | AND | BECAUSE | CONDITION) {
         return true;
     }
@@ -169,7 +170,8 @@ fn inherited(before: &Clause, clause: &Clause) -> Senses {
 
 pub(super) fn split(mut tokens: Vec<Token>) -> Vec<Clause> {
     tokens.retain(|token| token.senses.has(!(FILLER | OF | LABEL | GERMAN)));
-    let (mut clauses, mut start) = (Vec::<Clause>::new(), 0);
+    let mut clauses = Vec::<Clause>::new();
+    let mut start = 0;
     for end in 1..=tokens.len() {
         if end < tokens.len() && !starts_clause(&tokens[start..end], &tokens[end..]) {
             continue;

@@ -67,8 +67,11 @@ pub fn code_list<'a>(header: &str, cells: impl Iterator<Item = &'a str>) -> Opti
 
 /// Splits `VD - Vessel departure`, `EST ARRI` or `Loaded (AE)` into the code, the list that the text names, and the rest.
 pub(super) fn split(text: &str) -> Option<(Code, Option<&'static str>, String)> {
-    let (mut list, mut rest, mut found) = (None, text.to_owned(), None);
-    let (units, mut is_leading) = (units(text), true);
+    let mut list = None;
+    let mut rest = text.to_owned();
+    let mut found = None;
+    let units = units(text);
+    let mut is_leading = true;
     for unit in &units {
         let word = &text[unit.clone()];
         let is_bracketed = text[..unit.start].ends_with(['(', '[']) && text[unit.end..].starts_with([')', ']']);

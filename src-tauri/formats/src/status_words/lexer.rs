@@ -39,7 +39,8 @@ pub(super) fn senses_of(tokens: &[Token]) -> Senses {
 
 /// Words, and single Chinese characters.
 pub(super) fn units(text: &str) -> Vec<Range<usize>> {
-    let (mut units, mut is_open) = (Vec::<Range<usize>>::new(), false);
+    let mut units = Vec::<Range<usize>>::new();
+    let mut is_open = false;
     for (start, letter) in text.char_indices() {
         let is_word = !is_han(letter) && (letter.is_alphanumeric() || matches!(letter, '\u{300}'..='\u{36f}'));
         let end = start + letter.len_utf8();
@@ -95,12 +96,14 @@ fn figure_senses(key: &str) -> Option<Senses> {
 fn segment(text: &str, context: &Context<'_>) -> Vec<Token> {
     let units = units(text);
     let keys: Vec<String> = units.iter().map(|unit| spelling_key(&text[unit.clone()])).collect();
-    let (places, vessels) = (names::keys(context.places), names::keys(&[context.conveyance]));
+    let places = names::keys(context.places);
+    let vessels = names::keys(&[context.conveyance]);
     // For each unit: the cost of the rest, and the end and senses of the token that starts there.
     let mut best = vec![(0, 0, 0); units.len() + 1];
     for start in (0..units.len()).rev() {
         best[start] = (best[start + 1].0 + UNKNOWN_COST, start + 1, UNKNOWN);
-        let (mut key, mut is_joined) = (String::new(), true);
+        let mut key = String::new();
+        let mut is_joined = true;
         for last in start..units.len().min(start + MAX_UNITS) {
             key.push_str(&keys[last]);
             is_joined &= last == start || gap_senses(&text[units[last - 1].end..units[last].start]) == 0;
@@ -124,7 +127,8 @@ fn segment(text: &str, context: &Context<'_>) -> Vec<Token> {
             }
         }
     }
-    let (mut tokens, mut start) = (Vec::new(), 0);
+    let mut tokens = Vec::new();
+    let mut start = 0;
     while start < units.len() {
         let (_, end, senses) = best[start];
         let span = units[start].start..units[end - 1].end;
@@ -140,7 +144,8 @@ fn segment(text: &str, context: &Context<'_>) -> Vec<Token> {
 
 /// Adds the marks between the words, and joins neighbouring unknown words.
 fn with_marks(text: &str, words: Vec<Token>) -> Vec<Token> {
-    let (mut tokens, mut end) = (Vec::<Token>::new(), 0);
+    let mut tokens = Vec::<Token>::new();
+    let mut end = 0;
     for word in words.into_iter().map(Some).chain([None]) {
         let span = end..word.as_ref().map_or(text.len(), |word| word.span.start);
         let gap = &text[span.clone()];

@@ -17,16 +17,18 @@ pub(super) fn kind(clause: &Clause, whole: Senses) -> Option<StatusKind> {
         return hold(clause, whole);
     }
     if is_release_refused(clause, whole) {
-        return match clause.has(CUSTOMS) {
-            true => Some(Held),
-            false => is_by_carrier(clause).then_some(CarrierHeld),
+        return if clause.has(CUSTOMS) {
+            Some(Held)
+        } else {
+            is_by_carrier(clause).then_some(CarrierHeld)
         };
     }
     if clause.has(FREE_DAY) {
         // The last day for returning the empty container is another one.
-        return match clause.has(UNREAL | SPAN | EMPTY | RETURN | REMARK) || is_undated_change(clause) {
-            true => Some(Other),
-            false => Some(LastFreeDay),
+        return if clause.has(UNREAL | SPAN | EMPTY | RETURN | REMARK) || is_undated_change(clause) {
+            Some(Other)
+        } else {
+            Some(LastFreeDay)
         };
     }
     let is_estimate = is_estimate(clause);
@@ -139,7 +141,8 @@ pub(super) fn is_by_carrier(clause: &Clause) -> bool {
 fn is_release_refused(clause: &Clause, whole: Senses) -> bool {
     let is_owed = whole.has(MONEY) && clause.has(CARRIER) && !clause.has(CUSTOMS);
     let refuses = |pair: &[Token]| {
-        let (first, next) = (&pair[0], &pair[1]);
+        let first = &pair[0];
+        let next = &pair[1];
         let is_withheld = next.has(HOLD) && next.has(PAST) && !clause.tail().has(GOODS);
         (next.has(RELEASE | CLEAR) && (first.has(REFUSED) || (first.has(NOT) && is_owed)))
             || (first.has(RELEASE | CLEAR) && !clause.has(NOT) && (next.has(REFUSED) || is_withheld))
@@ -162,9 +165,10 @@ pub(super) fn is_proviso(clause: &Clause) -> bool {
 
 /// A container that comes or goes without a ship, train or aircraft passes a gate, unless it may be aboard one.
 fn gate_move(clause: &Clause) -> Option<StatusKind> {
-    let (kind, by_road, aboard) = match clause.has(ARRIVE) {
-        true => (GateIn, ORIGIN, DISCHARGE_PORT | DESTINATION | RELAY),
-        false => (GateOut, DISCHARGE_PORT | DESTINATION, ORIGIN | RELAY),
+    let (kind, by_road, aboard) = if clause.has(ARRIVE) {
+        (GateIn, ORIGIN, DISCHARGE_PORT | DESTINATION | RELAY)
+    } else {
+        (GateOut, DISCHARGE_PORT | DESTINATION, ORIGIN | RELAY)
     };
     let is_clear = clause.has(LADEN | ROAD | by_road) || (clause.has(TERMINAL) && !clause.has(PLACE));
     let is_at_gate = clause

@@ -87,9 +87,10 @@ impl Phrase {
         let tokens = lexer::tokens(text, context);
         let statements = statements::read(text, tokens.clone());
         // Without an event, a number may be the status itself.
-        let pattern = match statements.is_some() || lexer::senses_of(&tokens).has(EVENT | UNKNOWN) {
-            true => pattern::of(text, &tokens, statements.is_some()),
-            false => text.to_owned(),
+        let pattern = if statements.is_some() || lexer::senses_of(&tokens).has(EVENT | UNKNOWN) {
+            pattern::of(text, &tokens, statements.is_some())
+        } else {
+            text.to_owned()
         };
         Self {
             statements: statements.unwrap_or_default(),
@@ -230,12 +231,13 @@ pub fn read(text: &str, context: &Context<'_>) -> Phrase {
         // Words of another language leave the code to speak alone.
         let is_foreign =
             phrase.has(UNKNOWN) && !phrase.has(!(UNKNOWN | FILLER | GERMAN | BREAK | PREPOSITION | GOODS | VEHICLE));
-        phrase = match is_foreign {
-            true => Phrase {
+        phrase = if is_foreign {
+            Phrase {
                 assumed: vec![text],
                 ..Phrase::of_words(code.words, context)
-            },
-            false => phrase.with_code(code, context),
+            }
+        } else {
+            phrase.with_code(code, context)
         };
         pattern = format!("{}: {pattern}", context.code);
     }

@@ -60,7 +60,8 @@ fn vessel_length(text: &str, tokens: &[Token], before: Senses) -> Option<usize> 
     if !has_voyage && length > 2 && has(length - 1, PLACE) {
         length -= 1;
     }
-    let (name, span) = (&tokens[..length], first.span.start..tokens[..length].last()?.span.end);
+    let name = &tokens[..length];
+    let span = first.span.start..tokens[..length].last()?.span.end;
     let is_quoted = text[..span.start].ends_with(QUOTES) && (has_voyage || text[span.end..].starts_with(QUOTES));
     let stands_out = name.iter().all(is_upper)
         && !first.is_han

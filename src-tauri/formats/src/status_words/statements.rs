@@ -148,7 +148,9 @@ pub(super) fn read(text: &str, tokens: Vec<Token>) -> Option<Vec<Statement>> {
     }
     let is_delivery_doubtful = casts_doubt_on_delivery(text, &tokens);
     let clauses = clauses::split(tokens);
-    let (mut statements, mut affirmed, mut denied) = (Vec::<Statement>::new(), Senses::MIN, Senses::MIN);
+    let mut statements = Vec::<Statement>::new();
+    let mut affirmed = Senses::MIN;
+    let mut denied = Senses::MIN;
     for clause in &clauses {
         let kind = meaning::kind(clause, whole)?;
         let statement = fill(text, clause, kind)?;

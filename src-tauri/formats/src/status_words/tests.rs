@@ -36,7 +36,8 @@ fn summary(phrase: &Phrase) -> String {
 
 #[test]
 fn every_word_has_one_entry_with_known_senses() {
-    let (mut seen, mut wrong) = (BTreeMap::new(), Vec::new());
+    let mut seen = BTreeMap::new();
+    let mut wrong = Vec::new();
     for (word, senses) in entries() {
         if senses.has(UNKNOWN)
             || seen
@@ -51,7 +52,8 @@ fn every_word_has_one_entry_with_known_senses() {
 
 #[test]
 fn reads_whole_phrases_in_three_languages() {
-    let (samples, mut wrong) = (samples(), Vec::new());
+    let samples = samples();
+    let mut wrong = Vec::new();
     for (text, expected) in &samples {
         let phrase = read(text, &Context::default());
         if summary(&phrase) != *expected {

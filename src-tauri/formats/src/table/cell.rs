@@ -162,7 +162,8 @@ fn apply_code_format(digits: &str, format: &str) -> Option<String> {
     }
     let digits = format!("{digits:0>width$}");
     let (mut surplus, rest) = digits.split_at(digits.len() - width);
-    let (mut shown, mut rest) = (String::new(), rest.chars());
+    let mut shown = String::new();
+    let mut rest = rest.chars();
     for place in places {
         if place.is_none() {
             shown.push_str(std::mem::take(&mut surplus));

@@ -38,7 +38,8 @@ pub(super) fn read(text: &str) -> Result<RawSheet> {
 /// makes the largest block of equally wide records.
 fn detect_separator(text: &str) -> char {
     let mut records = vec![[0_usize; SEPARATORS.len()]];
-    let (mut quoted, mut previous) = (false, '\n');
+    let mut quoted = false;
+    let mut previous = '\n';
     for c in text.trim_start_matches([' ', '\r', '\n']).chars() {
         let place = SEPARATORS.iter().position(|mark| *mark == c);
         match (c, place, records.last_mut()) {
@@ -89,7 +90,9 @@ impl CsvParser<'_> {
 
     /// Reads one record, numbered by the line it starts on.
     fn read_record(&mut self, separator: char) -> Result<()> {
-        let (row, mut column, mut text) = (self.line, 0, String::with_capacity(128));
+        let row = self.line;
+        let mut column = 0;
+        let mut text = String::with_capacity(128);
         loop {
             text.clear();
             if self.rest.next_if_eq(&'"').is_some() {

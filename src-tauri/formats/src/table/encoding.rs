@@ -68,7 +68,8 @@ fn detect(bytes: &[u8]) -> (&'static Encoding, bool) {
         let by_chance = is_gb2312(bytes) && text.split(|c: char| c.is_ascii()).any(is_mojibake);
         return if by_chance { (GBK, true) } else { (UTF_8, false) };
     }
-    let (mut valid, mut wrong) = (0_usize, 0_usize);
+    let mut valid = 0_usize;
+    let mut wrong = 0_usize;
     for chunk in bytes.utf8_chunks() {
         valid += chunk.valid().bytes().filter(|byte| !byte.is_ascii()).count();
         wrong += chunk.invalid().len();
@@ -110,9 +111,11 @@ fn has_chinese_header(bytes: &[u8], encoding: &'static Encoding) -> bool {
 
 /// Whether all that is not ASCII comes in the byte pairs of GB 2312, and not only inside Latin words as in `Größe`.
 fn is_gb2312(bytes: &[u8]) -> bool {
-    let (mut at, mut apart) = (0, false);
+    let mut at = 0;
+    let mut apart = false;
     for run in bytes.chunk_by(|a, b| a.is_ascii() == b.is_ascii()) {
-        let (before, after) = (bytes[..at].last(), bytes.get(at + run.len()));
+        let before = bytes[..at].last();
+        let after = bytes.get(at + run.len());
         at += run.len();
         if run.is_ascii() {
             continue;

@@ -19,7 +19,8 @@ pub(super) fn remove(rows: &mut BTreeMap<u32, Row>, of_firms: bool) -> Vec<u32> 
     let Some((&last, _)) = rows.iter().rev().find(|(_, cells)| is_data(cells)) else {
         return Vec::new();
     };
-    let (mut removed, mut next) = (Vec::new(), last.saturating_add(1));
+    let mut removed = Vec::new();
+    let mut next = last.saturating_add(1);
     for (row, cells) in rows.range(next..) {
         let texts = filled_texts(cells);
         let is_apart = *row > next && texts.first().is_some_and(|text| !has_digit(text));

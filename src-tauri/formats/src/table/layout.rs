@@ -193,7 +193,8 @@ fn header_row_range(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u
 /// Whether two rows are one header: in two languages, or with units or subheadings below.
 fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
     let rows = [lines.row(top), lines.row(bottom)];
-    let (upper, lower) = (rows[0].as_slice(), rows[1].as_slice());
+    let upper = rows[0].as_slice();
+    let lower = rows[1].as_slice();
     let is_label = |cell: &Cell| !cell.is_numeric && !cell.text.starts_with(|c: char| c.is_ascii_digit());
     if filled_cells(upper).count() < 2
         || lower.is_empty()
@@ -246,7 +247,8 @@ fn join_header_rows(lines: &RawSheet, top: u32, bottom: u32) -> Vec<String> {
     let text = |row: u32, column: usize| lines.rows.get(&row).map_or("", |cells| cells.text(column));
     let mut group = "";
     let name = |column: usize| {
-        let (own, lower) = (text(top, column), text(bottom, column));
+        let own = text(top, column);
+        let lower = text(bottom, column);
         if !own.is_empty() || lower.is_empty() {
             group = own;
         }
@@ -291,9 +293,11 @@ fn is_divider(cells: &[Cell]) -> bool {
 
 /// Gives the value of a cell that is merged over several rows to each of them; returns those merges.
 fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
-    let (mut used, mut count) = (Vec::new(), 0_usize);
+    let mut used = Vec::new();
+    let mut count = 0_usize;
     for merge in std::mem::take(&mut lines.merges) {
-        let ((top, bottom), column) = (merge.rows, merge.column);
+        let (top, bottom) = merge.rows;
+        let column = merge.column;
         let cell = lines.rows.get(&top).and_then(|cells| cells.get(column));
         let Some(cell) = cell.filter(|cell| !cell.text.is_empty()) else {
             continue;
@@ -320,7 +324,8 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
 
 /// `D2` for row 2 and column index 3.
 fn cell_name(row: u32, column: usize) -> String {
-    let (mut name, mut rest) = (row.to_string(), column + 1);
+    let mut name = row.to_string();
+    let mut rest = column + 1;
     while rest > 0 {
         name.insert(0, ('A'..='Z').nth((rest - 1) % 26).unwrap_or('A'));
         rest = (rest - 1) / 26;

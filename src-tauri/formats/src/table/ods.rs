@@ -31,7 +31,9 @@ pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>> {
     let mut content = String::new();
     part.read_to_string(&mut content).map_err(damaged_error)?;
     let mut xml = xml_reader(&content);
-    let (mut sheets, mut hidden, mut style) = (Vec::new(), BTreeSet::new(), None);
+    let mut sheets = Vec::new();
+    let mut hidden = BTreeSet::new();
+    let mut style = None;
     loop {
         match xml.read_event().map_err(damaged_error)? {
             Event::Start(element) => match element.local_name().as_ref() {
@@ -87,7 +89,10 @@ impl Workbook for OdsWorkbook {
     fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
         let start = self.sheets.iter().find(|(sheet, _)| sheet.name == name);
         let mut xml = xml_reader(start.and_then(|(_, at)| self.content.get(*at..)).unwrap_or_default());
-        let (mut lines, mut row, mut next, mut column) = (RawSheet::default(), 1_u32, 1_u32, 0_usize);
+        let mut lines = RawSheet::default();
+        let mut row = 1_u32;
+        let mut next = 1_u32;
+        let mut column = 0_usize;
         let mut hidden = false;
         loop {
             let element = match xml.read_event().map_err(damaged_error)? {
@@ -105,10 +110,8 @@ impl Workbook for OdsWorkbook {
                 }
                 kind @ ("table-cell" | "covered-table-cell") => {
                     let shown = displayed_text(&mut xml)?;
-                    let (first, last) = (
-                        column,
-                        column + count_attribute(&element, "number-columns-repeated") as usize,
-                    );
+                    let first = column;
+                    let last = column + count_attribute(&element, "number-columns-repeated") as usize;
                     column = last;
                     if kind == "covered-table-cell" {
                         continue;
@@ -137,7 +140,8 @@ impl Workbook for OdsWorkbook {
 
 /// The text of the cell that just started, without its comment; each paragraph starts a line.
 fn displayed_text(xml: &mut Reader<&[u8]>) -> Result<String> {
-    let (mut text, mut depth) = (String::new(), 0_usize);
+    let mut text = String::new();
+    let mut depth = 0_usize;
     loop {
         match xml.read_event().map_err(damaged_error)? {
             Event::Start(element) if element.local_name().as_ref() == "annotation" => {

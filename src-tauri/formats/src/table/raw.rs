@@ -17,9 +17,10 @@ pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
         });
     }
     let text = encoding::decode(bytes, None)?.text;
-    let sheet = match text.trim_start().starts_with('<') {
-        true => html::read(&text)?,
-        false => delimited::read(&text)?,
+    let sheet = if text.trim_start().starts_with('<') {
+        html::read(&text)?
+    } else {
+        delimited::read(&text)?
     };
     Ok(vec![rows_of(sheet)])
 }

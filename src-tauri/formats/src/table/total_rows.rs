@@ -31,7 +31,8 @@ fn is_amount(cell: &Cell) -> bool {
 
 /// A label alone, or in two languages.
 fn is_plain_label(cell: &Cell) -> bool {
-    let (key, labels) = (spelling_key(&cell.text), || TOTAL_LABELS.split(' '));
+    let key = spelling_key(&cell.text);
+    let labels = || TOTAL_LABELS.split(' ');
     let mut rest = labels().filter_map(|label| key.strip_prefix(label));
     rest.any(|rest| rest.is_empty() || labels().any(|label| label == rest))
 }

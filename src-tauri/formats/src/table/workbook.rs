@@ -61,7 +61,9 @@ pub(super) fn with_open<T>(
 
 fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table> {
     let all = book.sheets();
-    let (mut sheets, mut fitting, mut tabular) = (Vec::new(), None, None);
+    let mut sheets = Vec::new();
+    let mut fitting = None;
+    let mut tabular = None;
     for (i, sheet) in all.iter().enumerate() {
         let probe = (all.len() > 1 && i < MAX_PROBED_SHEETS).then(|| book.read(&sheet.name, PROBE_ROWS));
         if let Some(Ok(lines)) = probe {

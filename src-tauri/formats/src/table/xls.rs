@@ -58,7 +58,9 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
     let mut stream = Vec::new();
     let mut part = file.open_stream(name).map_err(damaged_error)?.take(bytes.len() as u64);
     part.read_to_end(&mut stream).map_err(damaged_error)?;
-    let (mut codes, mut formats, mut starts) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let mut codes = BTreeMap::new();
+    let mut formats = Vec::new();
+    let mut starts = Vec::new();
     // The built-in formats of percentages.
     codes.extend([(9, "0%"), (10, "0.00%")].map(|(id, code)| (id, code.to_owned())));
     for (kind, data) in stream_records(&stream) {
@@ -73,7 +75,9 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>> {
     if starts.len() > MAX_SHEETS {
         return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
     }
-    let (mut styles, mut hidden, mut area) = (Vec::new(), Vec::new(), 0);
+    let mut styles = Vec::new();
+    let mut hidden = Vec::new();
+    let mut area = 0;
     for start in starts {
         let sheet = stream.get(start..).unwrap_or_default();
         styles.push(scan_sheet(sheet, &formats, &mut area)?);
@@ -165,7 +169,9 @@ fn format_code(data: &[u8]) -> Option<String> {
 
 /// Goes through the records of a sheet and adds the cells it spans to `area`.
 fn scan_sheet(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<CellStyles> {
-    let (mut styles, mut rows, mut columns) = (CellStyles::new(), 0_usize, 0_usize);
+    let mut styles = CellStyles::new();
+    let mut rows = 0_usize;
+    let mut columns = 0_usize;
     for (kind, data) in stream_records(stream) {
         let count = match kind {
             DIMENSIONS => {
@@ -184,7 +190,9 @@ fn scan_sheet(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Re
             _ => 0,
         };
         for i in 0..count {
-            let (row, column, style) = (read_u16(data, 0), read_u16(data, 2) + i, read_u16(data, 4 + 6 * i));
+            let row = read_u16(data, 0);
+            let column = read_u16(data, 2) + i;
+            let style = read_u16(data, 4 + 6 * i);
             (rows, columns) = (rows.max(row + 1), columns.max(column + 1));
             if formats.get(style).is_some_and(Option::is_some) {
                 styles.insert((row, column), style);

@@ -26,7 +26,8 @@ pub(super) fn hidden_rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>> {
     let part = target
         .strip_prefix('/')
         .map_or_else(|| format!("xl/{target}"), str::to_owned);
-    let (mut hidden, mut row) = (BTreeSet::new(), 0_u32);
+    let mut hidden = BTreeSet::new();
+    let mut row = 0_u32;
     for_each_element(&mut zip, &part, "row", |element| {
         let number = attribute(element, "r").and_then(|text| text.parse().ok());
         row = number.unwrap_or(row.saturating_add(1));

@@ -43,7 +43,8 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaim
     let customers = customers(workspace, &subject)?;
     if !customers.is_empty() && all.lines.iter().any(|line| line.details.is_some()) {
         let sha256 = json!(Hash::of(mail_text(&all).as_bytes()));
-        let (mail, us) = (node::read_mail(&workspace.local_store, MAIL_TOPIC)?, workspace.party());
+        let mail = node::read_mail(&workspace.local_store, MAIL_TOPIC)?;
+        let us = workspace.party();
         for party in customers {
             let mut sent = mail.iter().filter(|one| (one.from, one.to) == (us, party));
             let newest = sent.rfind(|one| one.body["lot"] == subject.as_str());
@@ -65,7 +66,8 @@ fn customers(workspace: &Workspace, lot: &Subject) -> Result<Vec<Party>> {
     if workspace.network().is_none() || type_of(lot) != "lot" {
         return Ok(Vec::new());
     }
-    let (us, all) = (workspace.party(), claims::deliveries(workspace, lot)?);
+    let us = workspace.party();
+    let all = claims::deliveries(workspace, lot)?;
     Ok(all
         .into_iter()
         .filter(|(from, to)| *from == us && *to != us)
@@ -100,7 +102,8 @@ pub(crate) fn send(workspace: &Workspace, lot: &str, to: &str) -> Result<Done> {
         .find(|one| one.to_string() == to);
     let customer = customer.ok_or_else(|| ErrorCode::ClaimRecipient.at("to"))?;
     let text = mail_text(&claims::collect(workspace, &lot)?);
-    let (sha256, letters) = (Hash::of(text.as_bytes()), text.chars().collect::<Vec<char>>());
+    let sha256 = Hash::of(text.as_bytes());
+    let letters = text.chars().collect::<Vec<char>>();
     if letters.len() > MAX_MAILS * MAIL_CHARS {
         return Err(ErrorCode::ClaimMailLarge.into());
     }
@@ -160,12 +163,13 @@ pub fn changes(
 }
 
 fn check_figure(figure: Decimal, most: u32, field: &str) -> Result<()> {
-    match (Decimal::ZERO..=Decimal::from(most)).contains(&figure) {
-        true => Ok(()),
-        false => Err(ErrorCode::ClaimFigure
+    if (Decimal::ZERO..=Decimal::from(most)).contains(&figure) {
+        Ok(())
+    } else {
+        Err(ErrorCode::ClaimFigure
             .at(field)
             .with("value", figure)
-            .with("most", most)),
+            .with("most", most))
     }
 }
 

@@ -19,7 +19,8 @@ pub(crate) fn export_claims(
     format: SupplierClaimsFormat,
     language: &str,
 ) -> Result<GeneratedFile> {
-    let (subject, language) = (goods::resolve(workspace, subject)?, parse_language(language)?);
+    let subject = goods::resolve(workspace, subject)?;
+    let language = parse_language(language)?;
     let all = claims::collect(workspace, &subject)?;
     let number = Row::from_subject(&subject).number;
     let (bytes, ending) = match format {
@@ -60,7 +61,8 @@ fn fields(line: &SupplierClaimLine, figures: &SupplierFigures, language: Languag
     let text = |key: &str| translate(language, &format!("supplier-claims.{key}"), &[]);
     let yes = |holds: &bool| text(if *holds { "yes" } else { "no" });
     let number = |figure: &Option<Decimal>| figure.map(String::from).unwrap_or_default();
-    let (set, mut found) = (line.details.as_ref(), Vec::new());
+    let set = line.details.as_ref();
+    let mut found = Vec::new();
     let declared_by = match figures {
         SupplierFigures::Plots {
             country,
@@ -112,7 +114,8 @@ fn rows(all: &SupplierClaims, number: &str, language: Language) -> Vec<[String; 
     let text = |key: &str| translate(language, &format!("supplier-claims.{key}"), &[]);
     let row = |goods: &ClaimedGoods, kind: &str, field: String, value: String| {
         let role = text(if goods.is_input { "input" } else { "itself" });
-        let (name, hs) = (in_language(&goods.name, language), goods.hs.clone().unwrap_or_default());
+        let name = in_language(&goods.name, language);
+        let hs = goods.hs.clone().unwrap_or_default();
         [
             number.to_owned(),
             role,

@@ -54,9 +54,10 @@ fn one_line(text: &str) -> String {
 /// Like [`one_line`], for a field of 1 to `most` characters.
 fn required(text: &str, most: usize, field: &str) -> Result<String> {
     let line = one_line(text);
-    match (1..=most).contains(&line.chars().count()) {
-        true => Ok(line),
-        false => Err(ErrorCode::ConformityText.at(field).with("most", most)),
+    if (1..=most).contains(&line.chars().count()) {
+        Ok(line)
+    } else {
+        Err(ErrorCode::ConformityText.at(field).with("most", most))
     }
 }
 
@@ -69,9 +70,10 @@ fn optional(text: Option<&str>, most: usize, field: &str) -> Result<Option<Strin
 /// One of our products or lots.
 fn own_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let subject = query::goods::resolve(workspace, text)?;
-    match subject.owner() == Some(workspace.party()) && matches!(type_of(&subject), "product" | "lot") {
-        true => Ok(subject),
-        false => Err(ErrorCode::ConformityNotOurs.at("goods")),
+    if subject.owner() == Some(workspace.party()) && matches!(type_of(&subject), "product" | "lot") {
+        Ok(subject)
+    } else {
+        Err(ErrorCode::ConformityNotOurs.at("goods"))
     }
 }
 

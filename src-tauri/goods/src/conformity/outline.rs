@@ -8,7 +8,8 @@ type Side = [Point; 2];
 /// 1 if `point` is left of the line through a side, −1 if it is right of it, 0 if it is on it.
 fn orientation([from, to]: Side, point: Point) -> i64 {
     let offset = |(x, y): Point| (i64::from(x - from.0), i64::from(y - from.1));
-    let (along, across) = (offset(to), offset(point));
+    let along = offset(to);
+    let across = offset(point);
     (along.0 * across.1 - along.1 * across.0).signum()
 }
 
@@ -17,7 +18,8 @@ fn meet(first: Side, second: Side, are_neighbours: bool) -> bool {
     let ends = |side: Side, other: Side| other.map(|point| orientation(side, point));
     match (ends(first, second), ends(second, first)) {
         ([0, 0], _) => {
-            let (start, end) = (first[0].max(second[0]), first[1].min(second[1]));
+            let start = first[0].max(second[0]);
+            let end = first[1].min(second[1]);
             start < end || start == end && !are_neighbours
         }
         ([a, b], [c, d]) => a != b && c != d && !are_neighbours,

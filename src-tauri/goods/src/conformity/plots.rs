@@ -215,7 +215,8 @@ fn add_geojson(object: &GeoObject, properties: &Value, country: &str, plots: &mu
 /// in if the plot has none of its own.
 pub fn feature(plot: &LandPlot, producer: Option<&str>, country: &str) -> String {
     let degrees = |millionths: i32| {
-        let (sign, size) = (if millionths < 0 { "-" } else { "" }, millionths.unsigned_abs());
+        let sign = if millionths < 0 { "-" } else { "" };
+        let size = millionths.unsigned_abs();
         format!("{sign}{}.{:06}", size / 1_000_000, size % 1_000_000)
     };
     let position = |(longitude, latitude): &(i32, i32)| format!("[{},{}]", degrees(*longitude), degrees(*latitude));

@@ -82,7 +82,8 @@ fn all(workspace: &Workspace) -> Result<BTreeMap<String, ServiceTicket>> {
 /// Our tickets on a product, lot or item, or all of them: open ones first, then the newest.
 pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<ServiceTicketLine>> {
     let wanted = subject.map(|subject| goods::resolve(workspace, subject)).transpose()?;
-    let (mut lines, mut known) = (Vec::new(), BTreeMap::<Subject, Vec<Delivery>>::new());
+    let mut lines = Vec::new();
+    let mut known = BTreeMap::<Subject, Vec<Delivery>>::new();
     for ticket in all(workspace)?.into_values() {
         let unit = parse_subject(&ticket.goods)?;
         let goods = Goods::read(workspace, &unit)?;
@@ -131,19 +132,20 @@ struct Delivery {
 fn possible_days(all: &[Delivery], serial: Option<&str>) -> Vec<Option<Day>> {
     let holds = |one: &Delivery| serial.is_some_and(|serial| one.runs.iter().any(|run| run_contains(run, serial)));
     let is_entered = all.iter().any(holds);
-    let possible = all.iter().filter(|one| match is_entered {
-        true => holds(one),
-        false => serial.is_none() || !one.is_complete,
+    let possible = all.iter().filter(|one| {
+        if is_entered {
+            holds(one)
+        } else {
+            serial.is_none() || !one.is_complete
+        }
     });
     possible.map(|one| one.day).collect()
 }
 
 fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
-    let (pending, us, mut found) = (
-        PendingView::new(workspace),
-        PartyRef::Party(workspace.party()),
-        Vec::new(),
-    );
+    let pending = PendingView::new(workspace);
+    let us = PartyRef::Party(workspace.party());
+    let mut found = Vec::new();
     for shipment in goods::shipments_of(workspace, unit)? {
         let view = shipment_view(&pending, &shipment)?;
         if view.consignee != us && !matches!(view.stage, Stage::Cancelled) {
@@ -189,9 +191,10 @@ fn term(ticket: &ServiceTicket, delivered: &[Option<Day>]) -> (Option<bool>, Opt
 fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
     let all = typed.iter().flat_map(|text| text.lines()).map(one_line);
     let all: Vec<String> = all.filter(|line| !line.is_empty()).collect();
-    match all.iter().map(|line| line.chars().count()).sum::<usize>() <= MAX_TEXT_CHARS {
-        true => Ok(all),
-        false => Err(ErrorCode::ConformityText.at(field).with("most", MAX_TEXT_CHARS)),
+    if all.iter().map(|line| line.chars().count()).sum::<usize>() <= MAX_TEXT_CHARS {
+        Ok(all)
+    } else {
+        Err(ErrorCode::ConformityText.at(field).with("most", MAX_TEXT_CHARS))
     }
 }
 

@@ -57,7 +57,8 @@ struct Cache {
 pub fn all(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>> {
     let party = workspace.party();
     // The outbox first, or a record that is confirmed in between would be in neither.
-    let (mut outbox, ours) = (workspace.node.outbox()?, format!("event:{party}:"));
+    let mut outbox = workspace.node.outbox()?;
+    let ours = format!("event:{party}:");
     outbox.retain(|record| record.subjects().iter().any(|one| one.as_str().starts_with(&ours)));
     workspace.node.wait_for_views();
     let query = |limit| RowQuery {
@@ -138,7 +139,8 @@ fn read(
 /// One entry for each hash. An event near the size limit of a record may be stored both whole and as an excerpt.
 fn merge(mut records: Vec<Arc<StoredEvent>>) -> Vec<Arc<StoredEvent>> {
     records.order_by_key(|record| record.position);
-    let (mut places, mut events) = (BTreeMap::new(), Vec::<Arc<StoredEvent>>::new());
+    let mut places = BTreeMap::new();
+    let mut events = Vec::<Arc<StoredEvent>>::new();
     for record in records {
         let place = *places.entry(record.event.hash.clone()).or_insert(events.len());
         if place == events.len() {

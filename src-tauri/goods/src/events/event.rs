@@ -231,7 +231,8 @@ fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
         let found = reference.key.iter().find(|(name, _)| name == ai);
         found.map(|(_, value)| value.clone())
     };
-    let (gtin, serial) = (value("01"), value("21"));
+    let gtin = value("01");
+    let serial = value("21");
     let own = named_subject(&reference.canonical).filter(|subject| subject.as_str().starts_with("lot:"));
     let lot = match (&gtin, value("10"), own) {
         (Some(gtin), Some(number), _) => Some(LotName::of_gtin(gtin, &number)),
@@ -260,7 +261,8 @@ fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
 
 /// Gives new goods the lot that their event states, and that lot its origin and product name.
 fn apply_master_data(goods: &mut [Goods], ilmd: &Value, described: &[Arc<LotName>]) {
-    let (number, origin) = (attribute(ilmd, "lotNumber"), attribute(ilmd, "countryOfOrigin"));
+    let number = attribute(ilmd, "lotNumber");
+    let origin = attribute(ilmd, "countryOfOrigin");
     let product_name = NAME_ATTRIBUTES.iter().find_map(|name| attribute(ilmd, name));
     let classes = goods.iter().filter(|one| !one.is_instance);
     let classes: Vec<Arc<LotName>> = classes.filter_map(|one| one.lot.clone()).collect();

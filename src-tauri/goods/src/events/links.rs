@@ -65,7 +65,8 @@ struct Step {
 impl EventLinks {
     /// Costs one query if no events are stored.
     pub fn load(workspace: &Workspace) -> Result<Self> {
-        let (log, mut links) = (EventLog::stored(workspace)?, Self::default());
+        let log = EventLog::stored(workspace)?;
+        let mut links = Self::default();
         if !log.events.is_empty() {
             let mut resolver = Resolver::new(workspace)?;
             links.add_links(workspace, &log, &steps(&log, &mut resolver)?)?;
@@ -97,7 +98,8 @@ impl EventLinks {
         }
         for start in uses.keys() {
             let Node::Lot(from) = start else { continue };
-            let (mut open, mut seen) = (vec![*start], BTreeSet::from([*start]));
+            let mut open = vec![*start];
+            let mut seen = BTreeSet::from([*start]);
             while let Some(node) = open.pop() {
                 let outputs = uses.get(node).into_iter().flatten().flat_map(|step| &step.outputs);
                 for (output, index) in outputs.filter(|(output, _)| seen.insert(*output)) {
@@ -122,7 +124,8 @@ impl EventLinks {
 
     fn add_deliveries(&mut self, workspace: &Workspace, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
         let mut totals = BTreeMap::<(Subject, Option<&str>), (Option<Quantity>, usize)>::new();
-        let (mut inbound, mut serials) = (BTreeSet::new(), BTreeMap::<_, Vec<String>>::new());
+        let mut inbound = BTreeSet::new();
+        let mut serials = BTreeMap::<_, Vec<String>>::new();
         for named in log.replay.named.values().filter(|named| !named.shipped.is_empty()) {
             let Some(lot) = resolver.lot_of(&named.goods)? else {
                 continue;
@@ -152,9 +155,10 @@ impl EventLinks {
             }
         }
         totals.retain(|key, _| !inbound.contains(key));
-        let firms = match totals.is_empty() {
-            true => BTreeMap::new(),
-            false => firms_by_gln(workspace)?,
+        let firms = if totals.is_empty() {
+            BTreeMap::new()
+        } else {
+            firms_by_gln(workspace)?
         };
         for ((lot, destination), (quantity, index)) in totals {
             let firm = destination.and_then(|gln| firms.get(gln)).cloned();

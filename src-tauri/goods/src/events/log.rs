@@ -26,7 +26,8 @@ type CachedLog = (Vec<Arc<StoredEvent>>, Arc<EventLog>);
 impl EventLog {
     /// The log of the events that our firm has captured.
     pub fn stored(workspace: &Workspace) -> Result<Arc<Self>> {
-        let (stored, cache) = (captured::all(workspace)?, workspace.extension::<Cache>());
+        let stored = captured::all(workspace)?;
+        let cache = workspace.extension::<Cache>();
         let mut cache = cache.0.lock();
         if let Some((known, log)) = &*cache
             && known.iter().map(Arc::as_ptr).eq(stored.iter().map(Arc::as_ptr))
@@ -100,7 +101,8 @@ fn retract_older_exports(events: &mut [Event]) {
 
 /// Gives every mention of a unit its lot, and every mention of a lot all that any event states of it.
 fn share_lots(events: &mut [Event]) {
-    let (mut lots, mut units) = (BTreeMap::<String, LotName>::new(), BTreeMap::new());
+    let mut lots = BTreeMap::<String, LotName>::new();
+    let mut units = BTreeMap::new();
     // What a retracted event states counts last.
     let (active, retracted): (Vec<&Event>, Vec<&Event>) = events.iter().partition(|one| one.retraction.is_none());
     for goods in active.into_iter().chain(retracted).flat_map(Event::all_goods) {

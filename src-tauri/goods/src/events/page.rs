@@ -31,7 +31,8 @@ const CONTAINER_PREFIX: &str = "urn:epc:id:bic:";
 
 /// The page of a lot or item, given by its subject, or of any identifier in events.
 pub(crate) fn page(workspace: &Workspace, id: &str, offset: u32) -> Result<EpcPage> {
-    let (log, id) = (EventLog::stored(workspace)?, normalize_id(id));
+    let log = EventLog::stored(workspace)?;
+    let id = normalize_id(id);
     let mut page = EpcPage::default();
     if log.events.is_empty() {
         return Ok(EpcPage { id, ..page });
@@ -215,7 +216,9 @@ pub fn find_container(
     if !log.replay.named.contains_key(&id) {
         return Ok(None);
     }
-    let (mut resolver, mut lots, mut open) = (Resolver::new(workspace)?, BTreeSet::new(), vec![&id]);
+    let mut resolver = Resolver::new(workspace)?;
+    let mut lots = BTreeSet::new();
+    let mut open = vec![&id];
     while let Some(container) = open.pop() {
         for (inner, content) in log.replay.contents.get(container).into_iter().flatten() {
             lots.extend(resolver.lot_of(&content.goods)?);

@@ -80,7 +80,8 @@ impl Replay {
         let is_packed = is_nested && event.is_containment() && event.parent.is_some();
         let listed = event.parent.iter().chain(event.goods.iter().filter(|_| !is_packed));
         let mut open: Vec<(&Goods, Option<&String>)> = listed.map(|goods| (goods, None)).collect();
-        let (mut reached, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut reached = Vec::new();
+        let mut seen = BTreeSet::new();
         if is_packed && event.action == "ADD" && event.step == "packing" {
             // Packing one more carton says nothing about those that are on the pallet already.
             let parent = event.parent.as_ref().map(|parent| &parent.id);
@@ -88,7 +89,8 @@ impl Replay {
             open.extend(event.goods.iter().map(|goods| (goods, parent)));
         }
         // An event may list both a container and what is in it.
-        let (mut loose, mut nested) = (Vec::new(), BTreeSet::new());
+        let mut loose = Vec::new();
+        let mut nested = BTreeSet::new();
         while let Some((goods, container)) = open.pop() {
             if !goods.is_instance && container.is_none() {
                 loose.push(goods);
@@ -141,7 +143,8 @@ impl Replay {
                 self.parents.insert(goods.id.clone(), parent.id.clone());
             }
             let contents = self.contents.entry(parent.id.clone()).or_default();
-            let (before, mut goods) = (contents.remove(&goods.id), goods.clone());
+            let before = contents.remove(&goods.id);
+            let mut goods = goods.clone();
             if let Some(before) = &before {
                 let had = before.goods.quantity.as_ref();
                 goods.quantity = match event.action.as_str() {
@@ -212,7 +215,8 @@ impl Replay {
         let is_loose = !goods.is_instance && content.is_none();
         let is_unnamed = last == Some(None) || (is_loose && shipped.contains_key(&None));
         let is_unshipped = last.is_none() && (!is_loose || shipped.is_empty());
-        let (source, destination) = (event.source.clone().map(Some), event.destination.clone());
+        let source = event.source.clone().map(Some);
+        let destination = event.destination.clone();
         let (from, to) = match event.step.as_str() {
             "shipping" => (last.or(source), Some(destination)),
             "departing" if !is_loose && (destination.is_some() || is_unshipped) => (last.or(source), Some(destination)),

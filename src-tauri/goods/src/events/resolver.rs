@@ -42,7 +42,8 @@ impl<'a> Resolver<'a> {
             limit: u32::MAX,
             ..RowQuery::default()
         };
-        let (mut by_gtin, mut by_article) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
+        let mut by_gtin = BTreeMap::<_, Vec<_>>::new();
+        let mut by_article = BTreeMap::new();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
             let subject = parse_subject(&row.subject)?;
             let is_ours = subject.owner() == Some(workspace.party());
@@ -207,7 +208,8 @@ impl<'a> Resolver<'a> {
 
     fn series_of(&mut self, product: &Subject) -> Result<&[LotSeries]> {
         if !self.series.contains_key(product) {
-            let (workspace, mut all) = (self.pending.workspace, Vec::new());
+            let workspace = self.pending.workspace;
+            let mut all = Vec::new();
             for lot in serials::query::lots_of(workspace, product)? {
                 for one in serials::query::series(workspace, &lot)? {
                     let list = one.series.root.map(|root| serials::query::list(workspace, &lot, &root));

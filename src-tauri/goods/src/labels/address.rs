@@ -161,9 +161,10 @@ impl Address {
 
     fn gs1_directory(&self) -> Option<String> {
         let gtin = self.gtin.as_ref()?;
-        match self.is_lot() {
-            true => self.has_lot_link.then(|| format!("01/{gtin}/10/{}", self.printed)),
-            false => Some(format!("01/{gtin}")),
+        if self.is_lot() {
+            self.has_lot_link.then(|| format!("01/{gtin}/10/{}", self.printed))
+        } else {
+            Some(format!("01/{gtin}"))
         }
     }
 
@@ -295,10 +296,8 @@ fn gtins_of_product(workspace: &Workspace, product: &Subject) -> Result<BTreeSet
 
 /// The subjects that migrated goods had on old ledgers.
 fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
-    let (owners, number) = (
-        former::owners(workspace, goods)?,
-        ids::decode(serials::query::local_part(goods)),
-    );
+    let owners = former::owners(workspace, goods)?;
+    let number = ids::decode(serials::query::local_part(goods));
     Ok(owners
         .iter()
         .filter_map(|owner| Subject::owned(type_of(goods), owner, &number).ok())

@@ -78,7 +78,9 @@ fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<S
 /// Completes what the public codes of a label have given with its lot, series or address of our own form.
 fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
     let first = |kind: &str| resolved.known.iter().find(|one| type_of(one) == kind).cloned();
-    let (item, lot, product) = (first("item"), first("lot"), first("product"));
+    let item = first("item");
+    let lot = first("lot");
+    let product = first("product");
     let serial = data.serial.clone().filter(|serial| is_serial(serial));
     if let Some(item) = item {
         let goods = serials::query::unit_of(workspace, &item)?.map(|(lot, _)| lot);
@@ -134,7 +136,8 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
     let is_foreign = product
         .as_ref()
         .is_some_and(|one| one.owner() != Some(workspace.party()));
-    let (goods, is_made) = (goods.or(product), is_made.filter(|_| !is_foreign));
+    let goods = goods.or(product);
+    let is_made = is_made.filter(|_| !is_foreign);
     resolved.label = Some(ScannedLabel {
         goods,
         serial,

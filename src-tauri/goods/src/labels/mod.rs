@@ -229,11 +229,10 @@ impl Template {
     fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
         let mut text = String::new();
         for serial in units.iter().map(Option::as_deref) {
-            let (url, code) = (
-                self.url(serial)?,
-                secret.zip(serial).map(|(secret, one)| secret.code(one)),
-            );
-            let (article, gtin) = (self.article.as_deref(), self.address.gtin.as_deref());
+            let url = self.url(serial)?;
+            let code = secret.zip(serial).map(|(secret, one)| secret.code(one));
+            let article = self.article.as_deref();
+            let gtin = self.address.gtin.as_deref();
             let cells = [article, gtin, self.lot(), serial, Some(url.as_str()), code.as_deref()];
             let cells = cells.map(Option::unwrap_or_default);
             if let Some(formula) = cells.into_iter().find(|cell| cell.starts_with(['=', '+', '-', '@'])) {
@@ -275,14 +274,16 @@ fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&Code
             changes.push(details::change(workspace, goods, &Labelled {})?);
         }
     }
-    match changes.is_empty() {
-        true => Ok(()),
-        false => sign_changes(workspace, changes).map(|_| ()),
+    if changes.is_empty() {
+        Ok(())
+    } else {
+        sign_changes(workspace, changes).map(|_| ())
     }
 }
 
 fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -> Result<Vec<u8>> {
-    let (mut file, count) = (Vec::new(), labels.size_hint().0);
+    let mut file = Vec::new();
+    let count = labels.size_hint().0;
     for label in labels {
         let format = render::write_zpl(stock, &label?)?;
         // Labels are alike in size, so the first decides.
@@ -397,7 +398,8 @@ fn note_missing_pages(workspace: &Workspace, runs: &[Run], format: LabelFormat) 
 
 /// One file of labels.
 pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<LabelFile> {
-    let (template, format) = (Template::new(workspace, request)?, request.format.unwrap_or_default());
+    let template = Template::new(workspace, request)?;
+    let format = request.format.unwrap_or_default();
     let limit = if format == LabelFormat::Csv {
         MAX_SERIALS
     } else {
@@ -407,7 +409,8 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
     if request.count.is_some_and(|count| !(1..=limit).contains(&count)) {
         return Err(too_many());
     }
-    let (start, positions) = (request.start.unwrap_or(1) as usize, template.stock.positions());
+    let start = request.start.unwrap_or(1) as usize;
+    let positions = template.stock.positions();
     if !(1..=positions).contains(&start) {
         return Err(ErrorCode::LabelsStart.at("start").with("most", positions));
     }

@@ -68,7 +68,8 @@ pub struct LabelledPackage {
 
 /// The SSCCs that any of the shipment's parties has issued. A firm that adds some repeats the earlier ones.
 pub fn issued(workspace: &Workspace, view: &ShipmentView) -> Result<IssuedSsccs> {
-    let (shipment, reader) = (parse_subject(&view.subject)?, DetailsReader::new(workspace)?);
+    let shipment = parse_subject(&view.subject)?;
+    let reader = DetailsReader::new(workspace)?;
     let mut all = Vec::new();
     for author in details::other_parties(workspace, &shipment)? {
         match reader.read_of::<IssuedSsccs>(&author, &shipment) {

@@ -37,7 +37,9 @@ pub fn firm_name(workspace: &Workspace) -> String {
 
 /// The document of [`did_web`]. It lists the keys that may now publish details of our goods.
 pub fn did_document(workspace: &Workspace, base_url: &str) -> Result<Value> {
-    let (did, party, now) = (did_web(base_url), workspace.party(), workspace.clock.now());
+    let did = did_web(base_url);
+    let party = workspace.party();
+    let now = workspace.clock.now();
     let kind = KindId::Published.text().parse::<Kind>().ok();
     let mandates = keys::party_state(workspace, &party)?
         .into_iter()

@@ -83,7 +83,8 @@ pub fn load(workspace: &Workspace) -> Result<Arc<Pages>> {
 
 /// Stores the pages of `old_ledger` that are new or have changed, and returns the number of records.
 pub fn save(workspace: &Workspace, old_ledger: &Workspace, mut pages: Pages) -> Result<usize> {
-    let (known, store) = (load(workspace)?, &workspace.local_store);
+    let known = load(workspace)?;
+    let store = &workspace.local_store;
     for (lot, page) in &mut pages {
         for (recall, texts) in known.get(lot).into_iter().flat_map(|known| &known.old_recalls) {
             // An older copy of the ledger may not know the recall at all.
@@ -114,7 +115,8 @@ pub fn save(workspace: &Workspace, old_ledger: &Workspace, mut pages: Pages) -> 
 }
 
 fn take_batch(pages: &mut Pages) -> Batch {
-    let (mut batch, mut size) = (Vec::new(), 0);
+    let mut batch = Vec::new();
+    let mut size = 0;
     while size < BATCH_BYTES
         && let Some(entry) = pages.pop_first()
     {

@@ -108,7 +108,8 @@ pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<Pass
     if type_of(goods) != "lot" {
         return Ok(Vec::new());
     }
-    let (shown, mut found) = (chosen(workspace, goods)?, Vec::new());
+    let shown = chosen(workspace, goods)?;
+    let mut found = Vec::new();
     for subject in trace::shipments_containing(workspace, goods)?.union(&shown) {
         if let Some(State::Shipment(state)) = workspace.try_state(subject)?.as_deref()
             && (state.stage != Stage::Cancelled || shown.contains(subject))

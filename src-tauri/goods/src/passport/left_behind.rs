@@ -46,7 +46,8 @@ pub fn page_of(
         return Ok(None);
     };
     let product = serials::query::product_of(old_ledger, lot)?.unwrap_or_else(|| lot.clone());
-    let (name, goods) = (names::row(old_ledger, &product)?.name, [product, lot.clone()]);
+    let name = names::row(old_ledger, &product)?.name;
+    let goods = [product, lot.clone()];
     let mut origins = nearest_origins(old_ledger, lot, usize::MAX)?;
     origins.retain(|origin| !goods.contains(origin));
     let old_recalls = open_recalls(old_ledger, &goods, &origins)?;
@@ -93,7 +94,9 @@ fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entr
     if pages.is_empty() {
         return Ok(Vec::new());
     }
-    let (entries, mut taken, mut found) = (published::all(workspace)?, BTreeMap::new(), Vec::new());
+    let entries = published::all(workspace)?;
+    let mut taken = BTreeMap::new();
+    let mut found = Vec::new();
     for (_, entry) in entries.iter().chain(new) {
         taken.extend(entry.directories.iter().map(|path| (path.as_str(), &entry.base_url)));
     }
@@ -149,7 +152,8 @@ pub(super) fn add_notices(
     base_url: &str,
     new: &[(Subject, Entry)],
 ) -> Result<Vec<(String, Value)>> {
-    let (pages, mut written) = (former_pages::load(workspace)?, Vec::new());
+    let pages = former_pages::load(workspace)?;
+    let mut written = Vec::new();
     for due in site_pages(workspace, &pages, new)? {
         if due.page.base_url == base_url && due.needs_notice {
             let html = notice(due.page, &due.open, "passport.notice-ended");
@@ -166,9 +170,10 @@ pub(super) fn add_notices(
 /// Another computer has named the directory, and must not make this one write outside the site.
 fn require_relative(directory: &str) -> Result<()> {
     let mut parts = Path::new(directory).components().peekable();
-    match parts.peek().is_some() && parts.all(|part| matches!(part, Component::Normal(_))) {
-        true => Ok(()),
-        false => Err(ErrorCode::FileNameReserved.with("path", directory)),
+    if parts.peek().is_some() && parts.all(|part| matches!(part, Component::Normal(_))) {
+        Ok(())
+    } else {
+        Err(ErrorCode::FileNameReserved.with("path", directory))
     }
 }
 
@@ -182,7 +187,9 @@ pub(crate) fn served(workspace: &Workspace, label: &LabelData, has_passport: boo
     if !workspace.is_alliance() {
         return Ok(None);
     }
-    let (pages, mut found, mut open) = (former_pages::load(workspace)?, None, Recalls::new());
+    let pages = former_pages::load(workspace)?;
+    let mut found = None;
+    let mut open = Recalls::new();
     for page in pages.values() {
         if label.names_lot(&page.number, &page.directories) && (!has_passport || keeps_address(page)) {
             open.extend(recalls_of(workspace, page)?);

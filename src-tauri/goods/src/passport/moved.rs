@@ -20,7 +20,8 @@ pub fn mark(old_ledger: &Workspace, alliance: &Workspace, goods: &[Subject]) -> 
     if goods.is_empty() {
         return Ok(());
     }
-    let (store, name) = (&old_ledger.local_store, json!(alliance.node.genesis().name()));
+    let store = &old_ledger.local_store;
+    let name = json!(alliance.node.genesis().name());
     store.put(SUCCESSORS, &firm_name(alliance), &name)?;
     Ok(store.put_all(GOODS, goods.iter().map(|goods| (goods.to_string(), name.clone())))?)
 }

@@ -54,7 +54,9 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         let change = labels::address::base_url_change(workspace, &base_url)?;
         sign_changes(workspace, Vec::from_iter(change))?;
     }
-    let (mut pages, mut urls, mut needs_error_page) = (Vec::new(), Vec::new(), false);
+    let mut pages = Vec::new();
+    let mut urls = Vec::new();
+    let mut needs_error_page = false;
     for goods in wanted {
         settle(workspace, &goods)?;
         let address = Address::of(workspace, &goods)?;
@@ -88,7 +90,8 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
 
 fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: &str) -> Result<Vec<Subject>> {
     let with_outdated = request.outdated == Some(true);
-    let (mut wanted, mut elsewhere) = (Vec::new(), Vec::new());
+    let mut wanted = Vec::new();
+    let mut elsewhere = Vec::new();
     if request.subject.is_some() || !with_outdated {
         let goods = our_goods(workspace, request.subject.as_deref().unwrap_or_default())?;
         wanted.push(page_goods(workspace, goods)?);
@@ -140,7 +143,8 @@ pub(super) fn add_passport(
     address: &Address,
     entry: &Entry,
 ) -> Result<bool> {
-    let (goods, directory) = (&address.goods, address.directory());
+    let goods = &address.goods;
+    let directory = address.directory();
     let mut data = PageData::of(workspace, goods)?;
     data.base_url = Some(entry.base_url.clone());
     data.url = Some(address.url(&entry.base_url, None));
@@ -161,11 +165,10 @@ fn add_units(
     entry: &Entry,
     data: &mut PageData,
 ) -> Result<bool> {
-    let (lot, directory) = (&address.goods, address.directory());
-    let (series, items) = (
-        serials::query::series(workspace, lot)?,
-        published::items(workspace, lot)?,
-    );
+    let lot = &address.goods;
+    let directory = address.directory();
+    let series = serials::query::series(workspace, lot)?;
+    let items = published::items(workspace, lot)?;
     if items.len() > MAX_ITEMS {
         return Err(ErrorCode::PassportItems.at("subject").with("expected", MAX_ITEMS));
     }
@@ -244,9 +247,10 @@ fn add_list(files: &mut SiteFiles, directory: &str, list: &SerialList) -> Result
 pub fn add_did_document(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
     let document = format!("{:#}\n", did_document(workspace, base_url)?);
     // An old ledger replaces only its own document: the alliance's has the keys that are in use.
-    let mark = match moved::is_old_ledger(workspace)? {
-        true => format!("\"{}\"", workspace.party()),
-        false => "urn:sealroad:".to_owned(),
+    let mark = if moved::is_old_ledger(workspace)? {
+        format!("\"{}\"", workspace.party())
+    } else {
+        "urn:sealroad:".to_owned()
     };
     files.add_unless_foreign("did.json", &document, &mark)?;
     if path_of(base_url).is_none() {

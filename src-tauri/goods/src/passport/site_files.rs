@@ -109,9 +109,10 @@ impl SiteFiles {
                 }
                 let failed = |error: std::io::Error| UserError::file(&file, &error).at("out");
                 std::fs::create_dir_all(file.parent().unwrap_or(folder.as_path())).map_err(failed)?;
-                match is_small {
-                    true => std::fs::write(&file, content).map_err(failed),
-                    false => write_file(&file, content.as_bytes()),
+                if is_small {
+                    std::fs::write(&file, content).map_err(failed)
+                } else {
+                    write_file(&file, content.as_bytes())
                 }
             }
             Target::Storage(files) => {
@@ -123,9 +124,10 @@ impl SiteFiles {
                 Ok(())
             }
             Target::Archive(archive) => {
-                let method = match is_small {
-                    true => CompressionMethod::Stored,
-                    false => CompressionMethod::Deflated,
+                let method = if is_small {
+                    CompressionMethod::Stored
+                } else {
+                    CompressionMethod::Deflated
                 };
                 let options = SimpleFileOptions::default()
                     .compression_method(method)

@@ -75,7 +75,8 @@ fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Optio
 
 /// Adds the noted lots that have a duplicate, until one of the two series is withdrawn.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let (store, now) = (&workspace.local_store, workspace.clock.now());
+    let store = &workspace.local_store;
+    let now = workspace.clock.now();
     for (key, recorded, _) in store.list_as::<Option<Time>>(NAMESPACE)? {
         let lot = parse_subject(&key)?;
         let Some(product) = query::product_of(workspace, &lot)? else {

@@ -127,7 +127,8 @@ mod tests {
             assert_eq!(list.root(), history::root(list.ids()));
             for number in (0..2 * count + 9).step_by(1 + count as usize / 20) {
                 let serial = format!("S{number}");
-                let (id, mut leaves) = (serial_id(&lot, &serial), list.prove(&serial));
+                let id = serial_id(&lot, &serial);
+                let mut leaves = list.prove(&serial);
                 assert_eq!(verify(&list.root(), count, &id, &leaves), Some(number < count));
                 leaves.pop();
                 assert_eq!(verify(&list.root(), count, &id, &leaves), None);

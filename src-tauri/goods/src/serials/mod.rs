@@ -164,7 +164,8 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
 }
 
 fn random_serials(count: usize) -> Result<Vec<String>> {
-    let (mut seen, mut serials) = (HashSet::new(), Vec::with_capacity(count));
+    let mut seen = HashSet::new();
+    let mut serials = Vec::with_capacity(count);
     while serials.len() < count {
         for bytes in node::random::<{ 256 * RANDOM_LENGTH }>()?.chunks(RANDOM_LENGTH) {
             let serial: String = bytes
@@ -223,7 +224,8 @@ pub(crate) fn require_series(workspace: &Workspace, lot: &Subject, record: &str)
 
 /// Whether a lot has a serial number, with the proofs of that.
 pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Result<SerialCheck> {
-    let (lot, serial) = (find_goods(workspace, subject)?, serial.trim());
+    let lot = find_goods(workspace, subject)?;
+    let serial = serial.trim();
     lot_state(workspace, &lot)?;
     let made = query::made(workspace, &lot, serial)?;
     let mut check = SerialCheck {

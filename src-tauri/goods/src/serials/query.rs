@@ -273,7 +273,8 @@ pub fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str, typed:
                 .as_bytes(),
         )
     };
-    let (typed, secrets) = (digest(typed), code_secrets(workspace, lot)?);
+    let typed = digest(typed);
+    let secrets = code_secrets(workspace, lot)?;
     Ok(secrets.iter().any(|secret| digest(&secret.code(serial)) == typed))
 }
 
@@ -366,7 +367,8 @@ pub(super) fn first_in_series(
 
 /// A product's rejected series with their lots. Their labels may be printed, so the numbers stay reserved.
 pub(crate) fn rejected_series(workspace: &Workspace, product: &Subject) -> Result<Vec<(Subject, SerialSeries)>> {
-    let (mut rejected_lots, mut found) = (HashSet::new(), Vec::new());
+    let mut rejected_lots = HashSet::new();
+    let mut found = Vec::new();
     for RejectedRecord { record, .. } in workspace.node.rejected_records()? {
         if record.kind().as_str() == KindId::SeriesMade.text()
             && let Payload::SeriesMade(made) = Payload::parse(record.kind(), record.body_json())?

@@ -60,7 +60,8 @@ fn related_series(workspace: &Workspace, role: Role, target: &str) -> Result<Vec
 
 /// The lots that have a serial number in a range, in upper or lower case.
 pub fn in_ranges(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
-    let (serial, mut found) = (serial.to_ascii_uppercase(), Vec::new());
+    let serial = serial.to_ascii_uppercase();
+    let mut found = Vec::new();
     if !serial.ends_with(|one: char| one.is_ascii_digit()) {
         return Ok(found);
     }
@@ -76,7 +77,8 @@ pub fn in_ranges(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
 
 /// Our lots that have a serial number in a list that this computer can open. It decrypts all of them.
 pub fn in_lists(workspace: &Workspace, serial: &str) -> Result<Vec<Subject>> {
-    let (mut lists, mut found) = (BTreeMap::<String, (Subject, Hash)>::new(), Vec::new());
+    let mut lists = BTreeMap::<String, (Subject, Hash)>::new();
+    let mut found = Vec::new();
     for (lot, series) in related_series(workspace, LISTS, "")? {
         lists.extend(series.root.map(|root| (query::list_file_name(&root), (lot, root))));
     }

@@ -75,7 +75,8 @@ pub fn issue_list(workspace: &Workspace, lot: &Subject, list: Vec<String>) -> Re
 
 /// Serial numbers as a series of a lot, with the text of their list unless they are a range.
 pub fn series_of(lot: &Subject, list: &[String]) -> Result<(SerialSeries, Option<String>)> {
-    let (count, range) = (check_count(list.len())?, range_of(list));
+    let count = check_count(list.len())?;
+    let range = range_of(list);
     let text = range.is_none().then(|| list.join("\n") + "\n");
     let root = text.clone().map(|text| SerialList::new(lot, text).root());
     Ok((SerialSeries { count, range, root }, text))
@@ -121,7 +122,8 @@ pub fn sign_with_list(
         return Err(ErrorCode::SerialsSample.into());
     }
     let carrier = Payload::SupplyChainAnnotated(details::annotation(workspace, lot, false)?);
-    let (name, content) = (query::list_file_name(root), encode_base64(text.as_bytes()));
+    let name = query::list_file_name(root);
+    let content = encode_base64(text.as_bytes());
     let file = attach::attach(workspace, &name, "text/plain", &content)?;
     let private = [PrivateValues::new(), PrivateValues::new()];
     let prepared = review::review(workspace, &[series, carrier], vec![file.id], &private)?;

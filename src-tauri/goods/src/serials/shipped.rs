@@ -81,7 +81,8 @@ fn span(text: &str) -> Option<Vec<String>> {
         .into_iter()
         .flat_map(|one| text.match_indices(one));
     separators.find_map(|(at, separator)| {
-        let (first, last) = (text[..at].trim(), text[at + separator.len()..].trim());
+        let first = text[..at].trim();
+        let last = text[at + separator.len()..].trim();
         let count = range_from(first)?.position(last, MAX_SERIALS)? + 1;
         Some(expand(&(first.to_owned(), count)))
     })

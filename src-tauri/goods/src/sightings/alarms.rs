@@ -81,7 +81,8 @@ fn has_impossible_travel(sightings: &[Sighting]) -> bool {
     for (at, later) in sorted.iter().enumerate() {
         let clashing: Vec<_> = sorted[..at].iter().filter(|earlier| is_clash(earlier, later)).collect();
         for earlier in &clashing {
-            let (a, b) = (&earlier.country, &later.country);
+            let a = &earlier.country;
+            let b = &later.country;
             let times = occasions.entry((a.min(b), a.max(b))).or_default();
             if (times.last()).is_none_or(|last| earlier.until > last.plus_millis(OCCASION_MILLIS)) {
                 times.push(later.until);

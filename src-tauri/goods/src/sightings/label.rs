@@ -24,9 +24,11 @@ pub(super) struct Findings<'a> {
 impl Findings<'_> {
     /// The one answer: what must stop a buyer comes first.
     pub(super) fn answer(&self) -> LabelAnswer {
-        let (serial, warnings) = (self.serial.unwrap_or_default(), self.warnings);
+        let serial = self.serial.unwrap_or_default();
+        let warnings = self.warnings;
         let is_made = self.is_made.or(warnings.never_made.contains(serial).then_some(false));
-        let (is_destroyed, is_copied) = (warnings.destroyed.contains(serial), warnings.copied.contains(serial));
+        let is_destroyed = warnings.destroyed.contains(serial);
+        let is_copied = warnings.copied.contains(serial);
         // A warning about a serial shows that it was made.
         let is_known = is_made.unwrap_or(is_destroyed || is_copied);
         let states = [
@@ -51,9 +53,11 @@ impl Findings<'_> {
 
 /// The answer to a label from our ledger and our sightings.
 pub fn answer(workspace: &Workspace, label: &ScannedLabel, is_recalled: bool) -> Result<LabelAnswer> {
-    let (mut warnings, serial) = (SerialWarnings::default(), label.serial.as_deref());
+    let mut warnings = SerialWarnings::default();
+    let serial = label.serial.as_deref();
     let is_own = (label.goods.as_ref()).map(|goods| goods.owner() == Some(workspace.party()));
-    let (mut alarms, mut sold) = (Vec::new(), None);
+    let mut alarms = Vec::new();
+    let mut sold = None;
     if let (Some(goods), Some(serial)) = (&label.goods, serial) {
         warnings = serials::warnings::read(workspace, goods)?;
         let unit = Unit {
@@ -103,7 +107,8 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
         return Err(ErrorCode::Locked.into());
     }
     let goods = goods.filter(|_| serial.is_some() || is_made == Some(true));
-    let (goods, serial) = (goods.ok_or_else(unknown)?, serial.unwrap_or_default());
+    let goods = goods.ok_or_else(unknown)?;
+    let serial = serial.unwrap_or_default();
     if serial.is_empty() && act != Act::Scan {
         return Err(ErrorCode::SightingsNoSerial.at("code"));
     }

@@ -60,7 +60,8 @@ pub fn earliest(block: Time, sent: Time, received: Time) -> Time {
 
 /// Turns new mail into sightings, without its sender. Mail about anything but our goods is ignored.
 pub fn take_in(workspace: &Workspace) -> Result<()> {
-    let (us, store) = (workspace.party(), &workspace.local_store);
+    let us = workspace.party();
+    let store = &workspace.local_store;
     for mail in node::read_mail(store, TOPIC)? {
         let id = mail.id.to_string();
         if mail.to != us || store.get(TAKEN_NAMESPACE, &id)?.is_some() {
@@ -75,7 +76,8 @@ pub fn take_in(workspace: &Workspace) -> Result<()> {
 }
 
 fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
-    let (named, serial) = (&report.goods, report.serial.as_str());
+    let named = &report.goods;
+    let serial = report.serial.as_str();
     let is_ours = named.owner() == Some(workspace.party()) && workspace.try_state(named)?.is_some();
     let mut lots = match type_of(named) {
         _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),

@@ -127,9 +127,10 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
     }
     let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
     let Some(parsed) = ParsedRequest::parse(path, &request.query, &request.body) else {
-        return match path.ends_with(".ico") || path.ends_with(".txt") {
-            true => Ok(PassportReply::NotFound),
-            false => unknown(),
+        return if path.ends_with(".ico") || path.ends_with(".txt") {
+            Ok(PassportReply::NotFound)
+        } else {
+            unknown()
         };
     };
     let goods = match parsed.label.find(workspace)? {
@@ -198,7 +199,8 @@ fn answer_label(
         ..ServerReport::default()
     };
     if let Some(code) = request.code.as_deref().filter(|_| report.asks_code) {
-        let (result, first) = (check_code(unit, code)?, unit.first(&[Act::Claim])?);
+        let result = check_code(unit, code)?;
+        let first = unit.first(&[Act::Claim])?;
         if result.is_none() && (first.is_none() || request.is_new) {
             unit.record(true, sighting(Act::Claim))?;
         }
@@ -235,10 +237,8 @@ fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
 
 /// Why a hidden code is refused; `None` if it is right.
 fn check_code(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
-    let (guesses, key) = (
-        unit.workspace.extension::<Guesses>(),
-        (unit.goods.clone(), unit.serial.to_owned()),
-    );
+    let guesses = unit.workspace.extension::<Guesses>();
+    let key = (unit.goods.clone(), unit.serial.to_owned());
     let mut guesses = guesses.0.lock();
     guesses.retain(|_, (since, _)| since.elapsed() < GUESS_PERIOD);
     if guesses.get(&key).is_some_and(|(_, count)| *count >= MAX_GUESSES) {
@@ -257,7 +257,8 @@ pub(crate) fn cached(
     goods: &Subject,
     make: impl FnOnce() -> Result<PageData>,
 ) -> Result<PageData> {
-    let (cache, height) = (workspace.extension::<PageCache>(), workspace.height());
+    let cache = workspace.extension::<PageCache>();
+    let height = workspace.height();
     {
         let mut pages = cache.0.lock();
         pages.retain(|_, (at, since, _)| *at == height && since.elapsed() < MAX_CACHE_AGE);

@@ -124,10 +124,12 @@ impl Unit<'_> {
 
     /// Stores a sighting and the alarms that it raises.
     pub(super) fn record(&self, is_made: bool, sighting: Sighting) -> Result<()> {
-        let (workspace, lock) = (self.workspace, self.workspace.extension::<WriteLock>());
+        let workspace = self.workspace;
+        let lock = self.workspace.extension::<WriteLock>();
         let _guard = lock.0.lock();
         let is_from_stranger = sighting.source == Source::Page && !sighting.is_trusted();
-        let (mut kept, mut totals) = (self.sightings()?, totals(workspace, self.goods)?);
+        let mut kept = self.sightings()?;
+        let mut totals = totals(workspace, self.goods)?;
         if !add(&mut kept, &mut totals, sighting) {
             return Ok(());
         }
@@ -161,7 +163,8 @@ impl Unit<'_> {
 pub(super) fn close(workspace: &Workspace, goods: &Subject, serials: &[String], keeps_destruction: bool) -> Result<()> {
     let lock = workspace.extension::<WriteLock>();
     let _guard = lock.0.lock();
-    let (mut changed, mut keys) = (Vec::new(), Vec::new());
+    let mut changed = Vec::new();
+    let mut keys = Vec::new();
     for serial in serials {
         let unit = Unit {
             workspace,
@@ -182,7 +185,8 @@ pub(super) fn close(workspace: &Workspace, goods: &Subject, serials: &[String], 
 
 /// Notes that we have destroyed units, in one write.
 pub(super) fn note_destroyed(workspace: &Workspace, goods: &Subject, serials: &[String]) -> Result<()> {
-    let (lock, mut changed) = (workspace.extension::<WriteLock>(), Vec::new());
+    let lock = workspace.extension::<WriteLock>();
+    let mut changed = Vec::new();
     let _guard = lock.0.lock();
     for serial in serials {
         let unit = Unit {

@@ -72,7 +72,8 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         *counts.entry(goods).or_default() += 1;
     }
     for (goods, count) in counts {
-        let (row, values) = (names::row(workspace, &goods)?, [("count", count.to_string())]);
+        let row = names::row(workspace, &goods)?;
+        let values = [("count", count.to_string())];
         home.now.push(home_entry("serial-alarms", Some(row), None, &values));
     }
     Ok(())
@@ -138,7 +139,8 @@ fn lists(warnings: &mut SerialWarnings) -> [&mut std::collections::BTreeSet<Stri
 
 /// Signs the publications that differ from the current ones.
 fn publish(workspace: &Workspace, goods: &Subject, mut warnings: SerialWarnings) -> Result<()> {
-    let (mut parts, mut bytes) = (BTreeMap::<String, SerialWarnings>::new(), 0);
+    let mut parts = BTreeMap::<String, SerialWarnings>::new();
+    let mut bytes = 0;
     for (at, list) in lists(&mut warnings).into_iter().enumerate() {
         for serial in std::mem::take(list) {
             bytes += serde_json::json!(serial).to_string().len() + 1;

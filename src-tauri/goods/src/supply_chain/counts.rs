@@ -179,7 +179,8 @@ impl Stock {
         change: i64,
         at: &EventTime,
     ) -> Result<StockAdjusted> {
-        let (unit, (left, reservations)) = (lot_state(workspace, &self.lot)?.unit, self.holding(workspace)?);
+        let unit = lot_state(workspace, &self.lot)?.unit;
+        let (left, reservations) = self.holding(workspace)?;
         Ok(StockAdjusted {
             lot: self.lot.clone(),
             received_in: self.received_in.clone(),
@@ -205,7 +206,8 @@ impl Stock {
         };
         let place = place.ok_or_else(unknown)?;
         let origin = state.origin.clone().or_else(|| super::making::country_of(&place));
-        let (stem, mut suffix) = (number.chars().take(STEM_CHARS).collect::<String>(), 0_u32);
+        let stem = number.chars().take(STEM_CHARS).collect::<String>();
+        let mut suffix = 0_u32;
         loop {
             suffix += 1;
             let number = format!("{stem}-S{suffix}");
@@ -239,10 +241,8 @@ impl Stock {
 
     /// The records that add goods which the books never saw leave. They state no counted total.
     pub fn take_in(&self, workspace: &Workspace, amount: i64) -> Result<Vec<Payload>> {
-        let (change, at) = (
-            amount.min(self.room(&lot_state(workspace, &self.lot)?)),
-            self.next_time(workspace)?,
-        );
+        let change = amount.min(self.room(&lot_state(workspace, &self.lot)?));
+        let at = self.next_time(workspace)?;
         let mut entry = self.entry(workspace, AdjustmentReason::Count, change, &at)?;
         if change == amount {
             return Ok(vec![Payload::StockAdjusted(entry)]);

@@ -48,9 +48,10 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     if read.is_some() {
         derivation.set_facts(lot_facts(records), None);
     }
-    let state = match derivation.is_ours() {
-        true => pending.signed_state(subject)?,
-        false => pending.try_state(subject)?,
+    let state = if derivation.is_ours() {
+        pending.signed_state(subject)?
+    } else {
+        pending.try_state(subject)?
     };
     let lot = match state.as_deref() {
         Some(State::Lot(lot)) => Some(lot),

@@ -89,10 +89,8 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
             lot.map(event).into_iter().collect()
         }
         Payload::SerialMade(made) => {
-            let (event, lot) = (
-                serial_event(decoded, made),
-                ExportedLot::of(workspace, &made.lot, None)?,
-            );
+            let event = serial_event(decoded, made);
+            let lot = ExportedLot::of(workspace, &made.lot, None)?;
             lot.map(|lot| lot.describe(event)).into_iter().collect()
         }
         Payload::SeriesMade(made) => series_events(workspace, decoded, made)?,
@@ -143,7 +141,8 @@ struct ExportedLot {
 impl ExportedLot {
     /// None for a void lot. `made` is the quantity in its record, which counts if its state is withheld.
     fn of(workspace: &Workspace, lot: &Subject, made: Option<&Quantity>) -> Result<Option<Self>> {
-        let (class, entry) = (epc_class(workspace, lot)?, workspace.node.entry(lot)?);
+        let class = epc_class(workspace, lot)?;
+        let entry = workspace.node.entry(lot)?;
         let (quantity, origin) = match entry.as_ref().map(|entry| &*entry.state) {
             Some(State::Lot(state)) if state.void => return Ok(None),
             Some(State::Lot(state)) => (
@@ -337,7 +336,8 @@ fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, 
 
 /// Goods go into packages, and those into the shipment, which is what later events observe.
 fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Result<Vec<Value>> {
-    let (mut events, mut ids) = (Vec::new(), Vec::new());
+    let mut events = Vec::new();
+    let mut ids = Vec::new();
     for package in &packed.packages {
         let mut event = aggregation_event(workspace, record, package, packed)?;
         for id in package.marks().map(|mark| package_id(&mark, &packed.shipment)) {
@@ -366,7 +366,8 @@ fn package_id(mark: &str, shipment: &Subject) -> String {
 
 /// The event of one package, without its `parentID`.
 fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, packed: &Packed) -> Result<Value> {
-    let (mut children, mut quantities) = (Vec::new(), Vec::new());
+    let mut children = Vec::new();
+    let mut quantities = Vec::new();
     for content in &package.contents {
         if content.subject.as_str().starts_with("item:") {
             children.push(item_epc(workspace, &content.subject)?);

@@ -162,7 +162,8 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
     } else {
         "recall-inherited"
     };
-    let (mut entry, source) = (recall_entry(code, lot, &found), names::row(workspace, &source)?);
+    let mut entry = recall_entry(code, lot, &found);
+    let source = names::row(workspace, &source)?;
     entry.values.insert("source_number".to_owned(), source.number);
     entry.names.insert("source".to_owned(), source.name);
     Ok(Some(entry))

@@ -64,7 +64,8 @@ pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Su
 
 /// Goods may be sold afloat, or their receipt entered late, so using them is not refused.
 pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let (pending, mut shipments) = (PendingView::new(signing.workspace), BTreeSet::new());
+    let pending = PendingView::new(signing.workspace);
+    let mut shipments = BTreeSet::new();
     let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();
     for lot in taken.into_iter().filter(|goods| goods.type_name() == "lot") {
         shipments.extend(awaited_in(&pending, lot)?);

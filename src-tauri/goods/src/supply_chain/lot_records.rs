@@ -39,7 +39,8 @@ pub struct LotRecords {
 impl LotRecords {
     /// `None` for a lot whose records are withheld.
     pub fn read(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Self>> {
-        let (workspace, mut waiting) = (pending.workspace, pending.unconfirmed(lot)?.into_iter());
+        let workspace = pending.workspace;
+        let mut waiting = pending.unconfirmed(lot)?.into_iter();
         let unconfirmed = waiting.rfind(|new| new.payload.creates(new.stored.record.party(), lot));
         let confirmed = match workspace.node.entry(lot)?.as_ref().map(|entry| &*entry.state) {
             Some(State::Lot(state)) => workspace.node.record(&state.founded)?,

@@ -293,10 +293,8 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
 }
 
 pub(super) fn export(workspace: &Workspace, goods: &Subject, language: &str) -> Result<GeneratedFile> {
-    let (language, rows) = (
-        parse_language(language)?,
-        movements(workspace, goods, 0, u32::MAX)?.rows,
-    );
+    let language = parse_language(language)?;
+    let rows = movements(workspace, goods, 0, u32::MAX)?.rows;
     let bytes = workbook(&rows, language).map_err(UserError::bad_reply)?;
     let stem = number_of(goods).replace(|c: char| !c.is_alphanumeric(), "-");
     Ok(GeneratedFile::inline(format!("stock-{stem}.xlsx"), &bytes))
@@ -304,8 +302,10 @@ pub(super) fn export(workspace: &Workspace, goods: &Subject, language: &str) -> 
 
 /// The movements, oldest first.
 fn workbook(rows: &[StockMovement], language: Language) -> Result<Vec<u8>, XlsxError> {
-    let (mut book, day) = (Workbook::new(), Format::new().set_num_format("yyyy-mm-dd"));
-    let (sheet, text) = (book.add_worksheet(), |key: &str| translate(language, key, &[]));
+    let mut book = Workbook::new();
+    let day = Format::new().set_num_format("yyyy-mm-dd");
+    let sheet = book.add_worksheet();
+    let text = |key: &str| translate(language, key, &[]);
     let headings = [
         "stock.day",
         "stock.movement",

@@ -198,7 +198,8 @@ impl Batch<'_> {
         missing: impl Fn(&str) -> UserError,
     ) -> Result<Subject> {
         let number = typed(material.number.as_ref()).ok_or_else(|| missing("number"))?;
-        let (lot, name) = (self.own("lot", number)?, typed(material.material.as_ref()));
+        let lot = self.own("lot", number)?;
+        let name = typed(material.material.as_ref());
         if let Some(state) = self.workspace.pending_state(&lot)?.filter(|state| !state.is_vacant()) {
             // Two suppliers may use the same number.
             let product = name.map(|name| self.find("product", name, None)).transpose()?;
@@ -327,7 +328,8 @@ impl Batch<'_> {
 
     /// The first number of the series `M-001`, `M-002` … that is not in use.
     fn free_number(&self, subject_type: &str, prefix: &str) -> Result<String> {
-        let (stem, mut count) = (numbering::own_stem(self.workspace, &format!("{prefix}-"))?, 0);
+        let stem = numbering::own_stem(self.workspace, &format!("{prefix}-"))?;
+        let mut count = 0;
         loop {
             count += 1;
             let number = format!("{stem}{count:03}");

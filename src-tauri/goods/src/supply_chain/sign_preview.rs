@@ -35,7 +35,8 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
 
 /// What it takes for the pages behind printed labels to show a recall of these goods.
 fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
-    let (mut warnings, mut left) = (Vec::new(), Vec::new());
+    let mut warnings = Vec::new();
+    let mut left = Vec::new();
     if workspace.is_alliance() && labels::address::base_url(workspace)?.is_some() {
         warnings.push(effect_message("consequence.recall-passports", []));
     }

@@ -119,10 +119,8 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     let Some(kind) = query.type_filter.first() else {
         return Ok(());
     };
-    let (mut received, ours) = (
-        RECEIVED.targets(workspace, kind)?,
-        format!("{kind}:{}:", workspace.party()),
-    );
+    let mut received = RECEIVED.targets(workspace, kind)?;
+    let ours = format!("{kind}:{}:", workspace.party());
     received.retain(|(goods, _)| !goods.starts_with(&ours));
     if !received.is_empty() {
         let own = OWN.subjects(workspace, kind)?;
@@ -164,21 +162,24 @@ pub fn deduct_withheld(pending: &PendingView<'_>, subject: &Subject, row: &mut R
 /// Brings the stocks up to date, unless that is a rebuild, for which no page waits.
 fn catch_up(workspace: &Workspace) -> Result<bool> {
     let types = ["lot", "shipment", "reservation"];
-    match read_model::is_far_behind(workspace, &types)? {
-        true => Ok(false),
-        false => read_model::current(workspace, &types).map(|_| true),
+    if read_model::is_far_behind(workspace, &types)? {
+        Ok(false)
+    } else {
+        read_model::current(workspace, &types).map(|_| true)
     }
 }
 
 /// A page of goods, with the quantities that we hold.
 pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
-    let (is_current, us) = (catch_up(workspace)?, workspace.party());
+    let is_current = catch_up(workspace)?;
+    let us = workspace.party();
     let is_only_ours = query.by == us.to_string();
     if our_stock && is_current && is_only_ours {
         include_received(workspace, &mut query)?;
     }
     // The table sorts by the owners' balances. Where ours may differ, all rows are read and sorted here.
-    let (mut received, mut window) = (BTreeSet::new(), None);
+    let mut received = BTreeSet::new();
+    let mut window = None;
     if is_current && query.sort == "quantity" && query.type_filter == ["lot"] {
         received.extend(RECEIVED.targets(workspace, "lot")?.into_iter().map(|(lot, _)| lot));
         if !received.is_empty() || (our_stock && !is_only_ours && workspace.is_alliance()) {
@@ -248,7 +249,9 @@ fn add_uses(
     day: NaiveDate,
     booked: Option<Time>,
 ) {
-    let (record, us, mut sums) = (&decoded.stored.record, derivation.workspace.party(), BTreeMap::new());
+    let record = &decoded.stored.record;
+    let us = derivation.workspace.party();
+    let mut sums = BTreeMap::new();
     for taken in uses(&decoded.payload) {
         let keeper = taken
             .received_in

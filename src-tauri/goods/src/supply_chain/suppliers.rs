@@ -87,7 +87,8 @@ impl Deliveries {
     /// With the subject that they are about. Lots that were voided since are left out.
     pub fn read(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<(Subject, Self)> {
         let lot = as_first_known(workspace, lot)?;
-        let (key, mut standing) = (foreign_key(workspace, &format!("{supplier} {lot}"))?, Self::default());
+        let key = foreign_key(workspace, &format!("{supplier} {lot}"))?;
+        let mut standing = Self::default();
         for (shipment, ours) in details::read::<Self>(workspace, &key)?.unwrap_or_default().0 {
             if maker_of(workspace, &ours)?.is_some() {
                 standing.0.insert(shipment, ours);

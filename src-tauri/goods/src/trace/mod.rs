@@ -146,7 +146,8 @@ fn flows_of_items(workspace: &Workspace, lot: &Subject) -> Result<Vec<Flow>> {
 
 /// Returns the flows out of withheld goods, which are found in the records of the shipments and lots that we read.
 fn flows_of_withheld(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
-    let (mut sources, mut targets) = (BTreeSet::from([subject.clone()]), BTreeSet::new());
+    let mut sources = BTreeSet::from([subject.clone()]);
+    let mut targets = BTreeSet::new();
     for derived in workspace.node.derived_from(subject)? {
         if has_prefix(&derived, "item:") {
             targets.extend(workspace.node.derived_from(&derived)?);

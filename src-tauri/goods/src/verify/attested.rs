@@ -41,7 +41,8 @@ fn signers(facts: &AttestedFacts, goods: &[DisclosedGoods]) -> BTreeMap<String, 
 pub fn summary(file: &Disclosure) -> AttestedSummary {
     let facts = AttestedFacts::of(&file.statement);
     let readable = facts.is_ok();
-    let (facts, about) = (facts.unwrap_or_default(), &file.statement.about);
+    let facts = facts.unwrap_or_default();
+    let about = &file.statement.about;
     let mut goods = facts.disclosed_goods(file.head.time);
     let is_main = |one: &DisclosedGoods| one.subject == *about || facts.claims.contains(&one.subject);
     let is_lot = |one: &DisclosedGoods| one.subject.as_str().starts_with("lot:");
@@ -130,7 +131,8 @@ pub fn summary_lines(summary: &AttestedSummary, language: Language) -> Vec<Strin
     lines.extend((more > 0).then(|| text("disclosed.more", &[("n", &more.to_string())])));
     lines.extend((!lines.is_empty()).then(|| text("disclosed.may-be-seller", &[])));
     for notice in &summary.notices {
-        let (kind, day) = (serde_json::json!(notice.kind), notice.since.to_string());
+        let kind = serde_json::json!(notice.kind);
+        let day = notice.since.to_string();
         let hidden = if notice.hidden { "-hidden" } else { "" };
         let origin = if notice.corrects.as_deref() == Some("origin") {
             "-origin"

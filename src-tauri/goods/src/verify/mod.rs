@@ -151,10 +151,8 @@ pub(crate) fn build_verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>
 
 /// Fills the verdict with the contents of evidence for an audience that has passed every check.
 fn fill_attested_verdict(file: &Disclosure, verdict: &mut Verdict) {
-    let (facts, about) = (
-        AttestedFacts::of(&file.statement).unwrap_or_default(),
-        &file.statement.about,
-    );
+    let facts = AttestedFacts::of(&file.statement).unwrap_or_default();
+    let about = &file.statement.about;
     let firms = facts
         .firms
         .iter()
@@ -391,7 +389,8 @@ fn firm_name(evidence: &Evidence, subject: &Subject, public: LocalText) -> Local
     let records = evidence.records.iter().rev().map(|shown| &shown.record);
     let mut versions = records.filter(|record| record.subjects().first() == Some(subject));
     let opened = versions.find_map(|record| {
-        let (id, mut payload) = (record.id(), parse_payload(record)?);
+        let id = record.id();
+        let mut payload = parse_payload(record)?;
         let fields = profiles::field_values(evidence.openings.iter().filter(|opening| opening.record == id));
         sealed::open(&mut payload, record.party(), &fields);
         let profile = sealed::profile_of(&payload).filter(|profile| profile.is_unlisted())?;

@@ -105,7 +105,8 @@ impl Journey {
             0
         };
         let most = if self.chance(30) { 3 * DAY } else { MINUTE };
-        let (received, block) = (self.now + self.below(most), self.now - self.below(DAY));
+        let received = self.now + self.below(most);
+        let block = self.now - self.below(DAY);
         let [block, sent, at] = [block, self.now + error, received].map(|millis| Time::from_millis(millis).unwrap());
         self.see(
             act,
@@ -118,7 +119,8 @@ impl Journey {
     /// From the factory to a shop, by air or across borders by rail.
     fn deliver(&mut self) {
         self.own(Act::Scan);
-        let (is_by_rail, shop) = (self.chance(50), self.market());
+        let is_by_rail = self.chance(50);
+        let shop = self.market();
         for border in RAILWAY.into_iter().filter(|_| is_by_rail) {
             self.travel(border, 80.0);
             self.member(Act::Scan);
@@ -153,7 +155,8 @@ impl Journey {
             self.phone(Act::Claim, self.town.0);
         }
         self.rescan();
-        let (home, elsewhere) = (self.town, self.market());
+        let home = self.town;
+        let elsewhere = self.market();
         if self.chance(25) {
             // No address is looked at, so a VPN matters only if it changes the time zone too.
             self.phone(Act::Scan, elsewhere.0);
@@ -236,7 +239,8 @@ fn phones_need_more_clashes_than_firms() {
         }
         !alarms(true, &journey.seen).is_empty()
     };
-    let (china, germany) = ("Asia/Shanghai", "Europe/Berlin");
+    let china = "Asia/Shanghai";
+    let germany = "Europe/Berlin";
     assert!(has_alarm(&[
         (Source::Own, china, 0),
         (Source::Member, germany, 3 * HOUR)

@@ -214,7 +214,8 @@ fn each_label_is_answered_as_what_it_is() {
 fn passport_file_is_answered_from_its_evidence() {
     let factory = Factory::new();
     call_ok(&factory.app, factory.mark_call("I1", "destroyed"));
-    let (listed, item) = (factory.passport_file("Q7"), factory.passport_file("I1"));
+    let listed = factory.passport_file("Q7");
+    let item = factory.passport_file("I1");
     assert_eq!(factory.verify(&listed)["label"]["state"], "genuine");
     assert_eq!(factory.verify(&item)["label"]["state"], "destroyed");
     let renumbered = listed.replace(r#""serial":"Q7""#, r#""serial":"Q8""#);

@@ -73,7 +73,8 @@ fn run(workspace: &Arc<Workspace>, request: &Request, bytes: Vec<u8>) -> Result<
         let header = format!("GS1-Capture-Error-Behaviour: {behaviour}");
         return Err(Problem::new(&problem::UNSUPPORTED, &header));
     }
-    let (captures, created) = (workspace.extension::<Captures>(), workspace.clock.now());
+    let captures = workspace.extension::<Captures>();
+    let created = workspace.clock.now();
     let id = hex::encode(node::random::<8>().map_err(UserError::from)?);
     let _turn = captures.turn.lock();
     let report = capture::run(workspace, SOURCE_NAME, bytes, request.language())?;

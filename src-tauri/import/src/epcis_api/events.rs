@@ -181,7 +181,8 @@ pub(super) fn query(
             .extend(Condition::parse(name, value, &Context::default())?);
     }
     let found = query.run(events)?;
-    let (mut shown, mut bytes) = (Vec::new(), 0);
+    let mut shown = Vec::new();
+    let mut bytes = 0;
     for event in found.iter().skip(page.offset).take(page.size) {
         shown.push(as_stored(event));
         bytes += event.event.text.len();
@@ -189,7 +190,8 @@ pub(super) fn query(
             break;
         }
     }
-    let (length, now) = (shown.len(), workspace.clock.now().to_string());
+    let length = shown.len();
+    let now = workspace.clock.now().to_string();
     let response = match schema {
         None => Response::new(200, "application/json", to_text(&query_document(shown, &now))),
         Some(schema) => {

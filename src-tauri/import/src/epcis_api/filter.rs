@@ -114,7 +114,8 @@ impl Field {
     }
 
     fn read(&self, event: &Json) -> Vec<String> {
-        let (context, mut found) = (Context::from_object(event), Vec::<&Json>::new());
+        let context = Context::from_object(event);
+        let mut found = Vec::<&Json>::new();
         match self {
             Self::Members(paths) => found.extend(paths.iter().flat_map(|path| at_path(event, path))),
             Self::Extension { scope, names, is_inner } => {
@@ -264,9 +265,12 @@ impl Condition {
         // Clients often leave the `+` of an offset unescaped, and neither a time nor a URI has a blank.
         let plus = |one: &str| one.replace(' ', "+");
         let given = value.split('|').filter(|one| !one.is_empty());
-        let given = given.map(|one| match is_text && Instant::parse(&plus(one)).is_none() {
-            true => one.to_owned(),
-            false => plus(one),
+        let given = given.map(|one| {
+            if is_text && Instant::parse(&plus(one)).is_none() {
+                one.to_owned()
+            } else {
+                plus(one)
+            }
         });
         let given: Vec<String> = given.collect();
         let wanted: BTreeSet<String> = given.iter().map(|one| canonical(one, context)).collect();
@@ -336,7 +340,8 @@ fn fits(pattern: &str, id: &str) -> Option<bool> {
     let (_, rest) = urn.strip_prefix("urn:epc:")?.split_once(':')?;
     let (own_scheme, own) = rest.split_once(':')?;
     let is_kind = own_scheme == scheme || (own_scheme == "lgtin" && scheme == "sgtin" && fields.ends_with('*'));
-    let (fields, own): (Vec<&str>, Vec<&str>) = (fields.split('.').collect(), own.split('.').collect());
+    let fields: Vec<&str> = fields.split('.').collect();
+    let own: Vec<&str> = own.split('.').collect();
     let is_complete = fields.len() == own.len() || fields.last() == Some(&"*");
     Some(
         is_kind

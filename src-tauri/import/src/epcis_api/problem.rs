@@ -76,9 +76,10 @@ impl Problem {
 impl From<UserError> for Problem {
     fn from(error: UserError) -> Self {
         let is_waiting = [ErrorCode::Locked, ErrorCode::FirstRun].map(ErrorCode::as_str);
-        let kind = match is_waiting.contains(&error.code.as_str()) {
-            true => &NOT_READY,
-            false => &FAILED,
+        let kind = if is_waiting.contains(&error.code.as_str()) {
+            &NOT_READY
+        } else {
+            &FAILED
         };
         Self {
             cause: Some(Box::new(error)),

@@ -32,10 +32,12 @@ pub(crate) fn plan(
     may_assume_origin: bool,
     language: Language,
 ) -> Result<GoodsPlan> {
-    let (mut resolver, choices) = (Resolver::new(workspace)?, options.defaults.clone().unwrap_or_default());
+    let mut resolver = Resolver::new(workspace)?;
+    let choices = options.defaults.clone().unwrap_or_default();
     let stored = EventLog::stored(workspace)?;
     let stored = stored.events.iter().map(|event| (event.subject.clone(), event.clone()));
-    let (mut events, mut in_file) = (BTreeMap::<Subject, Event>::from_iter(stored), BTreeSet::new());
+    let mut events = BTreeMap::<Subject, Event>::from_iter(stored);
+    let mut in_file = BTreeSet::new();
     for (subject, summary) in file {
         if let Some(mut event) = Event::read(subject, summary, events.len())
             && !is_echo(workspace, &event)?

@@ -94,7 +94,8 @@ impl<'a> Planner<'a> {
     }
 
     pub(super) fn plan(mut self, log: &EventLog, file: &BTreeSet<Subject>) -> Result<GoodsPlan> {
-        let (named, mut new_lots) = (totals::named_by(log, file), Vec::new());
+        let named = totals::named_by(log, file);
+        let mut new_lots = Vec::new();
         let lots = named.iter().filter_map(|one| one.goods.lot.as_deref());
         let names = lots.filter_map(|lot| lot.product_key().cloned().zip(lot.product_name.clone()));
         self.names = names.collect();
@@ -236,7 +237,8 @@ impl<'a> Planner<'a> {
     }
 
     fn create_lot(&mut self, lot: &LotTotals<'_>) -> Result<Option<NewLot>> {
-        let (name, label) = (lot.name, self.product_name(lot.name));
+        let name = lot.name;
+        let label = self.product_name(lot.name);
         let key = name.product_key().cloned().unwrap_or_default();
         let line = self.plan.add_line("lot", Skipped, &name.number, &label);
         self.plan.lines[line].quantity.clone_from(&lot.quantity);
@@ -300,10 +302,8 @@ impl<'a> Planner<'a> {
         let Some(state) = self.resolver.lot_state(&subject)? else {
             return Ok(());
         };
-        let (label, made) = (
-            self.product_name(lot.name),
-            Quantity::from_millionths(state.made, state.unit),
-        );
+        let label = self.product_name(lot.name);
+        let made = Quantity::from_millionths(state.made, state.unit);
         let line = (self.plan).add_line("lot", Matched, &Row::from_subject(&subject).number, &label);
         self.plan.lines[line].quantity = Some(made).filter(|_| !state.void);
         if state.void && lot.first.is_some() {
@@ -312,10 +312,8 @@ impl<'a> Planner<'a> {
         if state.void || subject.owner() != Some(self.workspace.party()) {
             return Ok(());
         }
-        let (serials, is_managed) = (
-            self.new_serials(lot)?,
-            steps::is_managed(self.workspace, &subject, &state)?,
-        );
+        let serials = self.new_serials(lot)?;
+        let is_managed = steps::is_managed(self.workspace, &subject, &state)?;
         let units = pieces(
             serials
                 .len()
@@ -431,7 +429,8 @@ impl<'a> Planner<'a> {
                 gtin: goods.gtin.clone(),
                 ..LotName::default()
             };
-            let (label, problem) = (self.product_name(&name), self.product_problem(&name));
+            let label = self.product_name(&name);
+            let problem = self.product_problem(&name);
             let is_known = !self.resolver.products(&name).is_empty() || self.products.contains_key(key);
             let total = amounts
                 .into_iter()

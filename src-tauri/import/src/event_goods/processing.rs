@@ -71,7 +71,8 @@ pub(super) fn runs(planner: &mut Planner<'_>, log: &EventLog, lots: &[NewLot]) -
 /// The inputs that are lots of ours, and whether that is all of them.
 fn inputs(planner: &mut Planner<'_>, events: &[&Event], outputs: &[&NewLot]) -> Result<(Vec<LotUse>, bool)> {
     // For each lot its unit, its amounts and its single units, which may be the same goods.
-    let (mut used, mut is_complete) = (BTreeMap::<Subject, (Unit, i64, i64)>::new(), true);
+    let mut used = BTreeMap::<Subject, (Unit, i64, i64)>::new();
+    let mut is_complete = true;
     for goods in events.iter().flat_map(|event| &event.inputs) {
         let lot = own_lot(planner, goods)?.filter(|(lot, _)| outputs.iter().all(|output| output.subject != *lot));
         let amount = (lot.as_ref()).and_then(|(_, unit)| amount_in(goods.quantity.as_ref()?, *unit));

@@ -123,10 +123,8 @@ impl GoodsPlan {
 
     /// Adds a sentence to a line's remark, whose code is that of the last.
     pub(super) fn remark(&mut self, line: usize, code: &str, value: &str) {
-        let (sentence, line) = (
-            i18n::translate(self.language, code, &[("value", value)]),
-            &mut self.lines[line],
-        );
+        let sentence = i18n::translate(self.language, code, &[("value", value)]);
+        let line = &mut self.lines[line];
         let sentences: Vec<String> = line.reason.take().into_iter().chain([sentence]).collect();
         (line.code, line.reason) = (Some(code.to_owned()), Some(sentences.join(" ")));
     }
@@ -305,8 +303,11 @@ fn remember_quantities(workspace: &Workspace, steps: &[Step]) -> Result<()> {
 
 /// Why each record would be refused, after the valid ones before it.
 fn find_problems(workspace: &Workspace, steps: &[Step]) -> Result<Vec<Option<UserError>>> {
-    let (identity, mut composer, now) = (workspace.identity(), Composer::new(workspace), workspace.clock.now());
-    let (mut drafts, mut counts) = (Vec::new(), Vec::new());
+    let identity = workspace.identity();
+    let mut composer = Composer::new(workspace);
+    let now = workspace.clock.now();
+    let mut drafts = Vec::new();
+    let mut counts = Vec::new();
     for step in steps {
         let composed = composer.draft_document(&identity.party, &step.payload, &PrivateValues::new(), now);
         counts.push(composed.map(|parts| {

@@ -55,9 +55,12 @@ pub(super) fn lots<'a>(log: &'a EventLog, named: &[&'a Named]) -> Vec<LotTotals<
 fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
     entries.order_by_key(|(_, mention, _)| mention.event);
     let is_bought_in = entries.iter().all(|(_, mention, _)| mention.role != Role::Made);
-    entries.retain(|(_, mention, event)| match is_bought_in {
-        true => mention.role == Role::Used || event.is_receipt(),
-        false => mention.role == Role::Made,
+    entries.retain(|(_, mention, event)| {
+        if is_bought_in {
+            mention.role == Role::Used || event.is_receipt()
+        } else {
+            mention.role == Role::Made
+        }
     });
     let retractions: Vec<Retraction> = entries.iter().filter_map(|(.., event)| event.retraction).collect();
     let is_correctable = retractions.contains(&Retraction::Incorrect);
@@ -69,15 +72,17 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
         name,
         first: entries.first().map(|&(.., event)| event),
         is_bought_in,
-        quantity: match is_bought_in {
-            true => bought_in(&entries),
-            false => sum(entries.iter()),
+        quantity: if is_bought_in {
+            bought_in(&entries)
+        } else {
+            sum(entries.iter())
         },
         serials: serials.into_iter().collect(),
         transformations: transformations.map(|&(.., event)| &event.transformation).collect(),
-        retraction: match is_correctable {
-            true => Some(Retraction::Incorrect),
-            false => retractions.first().copied(),
+        retraction: if is_correctable {
+            Some(Retraction::Incorrect)
+        } else {
+            retractions.first().copied()
         },
     }
 }
@@ -86,7 +91,8 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
 fn bought_in(entries: &[Entry<'_>]) -> Option<Quantity> {
     let (used, mut received): (Vec<&Entry<'_>>, Vec<&Entry<'_>>) =
         entries.iter().partition(|(_, mention, _)| mention.role == Role::Used);
-    let (place, mut containers) = (received.first().map(|(.., event)| event.place.clone()), BTreeSet::new());
+    let place = received.first().map(|(.., event)| event.place.clone());
+    let mut containers = BTreeSet::new();
     received.retain(|(_, mention, event)| {
         // Two events may report the receipt of one container.
         let is_new = mention.container.clone().is_none_or(|id| containers.insert(id));
@@ -97,7 +103,8 @@ fn bought_in(entries: &[Entry<'_>]) -> Option<Quantity> {
 
 /// The sum of the amounts, or the number of units if that is more: an event may give both for the same goods.
 fn sum<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Option<Quantity> {
-    let (mut amount, mut units) = (None::<Option<Quantity>>, BTreeSet::new());
+    let mut amount = None::<Option<Quantity>>;
+    let mut units = BTreeSet::new();
     for (goods, mention, _) in entries {
         if goods.is_instance {
             units.insert(&goods.id);

@@ -116,10 +116,8 @@ impl<'a> Credentials<'a> {
     pub(super) fn token_request(&self, oauth: &FeedOAuth, is_own_origin: bool) -> (Headers, String) {
         let texts = [self.secret(CLIENT_ID), self.secret(CLIENT_SECRET), oauth.scope.as_str()];
         let [id, secret, scope] = texts.map(|text| utf8_percent_encode(text, ESCAPED).to_string());
-        let (mut headers, mut form) = (
-            self.gateway_headers(is_own_origin),
-            "grant_type=client_credentials".to_owned(),
-        );
+        let mut headers = self.gateway_headers(is_own_origin);
+        let mut form = "grant_type=client_credentials".to_owned();
         headers.push(header("Content-Type", "application/x-www-form-urlencoded"));
         if oauth.basic {
             let login = encode_base64(format!("{id}:{secret}").as_bytes());

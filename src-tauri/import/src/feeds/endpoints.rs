@@ -108,7 +108,8 @@ fn checked_url(text: &str, field: &str) -> Result<WebUrl> {
 }
 
 fn checked_header(text: &str, field: &str) -> Result<String> {
-    let (name, is_allowed) = (text.trim(), |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+    let name = text.trim();
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let is_valid = name.len() <= MAX_NAME_CHARS && name.chars().all(is_allowed);
     is_valid
         .then(|| name.to_owned())
@@ -139,7 +140,8 @@ fn checked_oauth(oauth: &FeedOAuth) -> Result<FeedOAuth> {
 }
 
 fn checked(setting: &FeedSetting) -> Result<FeedSetting> {
-    let (name, carrier) = (setting.name.trim(), setting.carrier.trim());
+    let name = setting.name.trim();
+    let carrier = setting.carrier.trim();
     for (field, text, min) in [("name", name, 1), ("carrier", carrier, 0)] {
         if !(min..=MAX_NAME_CHARS).contains(&text.chars().count()) || text.contains(char::is_control) {
             return Err(ErrorCode::FeedsBadName.at(field).with("expected", MAX_NAME_CHARS));
@@ -222,7 +224,8 @@ pub(crate) fn save(
     secrets: &BTreeMap<String, String>,
 ) -> Result<()> {
     require_keys(workspace)?;
-    let (setting, mut endpoints) = (checked(setting)?, saved(workspace)?);
+    let setting = checked(setting)?;
+    let mut endpoints = saved(workspace)?;
     let at = endpoints.iter().position(|other| other.setting.name == setting.name);
     let before = at.map(|at| endpoints.remove(at));
     if endpoints.len() >= MAX_ENDPOINTS {

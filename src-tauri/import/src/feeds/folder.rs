@@ -62,12 +62,13 @@ fn seen(workspace: &Workspace) -> Result<Option<Seen>> {
         return Ok(None);
     };
     let seen: Seen = load(workspace, NAMESPACE, FILES_KEY)?;
-    Ok(Some(match seen.folder == folder {
-        true => seen,
-        false => Seen {
+    Ok(Some(if seen.folder == folder {
+        seen
+    } else {
+        Seen {
             folder,
             ..Seen::default()
-        },
+        }
     }))
 }
 
@@ -126,7 +127,8 @@ fn list(folder: &Path) -> Result<BTreeMap<String, Stamp>> {
         std::io::ErrorKind::NotFound => ErrorCode::FolderMissing.with("path", folder.display()),
         _ => UserError::file(folder, &error),
     };
-    let (mut files, mut pdfs) = (BTreeMap::new(), 0);
+    let mut files = BTreeMap::new();
+    let mut pdfs = 0;
     for entry in std::fs::read_dir(folder).map_err(failed)? {
         let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();
         let ending = name.rsplit_once('.').map(|(_, ending)| ending.to_lowercase());
@@ -145,7 +147,8 @@ fn list(folder: &Path) -> Result<BTreeMap<String, Stamp>> {
 /// the user may have chosen their columns since.
 pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn() -> bool) -> Result<()> {
     let Some(before) = seen(workspace)? else { return Ok(()) };
-    let (folder, mut seen) = (Path::new(&before.folder), before.clone());
+    let folder = Path::new(&before.folder);
+    let mut seen = before.clone();
     let confirmed_only = is_confirmed_only(workspace)?;
     let listed = list(folder);
     seen.failed = listed.as_ref().err().cloned();
@@ -183,15 +186,17 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
             seen.files.insert(name, file);
         }
     }
-    match seen == before {
-        true => Ok(()),
-        false => store(workspace, FILES_KEY, &seen),
+    if seen == before {
+        Ok(())
+    } else {
+        store(workspace, FILES_KEY, &seen)
     }
 }
 
 /// Only a file whose content is at fault is not tried again: another may be open in a program, or the disk full.
 fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirmed_only: bool) -> SeenFile {
-    let (mut run, mut questions) = (new_run(workspace), 0);
+    let mut run = new_run(workspace);
+    let mut questions = 0;
     let content = match read_file(path) {
         Ok(bytes) if partner_files::file::is_partner_file(&bytes) => {
             return import_partner_file(workspace, name, bytes, stamp);
@@ -237,7 +242,8 @@ fn is_pdf(name: &str) -> bool {
 }
 
 fn import_partner_file(workspace: &Workspace, name: &str, bytes: Vec<u8>, stamp: Stamp) -> SeenFile {
-    let (mut run, mut questions) = (new_run(workspace), 0);
+    let mut run = new_run(workspace);
+    let mut questions = 0;
     match partner_files::take_unattended(workspace, name, bytes) {
         Ok(Some(report)) => {
             for entry in &report.entries {

@@ -133,9 +133,12 @@ impl Wanted<'_> {
         if self.key == FeedKey::Container {
             return voyages::attribute(events, shipment);
         }
-        let of_event = |event: &&StatusEvent| match self.has_container(shipment, event) {
-            true => Attribution::Own,
-            false => Attribution::Other,
+        let of_event = |event: &&StatusEvent| {
+            if self.has_container(shipment, event) {
+                Attribution::Own
+            } else {
+                Attribution::Other
+            }
         };
         events.iter().map(of_event).collect()
     }

@@ -29,11 +29,14 @@ struct Poll<'a> {
 /// Goes on with a paused poll, or begins one if the interval has passed or the user asks; but never before the time
 /// that the endpoint asked for.
 pub(super) fn run_if_due(round: Round<'_>, endpoint: &Endpoint, session: &mut Session) -> Result<()> {
-    let (workspace, setting, now) = (round.workspace, &endpoint.setting, round.clock.now());
+    let workspace = round.workspace;
+    let setting = &endpoint.setting;
+    let now = round.clock.now();
     let key = progress_key(&setting.name);
     let mut progress: Progress = load(workspace, NAMESPACE, &key)?;
     let mut run = progress.last.take().unwrap_or_default();
-    let (last, interval) = (run.at.parse::<Time>().ok(), i64::from(setting.minutes) * 60_000);
+    let last = run.at.parse::<Time>().ok();
+    let interval = i64::from(setting.minutes) * 60_000;
     let is_due = round.is_by_user || last.is_none_or(|last| (now.millis() - last.millis()).abs() >= interval);
     let is_paused = progress.pace.pause(now, setting.per_minute, round.is_by_user).is_some();
     let has_work = if progress.queue.is_empty() { is_due } else { !is_paused };
@@ -87,15 +90,17 @@ impl Poll<'_> {
                 return Ok(());
             }
         }
-        match self.progress.doubts_address && self.progress.not_found == self.progress.asked {
-            true => Err(ErrorCode::FeedsNotFound.into()),
-            false => Ok(()),
+        if self.progress.doubts_address && self.progress.not_found == self.progress.asked {
+            Err(ErrorCode::FeedsNotFound.into())
+        } else {
+            Ok(())
         }
     }
 
     /// Fills the queue, and lets the events of closed shipments expire.
     fn begin(&mut self, wanted: &BTreeMap<String, Wanted<'_>>) -> Result<()> {
-        let (progress, local) = (&mut self.progress, &self.round.workspace.local_store);
+        let progress = &mut self.progress;
+        let local = &self.round.workspace.local_store;
         (progress.asked, progress.not_found, progress.doubts_address) = (0, 0, false);
         let mut numbers: Vec<String> = wanted.keys().map(|number| (*number).to_owned()).collect();
         numbers.retain(|number| !progress.queue.contains(number));

@@ -69,12 +69,11 @@ pub(super) struct Producer<'a> {
 
 impl<'a> Producer<'a> {
     pub(super) fn connect(round: Round<'a>, endpoint: &'a Endpoint, session: &'a mut Session) -> Result<Self> {
-        let (setting, guard) = (&endpoint.setting, round.workspace.keys());
+        let setting = &endpoint.setting;
+        let guard = round.workspace.keys();
         let keys = guard.as_ref().ok_or(ErrorCode::Locked)?;
-        let (credentials, proxy) = (
-            Credentials::open(keys, endpoint)?,
-            proxy::load(&round.workspace.local_store, keys)?,
-        );
+        let credentials = Credentials::open(keys, endpoint)?;
+        let proxy = proxy::load(&round.workspace.local_store, keys)?;
         drop(guard);
         let connect = |url: &str| -> Result<(WebUrl, WebClient)> {
             let url = WebUrl::parse(url).ok_or(ErrorCode::FeedsBadUrl)?;
@@ -166,11 +165,15 @@ impl<'a> Producer<'a> {
     }
 
     fn unless_busy(&self, sent: Result<WebResponse, RequestError>, pace: &mut Pace) -> Result<WebResponse, Failure> {
-        let response = sent.map_err(|error| match (self.round.is_cancelled)() {
-            true => Failure::Paused(None),
-            false => Failure::OfEndpoint(connection_error(&error)),
+        let response = sent.map_err(|error| {
+            if (self.round.is_cancelled)() {
+                Failure::Paused(None)
+            } else {
+                Failure::OfEndpoint(connection_error(&error))
+            }
         })?;
-        let (now, retry_after) = (self.round.clock.now(), response.header("Retry-After"));
+        let now = self.round.clock.now();
+        let retry_after = response.header("Retry-After");
         pace.note_retry_after(
             now,
             retry_after.filter(|_| response.status >= 300),
@@ -186,7 +189,8 @@ impl<'a> Producer<'a> {
     }
 
     fn read_page(&mut self, response: &WebResponse, number: &str, pages: &mut Pages) -> Result<(), Failure> {
-        let (status, bytes) = (response.status, response.body.as_slice());
+        let status = response.status;
+        let bytes = response.body.as_slice();
         let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
         let body: Value = serde_json::from_slice(bytes).unwrap_or_default();
         let feedback = feedback(&body, status).map(|text| self.credentials.redact(text, self.session.access.as_ref()));

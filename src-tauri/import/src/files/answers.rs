@@ -212,7 +212,9 @@ pub(super) fn remember(
         // A repeat that signs nothing leaves the answer with the import that can be undone.
         let before = preference::<StoredAnswer>(local_store, ANSWERS_NAMESPACE, &question.id)?;
         if import.is_some() || before.is_none_or(|before| before.answer != answer) {
-            let (topic, value, column) = (question.topic.clone(), question.value.clone(), question.column.clone());
+            let topic = question.topic.clone();
+            let value = question.value.clone();
+            let column = question.column.clone();
             let stored = StoredAnswer {
                 topic,
                 value,

@@ -62,8 +62,10 @@ impl<'a> Checker<'a> {
 
     /// Checks each row on the state that the rows before it would leave.
     pub(super) fn check(&self, valid: Vec<ValidRow>) -> Result<CheckedRows> {
-        let (workspace, language) = (self.workspace, self.language);
-        let (mut checked, mut composer) = (CheckedRows::default(), Composer::new(workspace));
+        let workspace = self.workspace;
+        let language = self.language;
+        let mut checked = CheckedRows::default();
+        let mut composer = Composer::new(workspace);
         let mut partners = BTreeMap::new();
         for partner in valid.iter().flat_map(|row| &row.partners) {
             if !partners.contains_key(&partner.number) {
@@ -71,7 +73,8 @@ impl<'a> Checker<'a> {
             }
         }
         let mut records: Vec<Record> = partners.values().flatten().cloned().collect();
-        let (partner_count, mut checkable) = (records.len(), Vec::with_capacity(valid.len()));
+        let partner_count = records.len();
+        let mut checkable = Vec::with_capacity(valid.len());
         let problem =
             |row: &ValidRow, error: UserError| violation_problem((row.row, &row.id, &row.payload), &error, language);
         composer.preload(&self.party, valid.iter().map(|row| &row.payload))?;
@@ -90,7 +93,8 @@ impl<'a> Checker<'a> {
         }
         let mut outcomes = check_with_role(workspace, &records)?.into_iter();
         let new_partners = partners.iter().filter(|(_, record)| record.is_some());
-        let (mut unauthorised, mut drafted) = (BTreeMap::new(), Vec::new());
+        let mut unauthorised = BTreeMap::new();
+        let mut drafted = Vec::new();
         for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {
             match outcome {
                 Err(violation) if violation.rule == "shared.mandate" => unauthorised.extend([(number, violation)]),
@@ -129,7 +133,8 @@ impl<'a> Checker<'a> {
     }
 
     fn container_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
-        let (now, mut warnings) = (self.workspace.clock.now(), Vec::new());
+        let now = self.workspace.clock.now();
+        let mut warnings = Vec::new();
         self.workspace.node.with_confirmed(|tables| {
             for row in rows {
                 for (container, number) in busy_containers::named_by(tables, &row.payload, &self.party, now)? {
@@ -158,7 +163,8 @@ impl<'a> Checker<'a> {
         if let Some(known) = self.partners.lock().get(&partner.number) {
             return Ok(known.clone());
         }
-        let (payload, party) = (Payload::PartnerNamed(partner.clone()), &self.party);
+        let payload = Payload::PartnerNamed(partner.clone());
+        let party = &self.party;
         let stored = match created_subjects(&payload, party).first() {
             Some(subject) => composer.entry(subject)?,
             None => None,

@@ -44,9 +44,10 @@ pub(super) fn propose(workspace: &Workspace, file: &mut ImportFile) -> Result<()
     if file.shop.is_some() || saved_mapping(&workspace.local_store, *sheet, &table.headers)?.is_some() {
         return Ok(());
     }
-    let known = match columns::lacks_known_values(*sheet, &file.mapping) {
-        true => known_values(workspace)?,
-        false => KnownValues::default(),
+    let known = if columns::lacks_known_values(*sheet, &file.mapping) {
+        known_values(workspace)?
+    } else {
+        KnownValues::default()
     };
     let is_answered = |header: &str| {
         file.answers

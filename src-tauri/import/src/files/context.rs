@@ -167,7 +167,8 @@ impl<'a> Context<'a> {
             && row.counts_usual_cartons()
             && let Some(UsualPacking { per_carton, .. }) = self.usual_packing(product)
         {
-            let (digits, scale) = (per_carton.value, per_carton.scale);
+            let digits = per_carton.value;
+            let scale = per_carton.scale;
             row.usual_carton = Measure::of(per_carton.unit).times(Decimal { digits, scale });
         }
         Some(answer)
@@ -298,7 +299,8 @@ impl<'a> Context<'a> {
     /// Adds the notes to the report and returns the questions.
     pub(super) fn finish(self, report: &mut ImportReport) -> Vec<ImportQuestion> {
         for (field, values) in self.defaults {
-            let (code, value) = ("import.default-used", table::join_names(values.into_iter()));
+            let code = "import.default-used";
+            let value = table::join_names(values.into_iter());
             let label = field_label(field, self.language);
             report.notes.push(ImportNote {
                 code: code.to_owned(),

@@ -116,16 +116,19 @@ impl Document {
             _ => None,
         };
         let field = path.iter().rev().find_map(|part| sheet_field(part)).unwrap_or_default();
-        let problem = |(i, row): (usize, &u32)| match i == line.unwrap_or_default() {
-            true => RowProblem {
-                row: *row,
-                id: self.id.clone(),
-                field: field.to_owned(),
-                value: cause.values.get("value").cloned().unwrap_or_default(),
-                code: cause.code.clone(),
-                reason: cause.message(language),
-            },
-            false => row_problem(*row, &self.id, &Remark::new("", &self.id, REFUSED_WHOLE), language),
+        let problem = |(i, row): (usize, &u32)| {
+            if i == line.unwrap_or_default() {
+                RowProblem {
+                    row: *row,
+                    id: self.id.clone(),
+                    field: field.to_owned(),
+                    value: cause.values.get("value").cloned().unwrap_or_default(),
+                    code: cause.code.clone(),
+                    reason: cause.message(language),
+                }
+            } else {
+                row_problem(*row, &self.id, &Remark::new("", &self.id, REFUSED_WHOLE), language)
+            }
         };
         self.rows.iter().enumerate().map(problem).collect()
     }
@@ -196,16 +199,22 @@ pub(super) fn plan(
     reader: &SheetReader<'_>,
     report: &mut ImportReport,
 ) -> Result<DocumentPlan> {
-    let (sheet, language) = (reader.sheet, context.language);
-    let (mut values, mut unchecked, mut remarks) = (ImportValues::default(), Vec::new(), Vec::new());
-    let (mut rows, hidden) = (Vec::new(), Remark::new("", "", "import.row-hidden"));
+    let sheet = reader.sheet;
+    let language = context.language;
+    let mut values = ImportValues::default();
+    let mut unchecked = Vec::new();
+    let mut remarks = Vec::new();
+    let mut rows = Vec::new();
+    let hidden = Remark::new("", "", "import.row-hidden");
     for (number, cells) in &reader.table.rows {
-        match reader.skips(*number) {
-            true => report.doubtful.push(row_problem(*number, "", &hidden, language)),
-            false => rows.push(reader.row(*number, cells)),
+        if reader.skips(*number) {
+            report.doubtful.push(row_problem(*number, "", &hidden, language))
+        } else {
+            rows.push(reader.row(*number, cells))
         }
     }
-    let (mut identical, mut outcomes) = (0, Outcomes::new());
+    let mut identical = 0;
+    let mut outcomes = Outcomes::new();
     let counts = Counts::load(context.workspace, sheet)?;
     for mut group in groups::group_rows(&mut context, sheet, rows) {
         let document = read(&mut context, &mut group, reader, counts.as_ref())?;
@@ -214,10 +223,8 @@ pub(super) fn plan(
             .as_ref()
             .map(|document| document.rows.clone())
             .filter(|rows| !rows.is_empty());
-        let (id, rows): (_, Vec<u32>) = (
-            group.id.clone(),
-            listed.unwrap_or_else(|| group.rows.iter().map(|row| row.line).collect()),
-        );
+        let id = group.id.clone();
+        let rows: Vec<u32> = listed.unwrap_or_else(|| group.rows.iter().map(|row| row.line).collect());
         let document = document.filter(|_| !group.has_errors());
         let warned = report.doubtful.len();
         remarks.extend(report_remarks(group, language, report));
@@ -265,7 +272,8 @@ pub(super) fn plan(
 
 /// Reports the errors and warnings of a document's rows, and returns the remarks that become notes.
 fn report_remarks(group: RowGroup<'_>, language: Language, report: &mut ImportReport) -> Vec<Remark> {
-    let (is_refused, mut notes) = (group.has_errors(), Vec::new());
+    let is_refused = group.has_errors();
+    let mut notes = Vec::new();
     for row in group.rows {
         let line = row.line;
         let [mut errors, mut warnings, remarks] = row.into_remarks();
@@ -369,7 +377,9 @@ pub(super) fn keep_valid(
 
 /// The records of these documents, after those of their partners that are new or incomplete.
 pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
-    let (mut changes, mut partners, mut products) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    let mut changes = Vec::new();
+    let mut partners = BTreeSet::new();
+    let mut products = BTreeSet::new();
     let mut stated = BTreeMap::<_, Vec<&Completion>>::new();
     for completion in documents.iter().filter_map(|document| document.completion.as_ref()) {
         stated.entry(&completion.partner).or_default().push(completion);

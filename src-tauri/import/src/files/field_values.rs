@@ -105,9 +105,10 @@ fn party_value(who: &PartyRef) -> Option<ImportValue> {
 
 fn mode_value(legs: &[Leg]) -> Option<ImportValue> {
     let first = legs.first()?.mode;
-    Some(match legs.iter().all(|leg| leg.mode == first) {
-        true => ImportValue::Mode(first),
-        false => ImportValue::Modes(legs.iter().map(|leg| leg.mode).collect()),
+    Some(if legs.iter().all(|leg| leg.mode == first) {
+        ImportValue::Mode(first)
+    } else {
+        ImportValue::Modes(legs.iter().map(|leg| leg.mode).collect())
     })
 }
 
@@ -182,8 +183,10 @@ fn product_entries(product: &ProductDefined) -> FieldEntries {
 }
 
 fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
-    let (first, cargo) = (plan.legs.first(), plan.cargo.as_ref());
-    let (from, to) = (first.map(|leg| &leg.from), plan.legs.last().map(|leg| &leg.to));
+    let first = plan.legs.first();
+    let cargo = plan.cargo.as_ref();
+    let from = first.map(|leg| &leg.from);
+    let to = plan.legs.last().map(|leg| &leg.to);
     vec![
         ("number", text_value(Some(&plan.number))),
         ("consignor", party_value(&plan.consignor)),

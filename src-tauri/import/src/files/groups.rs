@@ -100,8 +100,10 @@ pub(super) fn group_rows<'a>(
     sheet: SheetKind,
     rows: Vec<RowParser<'a>>,
 ) -> Vec<RowGroup<'a>> {
-    let (mut groups, mut places) = (Vec::<RowGroup<'a>>::new(), BTreeMap::new());
-    let (mut previous, mut by_name) = (None, BTreeMap::<String, Vec<_>>::new());
+    let mut groups = Vec::<RowGroup<'a>>::new();
+    let mut places = BTreeMap::new();
+    let mut previous = None;
+    let mut by_name = BTreeMap::<String, Vec<_>>::new();
     note_namesakes(context, &rows);
     if sheet.has_invoices() {
         return grouping::group(context, rows);

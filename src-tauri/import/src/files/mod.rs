@@ -187,15 +187,14 @@ pub(crate) fn preview(
     let mut plan = plan::plan_import(workspace, &file, corrections, language)?;
     let values = plan.values.take();
     // The report of a table is that of the file itself, so that a corrected cell can be corrected again.
-    let uncorrected = match values.is_some() && !corrections.is_empty() {
-        true => {
-            let mut uncorrected = plan::plan_import(workspace, &file, &[], language)?;
-            uncorrected.report.questions.clone_from(&plan.report.questions);
-            uncorrected.report.tally.clone_from(&plan.report.tally);
-            uncorrected.report.reading.clone_from(&plan.report.reading);
-            Some(uncorrected)
-        }
-        false => None,
+    let uncorrected = if values.is_some() && !corrections.is_empty() {
+        let mut uncorrected = plan::plan_import(workspace, &file, &[], language)?;
+        uncorrected.report.questions.clone_from(&plan.report.questions);
+        uncorrected.report.tally.clone_from(&plan.report.tally);
+        uncorrected.report.reading.clone_from(&plan.report.reading);
+        Some(uncorrected)
+    } else {
+        None
     };
     let reported = uncorrected.as_ref().unwrap_or(&plan);
     let mut preview = build_preview(&file, reported);
@@ -218,7 +217,8 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
     let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
         DetectedFile::Table(sheet, table) => (sheet, *table),
         DetectedFile::Events(events) => {
-            let (lines, valid) = (events.len(), Vec::new());
+            let lines = events.len();
+            let valid = Vec::new();
             return Ok(ParsedImport {
                 lines,
                 valid,
@@ -430,7 +430,8 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> R
         .put(IMPORTED_NAMESPACE, &file.imported_file_key(), &imported)?;
     if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop) {
         // The next file with these headers is for another customer or order.
-        let (mut mapping, once) = (file.mapping.clone(), file.options.defaults.clone().unwrap_or_default());
+        let mut mapping = file.mapping.clone();
+        let once = file.options.defaults.clone().unwrap_or_default();
         mapping.defaults.retain(|field, _| !once.contains_key(field));
         let key = sheet_key(*sheet, &table.headers);
         workspace.local_store.put(MAPPINGS_NAMESPACE, &key, &json!(mapping))?;
@@ -538,15 +539,19 @@ pub(crate) fn start(
     let mapping = mapping.map(table::normalize_mapping);
     let is_shop = job.file().shop.is_some() && mapping.as_ref().is_none_or(|mapping| mapping.columns.is_empty());
     if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
-        match is_shop {
-            true => shops::check_mapping(mapping)?,
-            false => check_mapping(*sheet, &table.headers, mapping)?,
+        if is_shop {
+            shops::check_mapping(mapping)?
+        } else {
+            check_mapping(*sheet, &table.headers, mapping)?
         }
     }
     if let ImportContent::Sheet(sheet, _) = &job.file().content
-        && let Some(cell) = corrections.iter().find(|cell| match is_shop {
-            true => shops::fields().all(|field| field != cell.field),
-            false => sheet.public_field(&cell.field).is_none(),
+        && let Some(cell) = corrections.iter().find(|cell| {
+            if is_shop {
+                shops::fields().all(|field| field != cell.field)
+            } else {
+                sheet.public_field(&cell.field).is_none()
+            }
         })
     {
         return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));

@@ -108,7 +108,8 @@ fn read_and_ask<T>(
     }
     file.content = ImportContent::Sheet(sheet, without_rows(file, sheet, &table, &removed));
     let mut outcome = read(file)?;
-    let (holds, left_out) = (file.answers.hold_count(), file.answers.left_out());
+    let holds = file.answers.hold_count();
+    let left_out = file.answers.left_out();
     for mut suspect in open
         .into_iter()
         .filter(|suspect| !file.answers.is_read(&table.headers[suspect.column]))
@@ -252,13 +253,12 @@ fn without_rows(file: &ImportFile, sheet: SheetKind, table: &Arc<Table>, removed
             .filter_map(|field| column_of(table, &file.mapping, field))
             .collect()
     };
-    let (keys, head, mut rest) = (
-        columns("number order shipment"),
-        columns(DOCUMENT_FIELDS),
-        Table::clone(table),
-    );
+    let keys = columns("number order shipment");
+    let head = columns(DOCUMENT_FIELDS);
+    let mut rest = Table::clone(table);
     for next in (1..rest.rows.len()).filter(|_| continues) {
-        let ((row, above), (_, below)) = (&rest.rows[next - 1], &rest.rows[next]);
+        let (row, above) = &rest.rows[next - 1];
+        let (_, below) = &rest.rows[next];
         let is_same = |key: &usize| ["", above.text(*key)].contains(&below.text(*key));
         if (removed.contains_key(row) || file.hides(table, *row)) && keys.iter().all(is_same) {
             let source = |i: usize| {

@@ -128,7 +128,8 @@ fn plan_pass(
         })
     };
     if let (ImportContent::Sheet(_, table), Some(layout)) = (&file.content, file.shop) {
-        let (mut report, context) = (report()?, Context::load(workspace, file, language, false)?);
+        let mut report = report()?;
+        let context = Context::load(workspace, file, language, false)?;
         report.rows = saturating_u32(table.rows.len() as u64);
         let documents = shops::plan(&context, layout, table, corrections, &mut report)?;
         notes::add_file_notes(file, corrections, language, &mut report);
@@ -145,7 +146,8 @@ fn plan_pass(
         }
         ImportContent::Epcis(bytes) => plan_events(workspace, file, bytes, language, report()?),
         ImportContent::Sheet(sheet, table) => {
-            let (report, importer) = (report()?, current_importer(workspace, file)?);
+            let report = report()?;
+            let importer = current_importer(workspace, file)?;
             let reader = SheetReader::new(*sheet, table, &file.mapping, corrections, &file.options, &importer);
             if sheet.has_documents() {
                 let mut plan = plan_documents(workspace, file, &reader, language, report)?;
@@ -274,14 +276,18 @@ struct SectionPlan {
 
 impl SheetPlanner<'_> {
     fn plan(&self, corrections: &[CorrectedCell], report: ImportReport) -> Result<ImportPlan> {
-        let (file, language) = (self.file, self.language);
+        let file = self.file;
+        let language = self.language;
         let mut plan = ImportPlan {
             report,
             questions: self.reader.conventions.questions.clone(),
             ..ImportPlan::default()
         };
-        let (mut values, mut summary) = (ImportValues::default(), ReconcileSummary::default());
-        let (mut partners, mut remarks, mut noted) = (BTreeMap::new(), Vec::new(), BTreeSet::new());
+        let mut values = ImportValues::default();
+        let mut summary = ReconcileSummary::default();
+        let mut partners = BTreeMap::new();
+        let mut remarks = Vec::new();
+        let mut noted = BTreeSet::new();
         self.plan_in_parallel(|mut section| {
             let rows = (section.checked.ready.as_slice(), section.existing.as_mut_slice());
             let is_repeated = plan.report.already_imported.is_some();
@@ -302,7 +308,8 @@ impl SheetPlanner<'_> {
             }
             let is_new = |note: &Remark| noted.insert((note.code, note.field.clone(), note.value.clone()));
             remarks.extend(section.notes.into_iter().filter(is_new));
-            let (early, late) = (section.report, (section.checked.refused, section.checked.doubtful));
+            let early = section.report;
+            let late = (section.checked.refused, section.checked.doubtful);
             plan.report.refused.extend(early.refused.into_iter().chain(late.0));
             plan.report.doubtful.extend(early.doubtful.into_iter().chain(late.1));
             Ok(())
@@ -336,7 +343,8 @@ impl SheetPlanner<'_> {
         }
         let panicked = || Err(ErrorCode::ProgramFault.with("what", "import"));
         std::thread::scope(|scope| {
-            let (mut threads, mut queues) = (Vec::new(), Vec::new());
+            let mut threads = Vec::new();
+            let mut queues = Vec::new();
             for first in 0..count {
                 let (sender, queue) = sync_channel(1);
                 let mut own = sections.iter().skip(first).step_by(count);
@@ -359,7 +367,8 @@ impl SheetPlanner<'_> {
     }
 
     fn plan_section(&self, section: &[usize]) -> Result<SectionPlan> {
-        let (workspace, language) = (self.workspace, self.language);
+        let workspace = self.workspace;
+        let language = self.language;
         let mut read = rows::read(&self.reader, &self.survey, section, &self.importer);
         similar::ask_about_numbers(&self.catalog, self.file, &mut read);
         let mut report = ImportReport::default();

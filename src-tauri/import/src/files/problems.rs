@@ -37,7 +37,8 @@ pub(super) fn limited(report: &ImportReport, limit: Option<u32>) -> ImportReport
 
 /// A row is listed with all its problems or none.
 fn split(problems: &[RowProblem], limit: u32) -> (Vec<RowProblem>, Vec<UnlistedRows>) {
-    let (mut listed, mut rows_by_code) = (Vec::new(), BTreeMap::<&str, u32>::new());
+    let mut listed = Vec::new();
+    let mut rows_by_code = BTreeMap::<&str, u32>::new();
     let mut unlisted = BTreeMap::<Vec<&str>, u32>::new();
     for row in problems.chunk_by(|one, next| one.row == next.row) {
         let mut codes: Vec<&str> = row.iter().map(|problem| problem.code.as_str()).collect();
@@ -49,9 +50,10 @@ fn split(problems: &[RowProblem], limit: u32) -> (Vec<RowProblem>, Vec<UnlistedR
             is_listed |= *count < limit;
             *count += 1;
         }
-        match is_listed {
-            true => listed.extend_from_slice(row),
-            false => *unlisted.entry(codes).or_default() += 1,
+        if is_listed {
+            listed.extend_from_slice(row)
+        } else {
+            *unlisted.entry(codes).or_default() += 1;
         }
     }
     let unlisted = unlisted.into_iter().map(|(codes, rows)| UnlistedRows {

@@ -48,7 +48,8 @@ fn unpack(bytes: &[u8]) -> Result<Vec<DraftedRow>> {
 
 impl ReadyRows {
     pub(super) fn pack(rows: Vec<DraftedRow>) -> Result<Self> {
-        let (text, mut bytes) = (serde_json::to_vec(&rows).map_err(fault)?, Vec::new());
+        let text = serde_json::to_vec(&rows).map_err(fault)?;
+        let mut bytes = Vec::new();
         let mut encoder = DeflateEncoder::new(text.as_slice(), Compression::fast());
         encoder.read_to_end(&mut bytes).map_err(fault)?;
         Ok(Self {

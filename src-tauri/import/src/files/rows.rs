@@ -530,7 +530,8 @@ impl<'a> RowParser<'a> {
         self.parse_money("price", "USD", 4);
         self.parse_tax("USD", None);
         self.price_basis("price", Unit::H87);
-        let (row, rows) = (self.line, vec![self]);
+        let row = self.line;
+        let rows = vec![self];
         let mut group = RowGroup { id, rows };
         terms::read(&mut group);
         InvalidRow {
@@ -630,7 +631,8 @@ impl<'a> RowParser<'a> {
 
     /// Reads a value that the row can do without. None, and no remark, if that gives an error.
     pub(super) fn attempt<T>(&mut self, read: impl FnOnce(&mut Self) -> Option<T>) -> Option<T> {
-        let (errors, warnings) = (self.errors.len(), self.warnings.len());
+        let errors = self.errors.len();
+        let warnings = self.warnings.len();
         let value = read(self).filter(|_| self.errors.len() == errors);
         if value.is_none() {
             self.errors.truncate(errors);

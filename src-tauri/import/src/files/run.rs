@@ -63,7 +63,9 @@ pub(super) fn start(
         file.shop = file.shop.filter(|_| mapping.columns.is_empty());
         file.mapping = mapping;
     }
-    let (workspace, worker, import) = (Arc::clone(workspace), Arc::clone(job), import.to_owned());
+    let workspace = Arc::clone(workspace);
+    let worker = Arc::clone(job);
+    let import = import.to_owned();
     let work = move || {
         let notify = || {
             workspace
@@ -233,14 +235,18 @@ fn sign_rows(
     plan: &mut ImportPlan,
     notify: &dyn Fn(),
 ) -> Result<bool> {
-    let (identity, is_epcis) = (workspace.identity(), matches!(file.content, ImportContent::Epcis(_)));
-    let size = match plan.ready.count() < MANY_ROWS {
-        true => BATCH_SIZE,
-        false => LARGE_BATCH_SIZE,
+    let identity = workspace.identity();
+    let is_epcis = matches!(file.content, ImportContent::Epcis(_));
+    let size = if plan.ready.count() < MANY_ROWS {
+        BATCH_SIZE
+    } else {
+        LARGE_BATCH_SIZE
     };
     let settle =
         |batch: Option<SubmittedBatch>| batch.map_or(Ok(()), |batch| batch.settle(workspace, job).map(|()| notify()));
-    let (mut partners, mut submitted, mut has_begun) = (plan.partners.as_slice(), None, false);
+    let mut partners = plan.partners.as_slice();
+    let mut submitted = None;
+    let mut has_begun = false;
     while plan.ready.count() > 0 {
         // The last of the partners are created with the first rows.
         let (created, later) = partners.split_at(partners.len().min(LARGE_BATCH_SIZE));
@@ -287,8 +293,10 @@ impl SignedBatch {
         drafted: Vec<DraftedRow>,
     ) -> Result<Self> {
         let signer = Signer::new(workspace, identity);
-        let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
-        let (mut signed, mut rows) = (Vec::new(), Vec::new());
+        let mut composer = Composer::new(workspace);
+        let none = PrivateValues::new();
+        let mut signed = Vec::new();
+        let mut rows = Vec::new();
         for partner in partners {
             let (draft, salted) =
                 composer.draft_with_private(&identity.party, partner, &none, workspace.clock.now())?;

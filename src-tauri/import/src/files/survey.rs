@@ -28,7 +28,8 @@ pub(super) struct Survey {
 impl Survey {
     pub(super) fn of(reader: &SheetReader<'_>) -> Self {
         let mut survey = Self::default();
-        let (mut sections, mut gtins) = (HashMap::new(), BTreeMap::new());
+        let mut sections = HashMap::new();
+        let mut gtins = BTreeMap::new();
         for (position, (number, cells)) in reader.table.rows.iter().enumerate() {
             let mut row = reader.row(*number, cells);
             if survey.sections.last().is_none_or(|last| last.len() >= SECTION_ROWS) {

@@ -172,7 +172,8 @@ impl Sheet<'_> {
     fn compare(&self, field: &Field, column: usize, reading: Reading) -> Option<Vec<Difference>> {
         let groups: Vec<usize> = GROUP_FIELDS.split(' ').filter_map(|field| self.column(field)).collect();
         let document_type = self.column("document_type");
-        let (mut summands, mut decimals) = (Vec::<Summand<'_>>::new(), 0);
+        let mut summands = Vec::<Summand<'_>>::new();
+        let mut decimals = 0;
         let mut masses = BTreeSet::new();
         let mut figure = |cell: &Cell| {
             masses.extend(vocabulary::micrograms_per_unit(values::split_unit(&cell.text).1));

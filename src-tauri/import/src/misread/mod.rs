@@ -152,9 +152,10 @@ fn list(workspace: &Workspace, offset: u32, limit: u32) -> Result<Misread> {
     let subjects = changes.subjects(workspace)?;
     let mut statuses = Vec::new();
     for subject in subjects.iter().skip(offset as usize).take(limit as usize) {
-        statuses.extend(match is_shipment(subject) {
-            true => freight_statuses(workspace, subject, &changes)?,
-            false => parcel_statuses(workspace, subject, &changes.parcels)?,
+        statuses.extend(if is_shipment(subject) {
+            freight_statuses(workspace, subject, &changes)?
+        } else {
+            parcel_statuses(workspace, subject, &changes.parcels)?
         });
     }
     Ok(Misread {

@@ -65,7 +65,8 @@ pub(super) fn from_values(rows: &[&[Cell]], catalog: &Catalog<'_>, is_price_list
     let is_figure = |cell: &Cell| Figure::parse(cell).is_some();
     let first = usize::from(width > 2 && is_position(rows, 0));
     let mut roles = vec![Ignored; width];
-    let (mut figures, mut texts) = (Vec::new(), Vec::new());
+    let mut figures = Vec::new();
+    let mut texts = Vec::new();
     for (column, role) in roles.iter_mut().enumerate().skip(first) {
         let is_code = |cell: &Cell| catalog.by_code(&cell.text).is_some();
         let is_gtin = |cell: &Cell| cell.text.len() >= 12 && cell.text.bytes().all(|byte| byte.is_ascii_digit());

@@ -44,9 +44,10 @@ impl Figure {
         let is_part = |c: char| c.is_ascii_digit() || ".,' \u{202f}".contains(c);
         let (digits, after) = rest.split_at(rest.find(|c: char| !is_part(c)).unwrap_or(rest.len()));
         let digits = digits.trim_end_matches(|c: char| !c.is_ascii_digit());
-        let readings = match cell.is_numeric {
-            true => [stored_decimal(digits); 2],
-            false => [DecimalMark::Dot, DecimalMark::Comma].map(|mark| parse_decimal(digits, mark)),
+        let readings = if cell.is_numeric {
+            [stored_decimal(digits); 2]
+        } else {
+            [DecimalMark::Dot, DecimalMark::Comma].map(|mark| parse_decimal(digits, mark))
         };
         // A minus, or a letter as in the article number `M8`.
         let mut leading = before.split(['@', ' ']).filter(|word| !word.is_empty());

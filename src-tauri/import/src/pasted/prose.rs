@@ -18,7 +18,8 @@ const JOINERS: &str = "x × * @ à = - – • at of je zu per each qty quantity
 
 /// The words of a line. Chinese has no spaces, so a change of script ends a word too.
 fn words_of(line: &str) -> Vec<String> {
-    let (mut spaced, mut was_han) = (String::new(), false);
+    let mut spaced = String::new();
+    let mut was_han = false;
     for c in to_half_width(line).chars() {
         if is_han(c) != std::mem::replace(&mut was_han, is_han(c)) {
             spaced.push(' ');

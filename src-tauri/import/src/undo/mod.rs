@@ -117,7 +117,8 @@ fn progress(workspace: &Workspace, import: u32) -> Result<UndoReport> {
 }
 
 fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
-    let (first, job) = (new_report(workspace, import, "running")?, workspace.extension::<Job>());
+    let first = new_report(workspace, import, "running")?;
+    let job = workspace.extension::<Job>();
     let mut job = job.lock();
     if job.as_ref().is_some_and(|(report, _)| report.lock().state == "running") || crate::files::is_importing(workspace)
     {
@@ -130,7 +131,8 @@ fn start(workspace: &Arc<Workspace>, import: u32) -> Result<UndoReport> {
         .local_store
         .put(UNFINISHED_NAMESPACE, &import.to_string(), &json!(import))?;
     let shared = Arc::new(Mutex::new(first.clone()));
-    let (workspace, report) = (Arc::clone(workspace), Arc::clone(&shared));
+    let workspace = Arc::clone(workspace);
+    let report = Arc::clone(&shared);
     let task = BackgroundTask::spawn("import-undo", move |shutdown| {
         let is_stopped = || shutdown.try_recv() != Err(TryRecvError::Empty);
         let error = run_logged("import-undo", || undo(&workspace, import, &report, &is_stopped)).err();

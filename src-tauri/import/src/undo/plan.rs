@@ -75,7 +75,9 @@ fn subject_of(record: &Record, payload: &Payload) -> Result<Option<Subject>> {
 /// The units in the order in which they are undone, and the work that rests on them.
 pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, LaterWork)> {
     let ids = import_history::records_of(workspace, import)?;
-    let (mut units, mut places, mut first) = (Vec::<Unit>::new(), BTreeMap::new(), None);
+    let mut units = Vec::<Unit>::new();
+    let mut places = BTreeMap::new();
+    let mut first = None;
     let mut imported = BTreeSet::from_iter(ids.iter().copied());
     for id in &ids {
         let Some(record) = find_record(workspace, id)? else {
@@ -191,9 +193,10 @@ impl LaterWork {
     }
 
     fn visit(&mut self, workspace: &Workspace, record: &Record) -> Result<()> {
-        match self.imported.contains(&record.id()) || self.known.contains(&record.id()) {
-            true => Ok(()),
-            false => self.add(workspace, record),
+        if self.imported.contains(&record.id()) || self.known.contains(&record.id()) {
+            Ok(())
+        } else {
+            self.add(workspace, record)
         }
     }
 
@@ -204,9 +207,10 @@ impl LaterWork {
             return Ok(());
         };
         let is_annotation = payload.annotation().is_some();
-        let body = match *record.party() == workspace.party() {
-            true => parts::join(workspace, payload, &[])?.body(),
-            false => payload.body(),
+        let body = if *record.party() == workspace.party() {
+            parts::join(workspace, payload, &[])?.body()
+        } else {
+            payload.body()
         };
         let entry = entry_place(workspace, record)?;
         let mut named: Vec<&str> = record

@@ -64,9 +64,12 @@ impl<'a> Run<'a> {
         for (position, unit) in units.iter().enumerate() {
             // The rules would refuse a higher level because of the lower one, which is still there.
             let is_tried = position < MAX_TRIED && unit.level() == units[0].level();
-            let outcome = Undoing::of(self.workspace, unit, &self.later).and_then(|undoing| match is_tried {
-                true => undoing.sign(self.workspace, &self.later, self.reason).map(|_| undoing),
-                false => Ok(undoing),
+            let outcome = Undoing::of(self.workspace, unit, &self.later).and_then(|undoing| {
+                if is_tried {
+                    undoing.sign(self.workspace, &self.later, self.reason).map(|_| undoing)
+                } else {
+                    Ok(undoing)
+                }
             });
             if outcome
                 .as_ref()
@@ -128,7 +131,8 @@ impl<'a> Run<'a> {
     }
 
     fn submit(&mut self) -> Result<()> {
-        let (workspace, batch) = (self.workspace, std::mem::take(&mut self.batch));
+        let workspace = self.workspace;
+        let batch = std::mem::take(&mut self.batch);
         marks::save(workspace, &batch.marks)?;
         if batch.records.is_empty() {
             return Ok(());

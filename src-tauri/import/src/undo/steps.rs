@@ -46,21 +46,21 @@ impl<'a> Undoing<'a> {
         let is_new = steps
             .iter()
             .any(|step| step.payload.creates(step.record.party(), &unit.subject));
-        let shop_order = match !is_new && unit.subject.type_name() == "order" {
-            true => consumers::read(&PendingView::new(workspace), &unit.subject)?,
-            false => None,
+        let shop_order = if !is_new && unit.subject.type_name() == "order" {
+            consumers::read(&PendingView::new(workspace), &unit.subject)?
+        } else {
+            None
         };
-        let (mut undoing, unused) = (
-            Self {
-                unit,
-                steps,
-                is_new,
-                is_shop_update: shop_order.is_some(),
-                edited: None,
-            },
-            Uses::default(),
-        );
-        let (uses, amendments) = (later.uses_of(&unit.subject).unwrap_or(&unused), undoing.amendments());
+        let mut undoing = Self {
+            unit,
+            steps,
+            is_new,
+            is_shop_update: shop_order.is_some(),
+            edited: None,
+        };
+        let unused = Uses::default();
+        let uses = later.uses_of(&unit.subject).unwrap_or(&unused);
+        let amendments = undoing.amendments();
         if let (false, Some(first)) = (is_new, amendments.first()) {
             let found = versions::load(workspace, &unit.subject)?;
             let earlier = found
@@ -128,9 +128,10 @@ impl<'a> Undoing<'a> {
         let amendments = self.amendments();
         if is_retired || (!self.is_new && !amendments.is_empty()) {
             let found = versions::load(workspace, &self.unit.subject)?;
-            let change = match is_retired {
-                true => Some(removal(workspace, &found, reason)?),
-                false => versions::restore(workspace, &found, &amendments, Some(reason))?.change,
+            let change = if is_retired {
+                Some(removal(workspace, &found, reason)?)
+            } else {
+                versions::restore(workspace, &found, &amendments, Some(reason))?.change
             };
             correction.add(workspace, Vec::from_iter(change))?;
         }

@@ -130,13 +130,13 @@ pub(super) struct Office<'a> {
 }
 
 pub(super) fn play(scenario: impl FnOnce(&mut Office<'_>)) -> Vec<Value> {
-    let (folder, mock) = (TestFolder::new(), Mock::default());
-    let (app, url) = (&forwarder(&folder), mock.start());
+    let folder = TestFolder::new();
+    let mock = Mock::default();
+    let app = &forwarder(&folder);
+    let url = mock.start();
     let workspace = app.workspace().unwrap();
-    let (feeds, clock) = (
-        workspace.extension::<Feeds>(),
-        SimulatedClock::new(workspace.clock.now()),
-    );
+    let feeds = workspace.extension::<Feeds>();
+    let clock = SimulatedClock::new(workspace.clock.now());
     let sessions = &mut *feeds.sessions.lock();
     let mut office = Office {
         app,
@@ -182,10 +182,8 @@ impl Office<'_> {
         if !more.is_empty() {
             body["more_containers"] = json!([more]);
         }
-        let (payload, private) = (
-            json!({ "kind": "logistics.shipment-planned.1", "body": body }),
-            json!({ "master_bill": "MBL1", "booking": "BK1" }),
-        );
+        let payload = json!({ "kind": "logistics.shipment-planned.1", "body": body });
+        let private = json!({ "master_bill": "MBL1", "booking": "BK1" });
         let review = call_ok(
             self.app,
             json!({ "call": "review", "payloads": [payload], "private": [private] }),
@@ -377,7 +375,8 @@ fn keep_the_pace(office: &mut Office<'_>) {
 fn keep_secrets_at_their_origin(office: &mut Office<'_>) {
     office.book("SEA1", FIRST, "CMA CGM");
     office.book("SEA2", THIRD, "CMA CGM");
-    let (other, mut setting) = (Mock::default(), office.preset("cma-cgm"));
+    let other = Mock::default();
+    let mut setting = office.preset("cma-cgm");
     let elsewhere = other.start();
     setting["key"] = json!("bill-of-lading");
     office.save(&setting, &json!({ "KeyId": "s3cret-key" })).unwrap();

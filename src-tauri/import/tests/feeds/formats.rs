@@ -74,14 +74,17 @@ fn only_the_newest_version_of_an_event_counts() {
 
 #[test]
 fn another_firm_reads_our_dcsa_export_and_efti_holds_the_eu_leg() {
-    let (ours, theirs) = (TestFolder::new(), TestFolder::new());
-    let (app, other) = (forwarder(&ours), forwarder(&theirs));
+    let ours = TestFolder::new();
+    let theirs = TestFolder::new();
+    let app = forwarder(&ours);
+    let other = forwarder(&theirs);
     import(&app, &read(&trip()));
     let file = export(&app, "S1", "dcsa");
     assert!(file.contains("GTIN") && !file.contains(SECOND), "{file}");
     import(&other, &read_document(file.as_bytes()).unwrap().unwrap());
     assert_eq!(moves(&other, "S1"), "departed CNXIA, arrived PLMAA");
-    let (sent, received) = (view(&app, "S1"), view(&other, "S1"));
+    let sent = view(&app, "S1");
+    let received = view(&other, "S1");
     assert!(sent["expected"].is_string() && sent["expected"] == received["expected"]);
     assert_eq!(received["exceptions"][0]["code"], "held");
 
@@ -161,8 +164,10 @@ fn exports_are_valid_under_the_published_schemas() {
     let schema = uppsala::parse(text.trim_start_matches('\u{feff}')).unwrap();
     let schema = uppsala::XsdValidator::from_schema_with_base_path(&schema, Some(&path)).unwrap();
     let errors = |xml: &str| schema.validate(&uppsala::parse(xml).unwrap());
-    let (folder, sample_folder) = (TestFolder::new(), TestFolder::new());
-    let (app, sample) = (forwarder(&folder), testing::app_with_sample(&sample_folder));
+    let folder = TestFolder::new();
+    let sample_folder = TestFolder::new();
+    let app = forwarder(&folder);
+    let sample = testing::app_with_sample(&sample_folder);
     let mut events = trip();
     let mut delivered = event("z", "ACT EQUIPMENT DROP", "DEDUI", 1);
     delivered["eventLocation"]["facilityTypeCode"] = json!("CLOC");

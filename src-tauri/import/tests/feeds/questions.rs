@@ -6,7 +6,8 @@ use std::time::{Duration, SystemTime};
 
 #[test]
 fn a_watched_file_shows_its_question_and_the_next_uses_the_answer() {
-    let (folder, watched) = (TestFolder::new(), TestFolder::new());
+    let folder = TestFolder::new();
+    let watched = TestFolder::new();
     std::fs::create_dir(&watched.0).unwrap();
     let app = forwarder(&folder);
     let put = |name: &str, container: &str| {

@@ -19,7 +19,8 @@ impl Mock {
     /// Returns its URL. It stops after 100 connections.
     pub(super) fn start(&self) -> String {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
-        let (url, mock) = (format!("http://{}/tnt", listener.local_addr().unwrap()), self.clone());
+        let url = format!("http://{}/tnt", listener.local_addr().unwrap());
+        let mock = self.clone();
         std::thread::spawn(move || {
             for mut stream in listener.incoming().flatten().take(100) {
                 let mut reader = BufReader::new(&stream);
@@ -67,8 +68,10 @@ fn is_on_home(app: &App) -> bool {
 
 #[test]
 fn polling_follows_pages_and_passes_on_only_news() {
-    let (folder, mock) = (TestFolder::new(), Mock::default());
-    let (app, url) = (forwarder(&folder), mock.start());
+    let folder = TestFolder::new();
+    let mock = Mock::default();
+    let app = forwarder(&folder);
+    let url = mock.start();
     let page = call_ok(&app, save_call(&url, "silk", Some("s3cret-token")));
     let stored = app
         .workspace()
@@ -124,8 +127,10 @@ fn polling_follows_pages_and_passes_on_only_news() {
 
 #[test]
 fn polling_reports_what_the_endpoint_refuses() {
-    let (folder, mock) = (TestFolder::new(), Mock::default());
-    let (app, url) = (forwarder(&folder), mock.start());
+    let folder = TestFolder::new();
+    let mock = Mock::default();
+    let app = forwarder(&folder);
+    let url = mock.start();
     let refused = app.call(save_call("http://carrier.invalid/tnt", "", None)).unwrap_err();
     assert_eq!(
         json!([refused["code"], refused["field"]]),
@@ -164,7 +169,8 @@ fn polling_reports_what_the_endpoint_refuses() {
 
 #[test]
 fn watched_folder_imports_each_version_of_a_file_once() {
-    let (folder, watched) = (TestFolder::new(), TestFolder::new());
+    let folder = TestFolder::new();
+    let watched = TestFolder::new();
     let app = forwarder(&folder);
     let choose = json!({ "call": "feed-folder", "folder": watched.0 });
     assert_eq!(app.call(choose.clone()).unwrap_err()["field"], "folder");

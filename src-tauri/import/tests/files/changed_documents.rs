@@ -219,7 +219,8 @@ fn an_unreadable_source_is_not_taken_for_an_entry_by_hand() {
     let app = with_products(&folder);
     let workspace = app.workspace().unwrap();
     let records = workspace.node.history(&own(&app, "product", "007"), 0, 1).unwrap();
-    let (sources, id) = (import_history::SOURCES_NAMESPACE, records[0].record.id());
+    let sources = import_history::SOURCES_NAMESPACE;
+    let id = records[0].record.id();
     workspace.local_store.put(sources, &id.to_string(), &json!(7)).unwrap();
     let file = convert::encode_base64(b"SKU,Name,Unit\n007,Lamp,pcs\n");
     let preview = json!({ "call": "import-preview", "name": "a.csv", "file": file, "as": "products", "mapping": null });

@@ -137,7 +137,8 @@ fn histories_give_the_same_whole_and_row_by_row_backwards() {
         &["W0,,,", "W1,,,", "W2,,,", "W3,,,", "R0,,,", "R1,,,", "R2,,,", "R3,,,"],
     );
     for (index, (rows, signed)) in HISTORIES.into_iter().enumerate() {
-        let (whole, reversed) = (format!("W{index}"), format!("R{index}"));
+        let whole = format!("W{index}");
+        let reversed = format!("R{index}");
         report(&app, &whole, rows);
         rows.rsplit(';').for_each(|row| drop(report(&app, &reversed, row)));
         for job in [whole, reversed] {
@@ -267,10 +268,8 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
     report(&app, A, "Departed,Ningbo,03-05,ONE 1W");
     assert_eq!(shown(&app, "S1", "/status"), "in-transit, in-transit, rolled");
     report(&app, C, "Rolled,Ningbo,03-06,TWO 2W,2025-04-17");
-    let (all, sailing) = (
-        "/status /conveyance /eta/time /rolled/is_open",
-        "in-transit ONE 1W 04-10 -, in-transit ONE 1W 04-10 -",
-    );
+    let all = "/status /conveyance /eta/time /rolled/is_open";
+    let sailing = "in-transit ONE 1W 04-10 -, in-transit ONE 1W 04-10 -";
     let shipment = subject(&app, "S1");
     let split = |containers: &[&str]| json!({ "call": "review-split", "shipment": shipment, "input": { "containers": containers, "packages": 30 } });
     assert_eq!(call_error_code(&app, split(&[A, B, C])), "split.part");

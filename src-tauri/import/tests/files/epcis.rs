@@ -75,14 +75,17 @@ fn import_epcis(app: &App, name: &str, document: &[u8]) -> u64 {
 fn corpus_documents_round_trip_with_same_hashes() {
     let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let corpus = Path::new(&corpus).join("epcis/openepcis");
-    let (here, there) = (TestFolder::new(), TestFolder::new());
-    let (here, there) = (app_with_firm(&here), app_with_firm(&there));
+    let here = TestFolder::new();
+    let there = TestFolder::new();
+    let here = app_with_firm(&here);
+    let there = app_with_firm(&there);
     let folders = ["Capture/Documents", "Capture/Events", "Query"];
     let valid: Vec<PathBuf> = folders
         .iter()
         .flat_map(|folder| json_files(&corpus.join(folder)))
         .collect();
-    let (mut imported, mut seen_hashes) = (0, BTreeSet::new());
+    let mut imported = 0;
+    let mut seen_hashes = BTreeSet::new();
     let mut records = 0;
     for path in &valid {
         let document = std::fs::read(path).unwrap();
@@ -233,7 +236,8 @@ fn event_links_to_our_goods_that_it_names() {
     let at = json!({ "time": "2026-01-05T00:00:00.000Z", "zone": "+08:00" });
     let us = call_ok(&app, json!({ "call": "session" }))["party"].clone();
     let own = |kind: &str, number: &str| format!("{kind}:{}:{number}", us.as_str().unwrap());
-    let (product, lot) = (own("product", "P"), own("lot", "L"));
+    let product = own("product", "P");
+    let lot = own("lot", "L");
     let ours = json!([
         { "kind": "supply-chain.product-defined.1", "body": { "number": "P", "name": { "en": "Thing" }, "unit": "H87", "gtin": "4012345111118" } },
         { "kind": "supply-chain.lot-made.1", "body": { "number": "L", "product": product, "quantity": { "value": 1, "scale": 0, "unit": "H87" }, "place": place, "at": at, "origin": "CN" } },

@@ -173,7 +173,8 @@ fn a_changed_mode_reaches_a_route_with_stops() {
     import_with(&app, &file, json!({}));
     for (number, mode) in [("S0", "vessel"), ("S1", "rail")] {
         edit(&app, "shipment", number, |body| {
-            let (leg, stop) = (body["details"]["legs"][0].take(), json!({ "name": "Stop" }));
+            let leg = body["details"]["legs"][0].take();
+            let stop = json!({ "name": "Stop" });
             body["details"]["legs"] = json!([
                 { "from": leg["from"], "to": stop, "mode": "vessel" },
                 { "from": stop, "to": leg["to"], "mode": mode },
@@ -245,10 +246,8 @@ fn change_to_immutable_value_is_refused_with_its_field() {
     let app = app_with_firm(&folder);
     let file = shipments_csv("Goods;Packages", &["Cups;40"]);
     import_with(&app, &file, json!({}));
-    let (leg, shipment) = (
-        shipment_details(&app, "S0")["legs"][0].take(),
-        own_subject(&app, "shipment", "S0"),
-    );
+    let leg = shipment_details(&app, "S0")["legs"][0].take();
+    let shipment = own_subject(&app, "shipment", "S0");
     let at = |day: u32| json!({ "time": format!("2026-01-{day}T04:00:00.000Z"), "zone": "+08:00" });
     for (kind, mut body) in [
         (

@@ -174,7 +174,8 @@ fn each_product_has_its_lot_of_a_number_and_bins_are_added_up() {
     for (number, left) in [("261214", 490), ("261214 (PC-200)", 880), ("L-1", 600)] {
         assert_eq!(view(&app, "lot", number)["left"]["value"], left, "{number}");
     }
-    let (workspace, lot) = (app.workspace().unwrap(), own(&app, "lot", "261214 (PC-200)"));
+    let workspace = app.workspace().unwrap();
+    let lot = own(&app, "lot", "261214 (PC-200)");
     let url = Address::of(&workspace, &lot).unwrap().url("https://a.example", None);
     assert_eq!(url, "https://a.example/01/09521000000018/10/261214");
     assert_eq!(LabelData::parse(&url).unwrap().find(&workspace).unwrap(), Some(lot));

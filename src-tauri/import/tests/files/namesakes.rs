@@ -258,7 +258,8 @@ fn a_destination_alone_gives_a_warning_unless_the_legal_form_explains_it() {
 fn a_country_corrected_by_hand_makes_no_namesake() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let (file, partners) = (shipments(&["S1;Nova;DE;DEHAM"]), "Company,Country\nNova,DE\n");
+    let file = shipments(&["S1;Nova;DE;DEHAM"]);
+    let partners = "Company,Country\nNova,DE\n";
     run(&app, "shipments", &file, json!({}));
     let mut amendment = open(&app, &customer(&app, "shipment", "S1")["subject"])["amendment"].take();
     amendment["body"]["details"]["profile"]["country"] = json!("AT");

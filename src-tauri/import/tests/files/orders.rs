@@ -29,7 +29,8 @@ fn sheet(app: &App, number: &str) -> OrderSheet {
 
 /// The signed total, after the topic of the question that was given this answer; or else the errors.
 fn outcome(app: &App, file: &str, number: &str, answer: &str) -> String {
-    let (mut report, mut asked) = (run(app, "orders", file, json!({})), String::new());
+    let mut report = run(app, "orders", file, json!({}));
+    let mut asked = String::new();
     if let Some(id) = report["questions"][0]["id"]
         .as_str()
         .filter(|_| !answer.is_empty())
@@ -50,7 +51,8 @@ fn outcome(app: &App, file: &str, number: &str, answer: &str) -> String {
 #[test]
 fn each_case_is_signed_with_its_total() {
     let folder = TestFolder::new();
-    let (app, mut wrong) = (firm(&folder), Vec::new());
+    let app = firm(&folder);
+    let mut wrong = Vec::new();
     for (name, expected) in [
         ("discount", "EUR 100500"),
         ("discount-amount", "EUR 100500"),
@@ -84,7 +86,8 @@ fn each_case_is_signed_with_its_total() {
 #[test]
 fn money_columns_are_applied_or_asked_about() {
     let folder = TestFolder::new();
-    let (app, mut wrong) = (firm(&folder), Vec::new());
+    let app = firm(&folder);
+    let mut wrong = Vec::new();
     let cases = [
         ("单价,折扣", "8.5,九五折", "", "EUR 80750"),
         ("单价,折扣率,金额", "8.5,0.9,765", "", "EUR 76500"),
@@ -151,7 +154,8 @@ fn money_columns_are_applied_or_asked_about() {
 #[test]
 fn layouts_after_those_of_erp_systems_need_no_question() {
     let folder = TestFolder::new();
-    let (app, mut wrong) = (firm(&folder), Vec::new());
+    let app = firm(&folder);
+    let mut wrong = Vec::new();
     for file in [
         "Sales Document,Item,Sold-To Party,Sold-To Party Name,Material,Order Quantity,Sales Unit,Net Price,Pricing Unit,Net Value,\
          Document Currency\nA,10,700,Lux,DV-100,100,PC,1071,100,1071,EUR",
@@ -180,7 +184,8 @@ fn layouts_after_those_of_erp_systems_need_no_question() {
 #[test]
 fn terms_keep_their_words_and_never_give_a_wrong_due_date() {
     let folder = TestFolder::new();
-    let (app, file) = (firm(&folder), case("terms"));
+    let app = firm(&folder);
+    let file = case("terms");
     let report = run(&app, "orders", &file, json!({}));
     assert!(report["questions"].is_null(), "{report}");
     let warned = report["doubtful"]

@@ -50,7 +50,8 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
         "{number}"
     );
     import(app, &seen, json!([]));
-    let (workspace, shipment) = (app.workspace().unwrap(), own(app, "shipment", number));
+    let workspace = app.workspace().unwrap();
+    let shipment = own(app, "shipment", number);
     let input = packing::draft(&workspace, shipment.as_str()).unwrap().input;
     assert!(
         packing::unreviewed(&workspace, &input, false)

@@ -13,10 +13,8 @@ fn assert_stored(app: &App, expected: &str) {
     let all = call_ok(app, json!({ "call": "parties" }));
     let is_named = |firm: &&Value| firm["profile"]["name"].to_string().contains(&quoted[0]);
     let firm = all.as_array().unwrap().iter().find(is_named).expect(expected);
-    let (workspace, who) = (
-        app.workspace().unwrap(),
-        PartyRef::Partner(firm["subject"].as_str().unwrap().parse().unwrap()),
-    );
+    let workspace = app.workspace().unwrap();
+    let who = PartyRef::Partner(firm["subject"].as_str().unwrap().parse().unwrap());
     let printed = trade::papers::consignment::letterhead(&workspace, &who, None).unwrap();
     let terms = trade::sales::query::customer_terms(&workspace, &who)
         .unwrap()
@@ -45,7 +43,8 @@ fn text_of(name: &str) -> String {
 #[test]
 fn tax_numbers_of_all_countries_are_kept_unless_mistyped() {
     let folder = TestFolder::new();
-    let (app, file) = (app_with_firm(&folder), text_of("vat-forms"));
+    let app = app_with_firm(&folder);
+    let file = text_of("vat-forms");
     assert_eq!(
         problems(&import_without_question(&app, &file)["doubtful"]),
         [

@@ -318,7 +318,8 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
             let bytes = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
             let mut template = Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
             let headers = template.worksheet_range_at(0).unwrap().unwrap().headers().unwrap();
-            let (mut book, mut columns) = (Workbook::new(), json!({}));
+            let mut book = Workbook::new();
+            let mut columns = json!({});
             let sheet = book.add_worksheet();
             for (column, header) in (0_u16..).zip(&headers) {
                 let mut lines = list.lines().map(|line| line.split('\t').collect::<Vec<_>>());
@@ -359,10 +360,8 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
 
 #[test]
 fn error_declaration_withdraws_imported_event() {
-    let (original, declaration) = (
-        read_fixture("e-error-1-original.json"),
-        read_fixture("e-error-2-declaration.json"),
-    );
+    let original = read_fixture("e-error-1-original.json");
+    let declaration = read_fixture("e-error-2-declaration.json");
     let events = |file: &[u8]| serde_json::from_slice::<Value>(file).unwrap()["epcisBody"]["eventList"][0].take();
     let mut both: Value = serde_json::from_slice(&original).unwrap();
     both["epcisBody"]["eventList"] = json!([events(&original), events(&declaration)]);

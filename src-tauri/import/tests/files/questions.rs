@@ -115,7 +115,8 @@ fn totals_are_compared_and_every_row_is_counted() {
             "{report}"
         );
     }
-    let (middle, end) = (format!("小计,,,,,,50\n{HEAD},Amount"), "---,---\n制单人：张三");
+    let middle = format!("小计,,,,,,50\n{HEAD},Amount");
+    let end = "---,---\n制单人：张三";
     let open = report(&middle, end, json!({}));
     assert_eq!(
         open["tally"],
@@ -207,7 +208,8 @@ fn a_cancellation_in_a_remark_is_asked_about() {
     let job =
         |remark: &str| format!("Job No,Shipper,Consignee,From,To,Mode,Remarks\nS-1,A,B,Ningbo,Hamburg,sea,{remark}");
     assert!(ids(&run(&app, "shipments", &job("cannot be cancelled"), json!({}))).is_empty());
-    let (sheet, id) = (job("CANCELLED by customer"), "job-remark:cancelled by customer");
+    let sheet = job("CANCELLED by customer");
+    let id = "job-remark:cancelled by customer";
     let state = || {
         format!(
             "{:?}",

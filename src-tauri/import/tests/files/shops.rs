@@ -23,10 +23,8 @@ Shipping Address1,Shipping Zip,Shipping City,Shipping Country
 
 fn orders(app: &App, number: &str) -> Vec<ConsumerOrder> {
     let workspace = app.workspace().unwrap();
-    let (found, pending) = (
-        consumers::by_number(&workspace, number).unwrap(),
-        PendingView::new(&workspace),
-    );
+    let found = consumers::by_number(&workspace, number).unwrap();
+    let pending = PendingView::new(&workspace);
     found
         .iter()
         .filter_map(|order| consumers::read(&pending, order).unwrap())
@@ -219,7 +217,8 @@ fn each_shops_export_gives_its_expected_totals() {
             import(&app, &call_ok(&app, request), json!([]))["report"].take()
         };
         load("products.csv");
-        let (report, mut count) = (load(name), 0);
+        let report = load(name);
+        let mut count = 0;
         assert_eq!(report["refused"], json!([]), "{name}");
         for (number, total) in expected["orders"].as_object().unwrap() {
             let ConsumerOrder { sale, consumer, .. } = order(&app, number);
@@ -315,10 +314,8 @@ fn struck_orders_and_lines_are_asked_about() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
     let mut book = rust_xlsxwriter::Workbook::new();
-    let (sheet, struck) = (
-        book.add_worksheet(),
-        rust_xlsxwriter::Format::new().set_font_strikethrough(),
-    );
+    let sheet = book.add_worksheet();
+    let struck = rust_xlsxwriter::Format::new().set_font_strikethrough();
     for (row, line) in (0..).zip(SHOPIFY.lines()) {
         sheet.write_row(row, 0, line.split(',')).unwrap();
     }

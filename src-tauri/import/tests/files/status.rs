@@ -177,7 +177,8 @@ fn holds_etas_deliveries_and_other_statuses_become_their_records() {
         S2,Arrived,Duisburg,2025-03-23 10:00\nS2,Arrived,Brest,2025-03-14 07:00\n";
     assert_imports(&app, last, [4, 0, 0, 0]);
     assert_imports(&app, last, [0, 4, 0, 0]);
-    let (delivered, held) = (view(&app, "S2"), view(&app, "S3"));
+    let delivered = view(&app, "S2");
+    let held = view(&app, "S3");
     assert_eq!(
         (&delivered["stage"], &delivered["exceptions"]),
         (&json!("delivered"), &json!([]))

@@ -41,11 +41,13 @@ fn signed(app: &App, number: &str) -> String {
 #[test]
 #[rustfmt::skip]
 fn sheets_sign_what_their_whole_rows_say() {
-    let (left, departed) = ("#,Departed,Ningbo,2025-11-15 10:00", "departed Ningbo 11-15T02:00");
+    let left = "#,Departed,Ningbo,2025-11-15 10:00";
+let departed = "departed Ningbo 11-15T02:00";
     let there = format!("{HEADER}\n{left}\n#,Arrived,Hamburg,2025-12-20 08:00");
     let held = format!("{there}\n#,Customs hold,Hamburg,2025-12-21 09:00");
     let [arrived, expected] = ["arrived Hamburg", "eta"].map(|what| format!("{departed}, {what} 12-20T07:00"));
-    let (on_hold, in_utc) = (format!("{arrived}, held"), "departed Ningbo 11-15T18:00");
+    let on_hold = format!("{arrived}, held");
+let in_utc = "departed Ningbo 11-15T18:00";
     let cases: [(String, &str); 14] = [
         (format!("{there}\n#,To be delivered,Hamburg,2025-12-21 09:00"), &arrived),
         (format!("{there}\n#,Documents delivered,Hamburg,2025-12-21 09:00"), &arrived),

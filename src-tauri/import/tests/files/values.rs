@@ -174,7 +174,8 @@ fn date_order_follows_file_and_time_zone_follows_place() {
         let rows = rows.iter().enumerate().map(|(i, dates)| format!("{i},A,B,CN,DE,rail,{dates}\n"));
         format!("Shipment,Shipper,Consignee,From,To,Mode,ETD,ETA\n{}", rows.collect::<String>())
     };
-    let (departs, day) = ("/legs/0/departs", "2027-03-15");
+    let departs = "/legs/0/departs";
+let day = "2027-03-15";
     let forms = format!("{day} {day} {day} 2027-10-15 {}", [day; 7].join(" "));
     assert_cases("shipment", &[
         ("s-date-forms.csv", "", "5:due-before-departure", &[(departs, &forms)]),

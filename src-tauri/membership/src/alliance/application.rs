@@ -129,10 +129,8 @@ pub(crate) fn status(workspace: &Workspace) -> Result<Option<OwnApplication>> {
             .filter(|one| answers.get(&one.key) == Some(&answer))
             .collect()
     };
-    let (received, declined) = (
-        answered(ApplicationAnswer::Received),
-        answered(ApplicationAnswer::Declined),
-    );
+    let received = answered(ApplicationAnswer::Received);
+    let declined = answered(ApplicationAnswer::Declined);
     let against: u64 = declined.iter().map(|one| one.weight).sum();
     let (kind, votes, needed) = tally(workspace, &own, &set)?;
     let is_declined = match kind {

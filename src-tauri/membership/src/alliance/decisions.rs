@@ -144,7 +144,8 @@ impl Governance<'_> {
 
     /// `None` if nothing is left to decide but a proposal.
     fn on_applicant(&self, applicant: &Applicant, validators: &ValidatorsState) -> Result<Option<Decision>> {
-        let (party, application) = (applicant.party, &applicant.application);
+        let party = applicant.party;
+        let application = &applicant.application;
         let code = applicant.code(&self.workspace.node.network());
         let mut decision = Decision::new(code.clone(), DecisionKind::Member, application.name.clone(), &party);
         let line = &mut decision.line;

@@ -59,11 +59,9 @@ pub fn create_validator_with(
     addresses: Vec<Address>,
 ) -> Result<ValidatorDescriptor> {
     let is_new_key = !keys.has(VOTE_KEY);
-    let (root, vote, node) = (
-        keys.get_or_create(ROOT_KEY_NAME)?,
-        keys.get_or_create(VOTE_KEY)?,
-        keys.get_or_create(NODE_KEY)?,
-    );
+    let root = keys.get_or_create(ROOT_KEY_NAME)?;
+    let vote = keys.get_or_create(VOTE_KEY)?;
+    let node = keys.get_or_create(NODE_KEY)?;
     if is_new_key {
         // Marked only after the key exists: an unmarked vote key is assumed to have signed before.
         local_store.put(NAMESPACE, FRESH_VOTE_KEY, &json!(vote.to_string()))?;
@@ -136,7 +134,8 @@ pub fn join(
         // Peers may know this key from a ledger that was lost.
         local_store.note_ledger_lost()?;
     }
-    let (root, _node) = (keys.get_or_create(ROOT_KEY_NAME)?, keys.get_or_create(NODE_KEY)?);
+    let root = keys.get_or_create(ROOT_KEY_NAME)?;
+    let _node = keys.get_or_create(NODE_KEY)?;
     let own = local_state::read_validator_file(folder.path())?;
     let is_listed = |vote| {
         invitation.genesis.validators().get(&vote).is_some() || invitation.seats.iter().any(|one| one.vote == vote)
@@ -239,9 +238,10 @@ fn check_profile_for(profile: &Profile, invitation: &Invitation) -> Result<()> {
     let rules = invitation.trusted_state()?.header().map(|header| header.rules);
     let set = rules.as_ref().and_then(systems::RuleSet::from_hash);
     identifiers::check_new(profile, &[], set.unwrap_or(systems::RuleSet::NEWEST))?;
-    match profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
-        true => Err(ErrorCode::UnlistedTooEarly.at("profile.visibility")),
-        false => Ok(()),
+    if profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
+        Err(ErrorCode::UnlistedTooEarly.at("profile.visibility"))
+    } else {
+        Ok(())
     }
 }
 

@@ -68,7 +68,8 @@ fn apply_changes(
     let is_listed = |descriptors: &[ValidatorDescriptor], key: &PublicKey| {
         descriptors.iter().any(|descriptor| descriptor.vote == *key)
     };
-    let (mut descriptors, mut removed) = (known.to_vec(), BTreeSet::new());
+    let mut descriptors = known.to_vec();
+    let mut removed = BTreeSet::new();
     for changes in accepted {
         for change in changes {
             if change.weight == 0 {
@@ -165,7 +166,8 @@ fn inherited_descriptor(
         .iter()
         .find(|old| old.weight == 0 && old.party == change.party)?;
     let descriptor = descriptors.iter().find(|descriptor| descriptor.vote == old.key)?;
-    let (name, addresses) = (descriptor.name.clone(), descriptor.addresses.clone());
+    let name = descriptor.name.clone();
+    let addresses = descriptor.addresses.clone();
     Some(ValidatorDescriptor::new(
         name,
         change.party,

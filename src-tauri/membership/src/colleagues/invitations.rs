@@ -129,7 +129,8 @@ pub(crate) fn left(workspace: &Workspace, firm: &PartyState, rules: RuleSet) -> 
 pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Result<GeneratedFile> {
     let exclusive = workspace.extension::<Exclusive>();
     let _exclusive = exclusive.0.lock();
-    let (mut taken, language) = (used_labels(workspace)?, settings::language(&workspace.local_store)?);
+    let mut taken = used_labels(workspace)?;
+    let language = settings::language(&workspace.local_store)?;
     taken.extend(open(workspace)?.into_iter().map(|invitation| invitation.label));
     // Readers see the labels in one language, so a number is taken in all.
     let taken: Vec<String> = taken
@@ -138,7 +139,8 @@ pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Resul
         .collect();
     let label = |number: usize| numbered_label(language, number);
     let number = (2..taken.len() + 2).find(|number| !taken.contains(&label(*number)));
-    let (number, secret) = (number.unwrap_or(taken.len() + 2), Hash(node::random()?));
+    let number = number.unwrap_or(taken.len() + 2);
+    let secret = Hash(node::random()?);
     let stored = ColleagueInvitation {
         label: label(number),
         name,

@@ -45,7 +45,8 @@ pub fn works_alone(workspace: &Workspace) -> Result<bool> {
 
 /// Names the person who works with a key, and gives the key a role.
 fn save(workspace: &Workspace, key: &str, name: &str, role: Option<ColleagueRole>) -> Result<()> {
-    let (firm, name) = (require_root(workspace)?, checked_text(name, MAX_LABEL_CHARS, "name")?);
+    let firm = require_root(workspace)?;
+    let name = checked_text(name, MAX_LABEL_CHARS, "name")?;
     let unknown = || UserError::relayed("parties.key-unknown").at("key");
     let key: PublicKey = key.parse().map_err(|_| unknown())?;
     let mandate = firm.keys.iter().rfind(|one| one.key == key).ok_or_else(unknown)?;

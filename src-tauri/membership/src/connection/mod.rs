@@ -12,16 +12,18 @@ use workspace::open_ledger::Workspace;
 
 /// The network, or why there is none.
 pub(crate) fn running_network(workspace: &Workspace) -> Result<&Network> {
-    let reason = match workspace.is_alliance() {
-        true => ErrorCode::Locked,
-        false => ErrorCode::NotInAnAlliance,
+    let reason = if workspace.is_alliance() {
+        ErrorCode::Locked
+    } else {
+        ErrorCode::NotInAnAlliance
     };
     workspace.network().ok_or_else(|| UserError::new(reason))
 }
 
 /// Saves and applies a proxy.
 pub(crate) fn set_proxy(workspace: &Workspace, setting: &ProxySetting, password: Option<&str>) -> Result<ProxySetting> {
-    let (network, keys) = (running_network(workspace)?, workspace.keys());
+    let network = running_network(workspace)?;
+    let keys = workspace.keys();
     let keys = keys.as_ref().ok_or(ErrorCode::Locked)?;
     proxy::save(&workspace.local_store, keys, setting, password)?;
     network.set_proxy(proxy::load(&workspace.local_store, keys)?);

@@ -17,7 +17,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if derivation.found()?.is_none() {
         return Ok(());
     }
-    let (workspace, is_ours) = (derivation.workspace, derivation.is_ours());
+    let workspace = derivation.workspace;
+    let is_ours = derivation.is_ours();
     let request = Request::read(derivation.pending, derivation.subject)?;
     let state = &request.state;
     if !(is_ours || state.party == workspace.party()) || derivation.is_past(state.until.plus_millis(NEWS_MILLIS)) {

@@ -89,7 +89,8 @@ impl BusinessSystem for Consents {
         else {
             return Ok(false);
         };
-        let (request, agreed) = (main_subject(&original.record)?, false);
+        let request = main_subject(&original.record)?;
+        let agreed = false;
         let change = (
             Payload::ConsentAnswered(ConsentAnswered { request, agreed }),
             note_field(correction.reason()),
@@ -138,7 +139,8 @@ fn review_request(workspace: &Workspace, corrects: &Correcting) -> Result<Review
     }
     let missing = consent::missing(workspace, corrects)?;
     let unknown = |_| ErrorCode::UnknownRecord.at("record").with("value", &corrects.record);
-    let (record, mut changes) = (corrects.record.trim().parse().map_err(unknown)?, Vec::new());
+    let record = corrects.record.trim().parse().map_err(unknown)?;
+    let mut changes = Vec::new();
     for (party, voids) in &missing {
         if request_for_all(workspace, party, voids, ConsentStage::Asked)?.is_some() {
             continue;

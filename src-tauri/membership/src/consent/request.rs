@@ -73,7 +73,8 @@ impl Request {
 pub(super) fn page(workspace: &Workspace, subject: &Subject) -> Result<VoidRequestPage> {
     let pending = PendingView::new(workspace);
     let request = Request::read(&pending, subject)?;
-    let (mut originals, mut records) = (Vec::new(), Vec::new());
+    let mut originals = Vec::new();
+    let mut records = Vec::new();
     for void in &request.asked.voids {
         let original = workspace.node.known_record(&void.record)?;
         if let Some(original) = original.filter(|original| *original.party() == request.asker) {
@@ -120,7 +121,8 @@ fn contracts_of(workspace: &Workspace, original: &Record) -> Result<BTreeSet<Sub
 }
 
 fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<PenaltyChange>> {
-    let (genesis, time) = (workspace.node.genesis(), workspace.clock.now());
+    let genesis = workspace.node.genesis();
+    let time = workspace.clock.now();
     let alliance = &Alliance {
         profile: genesis.profile(),
         validators: genesis.validators().clone(),
@@ -135,7 +137,8 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
         Bps(clause_outcome(term, contract, time).share.0.saturating_sub(term.met.0))
     };
     let heard = originals.iter().map(|original| contracts_of(workspace, original));
-    let (heard, mut changes) = (heard.collect::<Result<Vec<_>>>()?, Vec::new());
+    let heard = heard.collect::<Result<Vec<_>>>()?;
+    let mut changes = Vec::new();
     for subject in heard.iter().flatten().collect::<BTreeSet<_>>() {
         let Some(now) = workspace.try_state(subject)? else {
             continue;

@@ -24,7 +24,8 @@ fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
         PartyRef::Partner(partner) => Some(partner),
     };
     let is = |kind: &str| about.as_str().starts_with(kind);
-    let (shipment, order) = (is("shipment:"), is("order:"));
+    let shipment = is("shipment:");
+    let order = is("order:");
     match partner {
         partner if shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
             shipment: about,

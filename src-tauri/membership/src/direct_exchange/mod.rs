@@ -130,17 +130,16 @@ pub fn remove_contact(workspace: &Workspace, node: &str) -> Result<()> {
 
 /// Resolves a conflict between our record and a peer's.
 pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_theirs: bool) -> Result<()> {
-    match workspace
+    if workspace
         .node
         .resolve_conflict(parse_record_id(conflicting)?, accept_theirs)?
     {
-        true => {
-            if let Some(network) = workspace.network() {
-                network.notify_outbox();
-            }
-            Ok(())
+        if let Some(network) = workspace.network() {
+            network.notify_outbox();
         }
-        false => Err(UserError::new(ErrorCode::DeskSettled)),
+        Ok(())
+    } else {
+        Err(UserError::new(ErrorCode::DeskSettled))
     }
 }
 
@@ -253,9 +252,10 @@ fn own_addresses(workspace: &Workspace) -> Result<Vec<Address>> {
     let Some(bound) = workspace.network().and_then(node::Network::address) else {
         return Ok(Vec::new());
     };
-    let local = match bound.ip().is_unspecified() {
-        true => SocketAddr::new(node::transport::own_address(), bound.port()),
-        false => bound,
+    let local = if bound.ip().is_unspecified() {
+        SocketAddr::new(node::transport::own_address(), bound.port())
+    } else {
+        bound
     };
     let given = workspace.local_store.get(SETTINGS_NAMESPACE, ADDRESS_KEY)?;
     let given = given.and_then(|text| text.as_str()?.parse::<Address>().ok());
@@ -449,9 +449,10 @@ impl<'a> PageContext<'a> {
         for one in shown {
             let about = topic(&one.record)?;
             // The tables would give the row of whatever has taken the number.
-            let subject = match uncreated.contains(&about) && self.workspace.node.entry(&about)?.is_some() {
-                true => systems::view::Row::from_subject(&about),
-                false => names::row(self.workspace, &about)?,
+            let subject = if uncreated.contains(&about) && self.workspace.node.entry(&about)?.is_some() {
+                systems::view::Row::from_subject(&about)
+            } else {
+                names::row(self.workspace, &about)?
             };
             // Nothing has taken the place of a record that merely expired.
             let newest = latest_record_id(self.workspace, &main_subject(&one.record)?)?;

@@ -25,12 +25,14 @@ pub(super) const NEWS: Role = Role::new("recent-grant", &["grant"]);
 
 /// All grants of our firm.
 pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
-    let (mut given, mut received) = (Vec::new(), Vec::new());
+    let mut given = Vec::new();
+    let mut received = Vec::new();
     let outbox = workspace.node.outbox()?;
     for pair in our_pairs(workspace, &outbox)? {
-        match pair.owner() == Some(workspace.party()) {
-            true => given.extend(grants_in(workspace, &pair, &outbox)?),
-            false => received.extend(grants_in(workspace, &pair, &outbox)?),
+        if pair.owner() == Some(workspace.party()) {
+            given.extend(grants_in(workspace, &pair, &outbox)?)
+        } else {
+            received.extend(grants_in(workspace, &pair, &outbox)?)
         }
     }
     Ok(GrantsPage {
@@ -81,7 +83,8 @@ pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Rec
     if !workspace.is_alliance() || !is_grantable(subject) {
         return Ok(Vec::new());
     }
-    let (us, now) = (workspace.party(), workspace.clock.now());
+    let us = workspace.party();
+    let now = workspace.clock.now();
     let parties = parties_to(workspace, subject)?;
     let is_party = parties.contains(&us);
     let mut pairs = Vec::new();

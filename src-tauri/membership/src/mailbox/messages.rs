@@ -64,7 +64,8 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
 
 /// A topic's messages by subject, oldest first.
 fn load(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Subject, Vec<Message>>> {
-    let (us, store) = (workspace.party(), &workspace.local_store);
+    let us = workspace.party();
+    let store = &workspace.local_store;
     let mut conversations: BTreeMap<Subject, Vec<Message>> = BTreeMap::new();
     let read: BTreeSet<String> = store.list(READ_NAMESPACE)?.into_iter().map(|(id, ..)| id).collect();
     for mail in node::read_mail(store, topic)? {
@@ -101,10 +102,8 @@ pub fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Re
     let Some((topic, parties)) = participants(workspace, view)?.filter(|_| workspace.is_alliance()) else {
         return Ok(None);
     };
-    let (us, mut messages) = (
-        workspace.party(),
-        load(workspace, topic)?.remove(subject).unwrap_or_default(),
-    );
+    let us = workspace.party();
+    let mut messages = load(workspace, topic)?.remove(subject).unwrap_or_default();
     // Any member can send mail that names a subject. A firm that we wrote to stays, even if it no longer takes part.
     let mut known = parties.clone();
     known.extend(messages.iter().filter(|one| one.mail.from == us).map(|one| one.other));
@@ -135,7 +134,8 @@ pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -
         return Err(ErrorCode::Locked.into());
     }
     let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
-    let (subject, length) = (parse_subject(subject)?, text.trim().chars().count());
+    let subject = parse_subject(subject)?;
+    let length = text.trim().chars().count();
     if !(1..=MAX_TEXT_CHARS).contains(&length) {
         return Err(ErrorCode::MessageLength
             .at("text")
@@ -192,13 +192,15 @@ impl BusinessSystem for UnreadMessages {
 
 /// Adds a task for each party of a subject that has sent any of these messages.
 fn add_tasks(derivation: &Derivation<'_>, subject: &Subject, messages: &[Message]) -> Result<()> {
-    let (workspace, view) = (derivation.workspace, derivation.pending.view_with_outbox(subject)?);
+    let workspace = derivation.workspace;
+    let view = derivation.pending.view_with_outbox(subject)?;
     if let Some((topic, parties)) = view.map_or(Ok(None), |view| participants(workspace, &view))? {
         for party in parties {
             let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;
             let theirs: Vec<&Message> = messages.iter().filter(is_theirs).collect();
             let Some(newest) = theirs.last() else { continue };
-            let (row, name) = (names::row(workspace, subject)?, correspondent(workspace, &party)?.name);
+            let row = names::row(workspace, subject)?;
+            let name = correspondent(workspace, &party)?.name;
             let mut entry = entry_with_party("message-unread", &row, Some(newest.mail.sent.to_string()), name);
             entry.values.insert("count".to_owned(), theirs.len().to_string());
             derivation.add_news(HomeColumn::Now, entry);

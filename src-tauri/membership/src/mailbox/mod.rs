@@ -79,9 +79,10 @@ pub(crate) fn set_quota(workspace: &Workspace, mib: u32) -> Result<MailboxPage> 
         return Err(ErrorCode::Locked.into());
     }
     let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
-    match network.set_mailbox_quota(u64::from(mib) * MIB)? {
-        true => page(workspace),
-        false => Err(ErrorCode::MailboxNotAValidator.into()),
+    if network.set_mailbox_quota(u64::from(mib) * MIB)? {
+        page(workspace)
+    } else {
+        Err(ErrorCode::MailboxNotAValidator.into())
     }
 }
 

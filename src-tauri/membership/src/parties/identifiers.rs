@@ -35,7 +35,8 @@ pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<
     let Some(profile) = profile_of(payload).filter(|profile| !profile.identifiers.is_empty()) else {
         return Ok(());
     };
-    let (pending, mut stored) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut stored = Vec::new();
     let access = payload.access_set(&workspace.party());
     for subject in access
         .map_err(|violation| profile_error(profile, violation))?

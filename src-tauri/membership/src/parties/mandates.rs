@@ -127,7 +127,8 @@ fn mandate_status(mandate: &Mandate, now: Time) -> MandateStatus {
 /// The keys of our firm.
 pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
     let identity = workspace.identity();
-    let (now, local) = (workspace.clock.now(), local_keys(workspace));
+    let now = workspace.clock.now();
+    let local = local_keys(workspace);
     let state = party_state(workspace, &identity.party)?;
     let history = KeyHistory::load(workspace, &identity.party, state.as_ref())?;
     let known = state.as_ref().map_or(&[][..], |state| &state.keys);

@@ -41,7 +41,8 @@ pub(super) fn render(
     let code = phrase::qr_text(&network, &party, &words);
     let name = names::row(workspace, &Subject::party(&party))?.name;
     let translated = |code: &str| escape_html(&translate(language, code, &[]));
-    let (lang, title) = (language_tag(language), translated("kit.title"));
+    let lang = language_tag(language);
+    let title = translated("kit.title");
     let facts = [
         ("kit.firm", escape_html(in_language(&name, language)), ""),
         ("kit.party", party.to_string(), "mono"),
@@ -101,10 +102,12 @@ const fn language_tag(language: Language) -> &'static str {
 fn qr_svg(text: &str, label: &str) -> Result<Zeroizing<String>> {
     let failed = |error| ErrorCode::ProgramFault.with("what", error);
     let code = QrCode::with_error_correction_level(text, EcLevel::M).map_err(failed)?;
-    let (width, colors) = (code.width(), code.to_colors());
+    let width = code.width();
+    let colors = code.to_colors();
     let mut path = Zeroizing::new(String::with_capacity(colors.len() * 16));
     for (at, _) in colors.iter().enumerate().filter(|(_, color)| **color == Color::Dark) {
-        let (x, y) = (at % width + QUIET_ZONE, at / width + QUIET_ZONE);
+        let x = at % width + QUIET_ZONE;
+        let y = at / width + QUIET_ZONE;
         let _never_fails = write!(path, "M{x} {y}h1v1h-1z");
     }
     let size = width + 2 * QUIET_ZONE;

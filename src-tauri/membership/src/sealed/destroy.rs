@@ -77,7 +77,8 @@ pub(super) fn is_text(opening: &Opening) -> bool {
 
 /// The other firms that were sent these fields from here: as a profile, or as readers of our record.
 pub(super) fn holders(workspace: &Workspace, fields: &[FieldId]) -> Result<BTreeSet<Party>> {
-    let (us, mut holders) = (workspace.party(), BTreeSet::new());
+    let us = workspace.party();
+    let mut holders = BTreeSet::new();
     for field in fields {
         let Some(record) = find_record(workspace, &field.record)? else {
             continue;
@@ -226,7 +227,9 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
         let values = personal_values(workspace, &request.subject, request.contact, &request.fields)?;
         values.redact_local_entries(workspace)?;
     }
-    let (mut retained, mut in_mail, mut erased) = (0, BTreeSet::new(), Vec::new());
+    let mut retained = 0;
+    let mut in_mail = BTreeSet::new();
+    let mut erased = Vec::new();
     for field in &request.fields {
         let record = find_record(workspace, &field.record)?;
         if record.as_ref().is_some_and(|record| *record.party() != request.party) {

@@ -84,7 +84,8 @@ fn find_person(
             .filter(|key| !key.is_empty())
             .unwrap_or(name.to_owned())
     };
-    let (mut fields, mut entries) = (Vec::new(), Vec::new());
+    let mut fields = Vec::new();
+    let mut entries = Vec::new();
     for (record, _) in &versions {
         let values = profiles::field_values(&profiles::held_openings(workspace, record)?);
         let holds_person = |name: &&String| match contact {

@@ -68,7 +68,8 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
 
 /// Our shipments that these records plan or amend, and all of a partner that they link.
 fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTreeSet<Subject>> {
-    let (us, mut found) = (workspace.party(), BTreeSet::new());
+    let us = workspace.party();
+    let mut found = BTreeSet::new();
     for record in records.iter().filter(|record| *record.party() == us) {
         let is = |kind: KindId| record.kind().as_str() == kind.text();
         if is(KindId::ShipmentPlanned) || is(KindId::ShipmentAmended) {

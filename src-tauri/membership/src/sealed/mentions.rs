@@ -37,9 +37,10 @@ impl PersonalValues {
                 self.texts.push(text.clone());
                 let words = normalise(text);
                 // Chinese has no spaces around a name.
-                let term = match words.trim().chars().all(is_han) {
-                    true => words.trim(),
-                    false => words.as_str(),
+                let term = if words.trim().chars().all(is_han) {
+                    words.trim()
+                } else {
+                    words.as_str()
                 };
                 if term.trim().len() >= MIN_TERM_BYTES {
                     self.terms.push(term.to_owned());

@@ -72,7 +72,8 @@ pub(super) fn firm_name(workspace: &Workspace, party: &Party) -> Result<LocalTex
 
 /// Our firm, those that its receipts name, those that theirs name, and so on.
 fn copy_holders(workspace: &Workspace, receipts: &[&Signed<Receipt>]) -> Result<Vec<CopyHolder>> {
-    let (mut parties, mut holders) = (vec![workspace.party()], Vec::new());
+    let mut parties = vec![workspace.party()];
+    let mut holders = Vec::new();
     while let Some(party) = parties.get(holders.len()).copied() {
         let own: Vec<_> = receipts.iter().filter(|one| one.statement.party == party).collect();
         for further in own.iter().flat_map(|one| &one.statement.forwarded) {
@@ -109,9 +110,10 @@ pub(crate) fn erasure_lines(workspace: &Workspace) -> Result<Vec<ErasureLine>> {
             by: firm_name(workspace, &request.party)?,
             time: request.time.to_string(),
             fields: saturating_u32(request.fields.len() as u64),
-            holders: match request.party == workspace.party() {
-                true => copy_holders(workspace, &own)?,
-                false => Vec::new(),
+            holders: if request.party == workspace.party() {
+                copy_holders(workspace, &own)?
+            } else {
+                Vec::new()
             },
         });
     }

@@ -79,7 +79,8 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     let Some(network) = workspace.network() else {
         return Ok(());
     };
-    let (us, states) = (workspace.party(), PendingView::new(workspace));
+    let us = workspace.party();
+    let states = PendingView::new(workspace);
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
     for record in records.iter().filter(|record| *record.party() == us) {
         let Some(payload) = parse_payload(record) else { continue };
@@ -138,7 +139,8 @@ pub(super) fn send_all(
 /// The openings of a version with the readers that lack them. Another firm's profile is passed on only once, since its
 /// owner decides who learns of changes.
 fn mark_as_sent(workspace: &Workspace, record: &Record, readers: &mut Readers) -> Result<Vec<(Opening, Vec<Party>)>> {
-    let (id, is_ours) = (record.id(), *record.party() == workspace.party());
+    let id = record.id();
+    let is_ours = *record.party() == workspace.party();
     let is_due = |reader: &Reader| reader.sent.is_none_or(|sent| is_ours && sent != (id, reader.contacts));
     let mut due = Vec::new();
     for opening in profiles::held_openings(workspace, record)? {
@@ -165,7 +167,9 @@ pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BT
         return Ok(());
     }
     let erased = destroy::erased_fields(workspace)?;
-    let (mut changed, mut wanted, mut done) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+    let mut changed = BTreeSet::new();
+    let mut wanted = BTreeSet::new();
+    let mut done = Vec::new();
     let mut has_erased = false;
     for mail in inbox {
         match ProfileMail::deserialize(&mail.body) {

@@ -50,9 +50,10 @@ impl Statement for Request {
 
     /// A key may erase from a profile if it may edit that profile.
     fn allows(&self, state: &PartyState, key: &PublicKey) -> bool {
-        let edits = match self.subject == Subject::party(&self.party) {
-            true => KindId::Updated,
-            false => KindId::PartnerAmended,
+        let edits = if self.subject == Subject::party(&self.party) {
+            KindId::Updated
+        } else {
+            KindId::PartnerAmended
         };
         let may_sign = |kind| state.may_sign(&self.party, key, &kind, self.height, self.time);
         self.subject.owner() == Some(self.party)

@@ -252,7 +252,8 @@ fn open_vote_on_a_network_member_is_on_home_until_we_vote() {
         operator.sign("alliance.member-voted.1", body, json!({}));
     };
     let is_asked = |home: &Value| home["now"].to_string().contains("decide-authority");
-    let (second, home) = (&network.validators[1], json!({ "call": "home" }));
+    let second = &network.validators[1];
+    let home = json!({ "call": "home" });
     assert!(!is_asked(&second.call(home.clone())));
     vote(&network.validators[0]);
     second.wait_until(&home, "the open vote", is_asked);

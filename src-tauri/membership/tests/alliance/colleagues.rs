@@ -161,7 +161,8 @@ fn used_withdrawn_and_expired_invitations_admit_nobody() {
     assert_eq!(label, "Computer 2");
     main.call(json!({ "call": "colleague-withdraw", "label": label }));
     let file = invite(&main, "", "sales");
-    let (_first, clerk) = (join(&main, &withdrawn), join(&main, &file));
+    let _first = join(&main, &withdrawn);
+    let clerk = join(&main, &file);
     wait_for_standing(&clerk, "granted");
     let _second = join(&main, &file);
     main.wait_until(&json!({ "call": "applications" }), "both wait", |page| {

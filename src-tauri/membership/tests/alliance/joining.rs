@@ -42,7 +42,8 @@ fn unusable_invitation_gives_specific_error() {
 
 #[test]
 fn desktop_joins_on_first_run_and_awaits_admission() {
-    let (validator, folder) = (TestFolder::new(), TestFolder::new());
+    let validator = TestFolder::new();
+    let folder = TestFolder::new();
     let invitation = offline_invitation(&validator);
     let app = folder.open();
     let set_up = |invitation: &str| json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation });
@@ -96,7 +97,8 @@ fn expired_qr_code_is_not_shown() {
 
 #[test]
 fn copied_key_file_identifies_its_firm() {
-    let (first, second) = (TestFolder::new(), TestFolder::new());
+    let first = TestFolder::new();
+    let second = TestFolder::new();
     let invitation = offline_invitation(&TestFolder::new());
     let document: Value = serde_json::from_slice(&STANDARD.decode(&invitation).unwrap()).unwrap();
     let party = &document["seats"][0]["party"];
@@ -136,7 +138,8 @@ fn solo_ledger_has_network_page_but_cannot_invite() {
 
 #[test]
 fn record_without_quorum_is_signed_and_stays_in_outbox() {
-    let (validator, folder) = (TestFolder::new(), TestFolder::new());
+    let validator = TestFolder::new();
+    let folder = TestFolder::new();
     let file = STANDARD.decode(offline_invitation(&validator)).unwrap();
     let invitation = node::Invitation::parse(&file).unwrap();
     let lock = KeyLock::Passphrase("correct horse".to_owned());

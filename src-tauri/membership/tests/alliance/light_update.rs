@@ -26,10 +26,8 @@ fn genesis() -> Genesis {
         party: Party::of(validator_key().public()),
         weight: 1,
     };
-    let (set, created) = (
-        ValidatorSet::new(vec![validator]).unwrap(),
-        SystemClock.now().plus_millis(-60_000),
-    );
+    let set = ValidatorSet::new(vec![validator]).unwrap();
+    let created = SystemClock.now().plus_millis(-60_000);
     Genesis::new("Test", Profile::Alliance, Clock::System, created, [0; 16], set).unwrap()
 }
 
@@ -48,7 +46,8 @@ fn open(folder: &TestFolder) -> Driver {
 /// Runs a sync round that delivers the next header, which names `rules`.
 fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
     let before = driver.trusted().unwrap().header().cloned();
-    let (network, height) = (genesis.network(), driver.trusted().unwrap().height() + 1);
+    let network = genesis.network();
+    let height = driver.trusted().unwrap().height() + 1;
     let ids: Vec<Hash> = before.iter().map(Header::id).collect();
     let header = Header {
         height,
@@ -93,7 +92,8 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
 
 /// The firm's registration, and a product with a member that came with rule set 2.
 fn newer_rule_records(genesis: &Genesis) -> Vec<Record> {
-    let (party, now) = (Party::of(validator_key().public()), SystemClock.now());
+    let party = Party::of(validator_key().public());
+    let now = SystemClock.now();
     let payloads = [
         json!({ "kind": "parties.registered.1", "body": { "profile": test_profile() } }),
         json!({ "kind": "supply-chain.product-defined.1",
@@ -123,7 +123,8 @@ fn newer_rule_records(genesis: &Genesis) -> Vec<Record> {
 
 #[test]
 fn light_node_requires_update_and_retains_its_outbox() {
-    let (folder, genesis) = (TestFolder::new(), genesis());
+    let folder = TestFolder::new();
+    let genesis = genesis();
     std::fs::create_dir_all(&folder.0).unwrap();
     Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();
     let mut driver = open(&folder);

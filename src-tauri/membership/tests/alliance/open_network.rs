@@ -78,7 +78,9 @@ struct Stranger {
 impl Stranger {
     fn new(invitation: &Invitation) -> Self {
         let [key, node_key] = [(); 2].map(|()| SecretKey::from_seed(&node::random().unwrap()));
-        let (network, party, now) = (invitation.genesis.network(), Party::of(key.public()), SystemClock.now());
+        let network = invitation.genesis.network();
+        let party = Party::of(key.public());
+        let now = SystemClock.now();
         let certificate = DeviceCertificate::issue(network, party, node_key.public(), [9; 32], &key);
         let config = TransportConfig {
             key: Arc::new(node_key),
@@ -87,10 +89,8 @@ impl Stranger {
             workers: 1,
             limits: Limits::default(),
         };
-        let (transport, seat) = (
-            Transport::start(config, Arc::new(ServesNothing)).unwrap(),
-            &invitation.seats[0],
-        );
+        let transport = Transport::start(config, Arc::new(ServesNothing)).unwrap();
+        let seat = &invitation.seats[0];
         transport
             .book()
             .invite(seat.node, &seat.addresses, Instant::now())
@@ -166,7 +166,8 @@ fn unstamped_records_reach_no_signature_check_while_stamped_ones_commit() {
     let invitation = Invitation::parse(&decode_base64(file.as_str().unwrap(), "file").unwrap()).unwrap();
     assert!(invitation.open);
     let node = node_of(&founder);
-    let (terms, before) = (node.stamp_terms().unwrap().unwrap(), node.metrics().checked_records);
+    let terms = node.stamp_terms().unwrap().unwrap();
+    let before = node.metrics().checked_records;
     let mut flooders = flood(&invitation, &terms);
     assert_eq!(
         (node.metrics().checked_records, node.metrics().mempool_len),
@@ -189,7 +190,8 @@ fn unstamped_records_reach_no_signature_check_while_stamped_ones_commit() {
     let collect = MailboxRequest { action, since: None }.to_bytes(&[]);
     assert_eq!(stranger.send(Path::Mailbox, "", &collect), "mailbox.not-a-member");
     assert_eq!(stranger.send(Path::Mailbox, &stamp(&terms, &collect), &collect), "");
-    let (body, query) = (&stranger.registration, stamp(&terms, &stranger.registration));
+    let body = &stranger.registration;
+    let query = stamp(&terms, &stranger.registration);
     assert_eq!(stranger.send(Path::Records, &query, body), "");
     assert_eq!(stranger.send(Path::Records, &query, body), "net.stamp");
     founder.wait_until(&json!({ "call": "session" }), "it registers", |_| {

@@ -25,7 +25,8 @@ fn two_validator_invitation(descriptor: ValidatorDescriptor, lock: &KeyLock) -> 
 
 #[test]
 fn imported_vote_key_is_assumed_to_have_signed() {
-    let (first, second) = (TestFolder::new(), TestFolder::new());
+    let first = TestFolder::new();
+    let second = TestFolder::new();
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let data_folder = DataFolder::open(&first.0).unwrap();
     let descriptor = create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
@@ -70,7 +71,8 @@ fn sole_validator_ledger_is_not_recreated() {
 
 #[test]
 fn descriptor_names_the_firm_regardless_of_current_keys() {
-    let (first, second) = (TestFolder::new(), TestFolder::new());
+    let first = TestFolder::new();
+    let second = TestFolder::new();
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let descriptor = create_validator(&DataFolder::open(&first.0).unwrap(), &lock, "Alone", "127.0.0.1:1").unwrap();
     let party = descriptor.party;
@@ -89,7 +91,8 @@ fn descriptor_names_the_firm_regardless_of_current_keys() {
 
 #[test]
 fn lost_ledger_is_recreated_from_remaining_files() {
-    let (validator, folder) = (TestFolder::new(), TestFolder::new());
+    let validator = TestFolder::new();
+    let folder = TestFolder::new();
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let data_folder = DataFolder::open(&validator.0).unwrap();
     let descriptor = create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();

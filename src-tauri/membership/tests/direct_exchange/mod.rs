@@ -142,7 +142,8 @@ impl LaneFixture {
         let us = Self::party(&self.seller);
         let party = us.parse().unwrap();
         let own = |kind: &str, number: &str| Subject::owned(kind, &party, number).unwrap().to_string();
-        let (lot, shipment) = (own("lot", &format!("L-{number}")), own("shipment", number));
+        let lot = own("lot", &format!("L-{number}"));
+        let shipment = own("shipment", number);
         let place = json!({ "name": "Shanghai", "locode": "CNSHA" });
         let at = json!({ "time": "2026-11-01T08:00:00.000Z", "zone": "+08:00" });
         let made = json!({ "kind": "supply-chain.lot-made.1", "body": {

@@ -9,10 +9,8 @@ use serde_json::{Value, json};
 /// ids.
 fn enter_on_behalf(lane: &LaneFixture) -> (String, Vec<String>) {
     let shipment = lane.create_shipment("S-7");
-    let (start, end) = (
-        json!({ "name": "Shanghai", "locode": "CNSHA" }),
-        json!({ "name": "Duisburg", "locode": "DEDUI" }),
-    );
+    let start = json!({ "name": "Shanghai", "locode": "CNSHA" });
+    let end = json!({ "name": "Duisburg", "locode": "DEDUI" });
     let at = json!({ "time": "2026-11-02T08:00:00.000Z", "zone": "+01:00" });
     let moved = |kind: &str, place: &Value| json!({ "kind": kind, "body": { "shipment": shipment, "place": place, "at": at, "mode": "rail" } });
     let way = [

@@ -55,7 +55,8 @@ fn quotation_in_parts_is_handed_over_offline_as_one_document() {
     sign(&lane.seller, &products);
     let line = |number: &String| json!({ "product": own("product", number), "quantity": pieces(20) });
     let lines: Value = numbers.iter().map(line).collect();
-    let (kind, until) = ("marketplace.quotation-issued.1", "2099-01-01T00:00:00.000Z");
+    let kind = "marketplace.quotation-issued.1";
+    let until = "2099-01-01T00:00:00.000Z";
     let quotation = json!({ "kind": kind, "body": { "number": "Q-1", "buyer": { "party": buyer }, "lines": lines,
         "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg" }, "by": until }, "until": until } });
     let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": vec![100; 33] } });

@@ -76,9 +76,12 @@ fn wait_until_readable(app: &App, record: &str, private: &Value) {
 fn folder_contains(folder: &Path, text: &str) -> bool {
     let entries = std::fs::read_dir(folder).unwrap().flatten();
     let mut paths = entries.map(|entry| entry.path());
-    paths.any(|path| match path.is_dir() {
-        true => folder_contains(&path, text),
-        false => std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text)),
+    paths.any(|path| {
+        if path.is_dir() {
+            folder_contains(&path, text)
+        } else {
+            std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text))
+        }
     })
 }
 
@@ -138,7 +141,8 @@ fn accepts_only_committed_openings_addressed_to_us() {
     wait_until_readable(&lane.carrier, &record, &private_prices());
     // Build a carrier record whose private fields its own desktop has not stored.
     let firm = lane.carrier.workspace().unwrap();
-    let (us, them): (Party, Party) = (firm.party(), LaneFixture::party(&lane.seller).parse().unwrap());
+    let us: Party = firm.party();
+    let them: Party = LaneFixture::party(&lane.seller).parse().unwrap();
     let fields = PrivateValues::from([
         (
             "note".to_owned(),
@@ -278,7 +282,9 @@ fn sample_parties_read_only_their_own_private_fields() {
     let app = app_with_sample(&folder);
     let identities = call_ok(&app, json!({ "call": "session" }))["shoes"].clone();
     let step_into = |at: usize| call_ok(&app, json!({ "call": "step-into", "party": identities[at]["party"] }));
-    let (seller, carrier, buyer) = (0, 2, 3);
+    let seller = 0;
+    let carrier = 2;
+    let buyer = 3;
     let products = list_table(&app, "products", "all")["rows"].clone();
     let mut products = products.as_array().unwrap().iter();
     let cover = products.find(|row| row["number"] == "DC-155220").unwrap();
@@ -295,9 +301,10 @@ fn sample_parties_read_only_their_own_private_fields() {
         let exported = call_ok(&app, json!({ "call": "export", "record": record, "as": "evidence" }));
         let evidence = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
         assert_eq!(String::from_utf8(evidence).unwrap().contains(PRICE), reads);
-        match reads {
-            true => assert_eq!(entry["private"], private_prices()),
-            false => assert_eq!(entry["private_closed"], json!(["prices"])),
+        if reads {
+            assert_eq!(entry["private"], private_prices())
+        } else {
+            assert_eq!(entry["private_closed"], json!(["prices"]))
         }
         // A verifier of the file sees the fields that it opens.
         let verdict = json!({ "call": "verify", "file": exported["content"], "anchor": null, "not_before": null });

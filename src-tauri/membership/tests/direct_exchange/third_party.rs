@@ -40,10 +40,8 @@ fn third_party_acknowledgement_does_not_mark_record_agreed() {
     let page = call_ok(&lane.carrier, json!({ "call": "desk-listen", "port": 0 }));
     let coded = page["card"].as_str().unwrap().strip_prefix(CARD_PREFIX).unwrap();
     let mut card: Value = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(coded).unwrap()).unwrap();
-    let (node, network): (PublicKey, ledger::Hash) = (
-        card["node"].as_str().unwrap().parse().unwrap(),
-        card["network"].as_str().unwrap().parse().unwrap(),
-    );
+    let node: PublicKey = card["node"].as_str().unwrap().parse().unwrap();
+    let network: ledger::Hash = card["network"].as_str().unwrap().parse().unwrap();
     let address: Address = card["addresses"][0].as_str().unwrap().parse().unwrap();
     let key = SecretKey::from_seed(&[44; 32]);
     (card["node"], card["party"]) = (json!(key.public()), json!(third));

@@ -34,7 +34,8 @@ mod network {
         let alone = json!({ "number": "S-9", "consignor": { "party": seller.party },
             "consignee": { "partner": seller.subject("partner", "W") },
             "legs": [{ "from": place("Shanghai", "CNSHA"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
-        let (kind, mut ordered) = ("logistics.shipment-planned.1", alone.clone());
+        let kind = "logistics.shipment-planned.1";
+        let mut ordered = alone.clone();
         ordered["orders"] = json!([order]);
         let record = seller.sign(kind, ordered.clone(), json!({}));
         seller.wait_until_sent();

@@ -18,7 +18,8 @@ fn clerks_see_the_same_amounts_and_a_scanner_none() {
     let network = TestNetwork::new(1);
     let (mut seller, _) = join_and_list(&network);
     let mut buyer = network.join("Rhine Home", "DE", "buyer");
-    let (subject, offer) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    let subject = buyer.subject("order", "O-1");
+    let offer = order(&buyer, &seller, "O-1", PRICE);
     accept(&seller, &buyer, &offer);
     let (first, record) = invoice(&seller, &buyer, "R-1", AMOUNT);
     hand_over(&seller, &buyer, &document());
@@ -60,7 +61,8 @@ fn old_backup_gets_everything_back_but_what_was_erased() {
     let (mut seller, _) = join_and_list(&network);
     let mut buyer = network.join("Rhine Home", "DE", "buyer");
     let backup = buyer.call(json!({ "call": "backup" }))["path"].clone();
-    let (subject, offer) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    let subject = buyer.subject("order", "O-1");
+    let offer = order(&buyer, &seller, "O-1", PRICE);
     accept(&seller, &buyer, &offer);
     let erased = order(&buyer, &seller, "O-2", PRICE + 1);
     wait_until_read(&seller, &buyer.subject("order", "O-2"), &erased, &prices(PRICE + 1));

@@ -42,7 +42,8 @@ fn kill_at_every_save_point(victim: Victim) -> u32 {
         let [buyer, validator, seller] = &machines;
         let is_idle = || is_complete(buyer, 1) && is_complete(seller, 1);
         wait_for("the last order is settled", is_idle);
-        let (number, price) = (format!("K-{point}"), PRICE + 1 + i64::from(point));
+        let number = format!("K-{point}");
+        let price = PRICE + 1 + i64::from(point);
         let subject = buyer.subject("order", &number);
         let has_fired = || with_countdown(&machines[victim as usize], victim, SaveCountdown::has_fired);
         with_countdown(&machines[victim as usize], victim, |countdown| countdown.arm(point));

@@ -84,11 +84,10 @@ fn invoice(seller: &Machine, buyer: &Machine, number: &str, sum: i64) -> (String
 
 /// Offers the buyer a shipment with a document attached.
 fn hand_over(seller: &Machine, buyer: &Machine, content: &[u8]) {
-    let (at, from) = (
-        json!({ "time": days_from_now(-1), "zone": "+08:00" }),
-        place("Shanghai", "CNSHA"),
-    );
-    let (shipment, to) = (seller.subject("shipment", "S-1"), json!({ "party": buyer.party }));
+    let at = json!({ "time": days_from_now(-1), "zone": "+08:00" });
+    let from = place("Shanghai", "CNSHA");
+    let shipment = seller.subject("shipment", "S-1");
+    let to = json!({ "party": buyer.party });
     let made = json!({ "product": seller.subject("product", "P-1"), "number": "L-1", "quantity": pieces(20),
         "place": from, "at": at, "origin": "CN" });
     seller.sign("supply-chain.lot-made.1", made, json!({}));
@@ -153,9 +152,12 @@ fn is_confirmed(validator: &Machine, record: &str) -> bool {
 /// Whether any file in a folder contains a text.
 fn holds(folder: &Path, text: &str) -> bool {
     let mut paths = std::fs::read_dir(folder).unwrap().flatten().map(|entry| entry.path());
-    paths.any(|path| match path.is_dir() {
-        true => holds(&path, text),
-        false => std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text)),
+    paths.any(|path| {
+        if path.is_dir() {
+            holds(&path, text)
+        } else {
+            std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text))
+        }
     })
 }
 

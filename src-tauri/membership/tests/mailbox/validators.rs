@@ -35,7 +35,8 @@ fn desktops_that_never_run_together_trade_with_a_validator_dead() {
     let call = json!({ "call": "picture", "hash": picture, "seller": seller.party });
     let address = format!("data:image/jpeg;base64,{}", encode_base64(PICTURE));
     buyer.wait_until(&call, "the picture", |shown| shown["address"] == address);
-    let (subject, offer) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    let subject = buyer.subject("order", "O-1");
+    let offer = order(&buyer, &seller, "O-1", PRICE);
     send_message(&buyer, &subject, &seller, QUESTION);
     let to_stranger =
         json!({ "call": "message-send", "subject": subject, "to": network.validators[0].party, "text": "?" });
@@ -145,7 +146,8 @@ fn lying_validator_loses_and_learns_nothing() {
     let (_liar, deposits) = replace_with_liar(&mut network);
     let (mut seller, _) = join_and_list(&network);
     let mut buyer = network.join("Rhine Home", "DE", "buyer");
-    let (subject, offer) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    let subject = buyer.subject("order", "O-1");
+    let offer = order(&buyer, &seller, "O-1", PRICE);
     wait_until_read(&seller, &subject, &offer, &prices(PRICE));
     buyer.stop();
     hand_over(&seller, &buyer, &document());
@@ -225,7 +227,8 @@ fn a_damaged_queue_still_reaches_the_network_and_says_what_it_lost() {
     let mut network = TestNetwork::new(1);
     let (seller, _) = join_and_list(&network);
     let mut buyer = network.join("Rhine Home", "DE", "buyer");
-    let (subject, first) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    let subject = buyer.subject("order", "O-1");
+    let first = order(&buyer, &seller, "O-1", PRICE);
     wait_until_read(&seller, &subject, &first, &prices(PRICE));
     buyer.wait_until_sent();
     network.validators[0].stop();

@@ -102,7 +102,8 @@ fn kit_is_activated_after_check_and_sheet_is_deleted() {
         call_error_code(&app, json!({ "call": "kit-try", "words": kit_phrase })),
         "keys.kit-other"
     );
-    let (key, kit_phrase) = (second, recovery_phrase(&page));
+    let key = second;
+    let kit_phrase = recovery_phrase(&page);
     call_ok(&app, json!({ "call": "kit-try", "words": kit_phrase }));
     assert_eq!(sign(&app, &activate_kit_payload(&key)), "confirmed");
     let now = keys_page(&app);
@@ -149,7 +150,8 @@ fn recovery_sheet_needs_absolute_path_and_never_overwrites() {
 
 #[test]
 fn firm_recovers_from_lost_disk_with_backup_and_kit() {
-    let (lost, found) = (TestFolder::new(), TestFolder::new());
+    let lost = TestFolder::new();
+    let found = TestFolder::new();
     let app = app_with_firm(&lost);
     let before = keys_page(&app);
     let kit_phrase = set_up_kit(&app, &lost);
@@ -272,7 +274,8 @@ fn recovery_without_vote_key_fails_without_side_effects() {
 
 #[test]
 fn stolen_root_key_is_refused_and_its_records_flagged() {
-    let (stolen, found) = (TestFolder::new(), TestFolder::new());
+    let stolen = TestFolder::new();
+    let found = TestFolder::new();
     let app = app_with_firm(&stolen);
     let kit_phrase = set_up_kit(&app, &stolen);
     let theft = call_ok(&app, json!({ "call": "session" }))["time"].clone();

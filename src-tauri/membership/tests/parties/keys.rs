@@ -69,7 +69,8 @@ fn the_validator_votes_with_a_key_of_its_own() {
     let data = node::DataFolder::open(&folder.0).unwrap();
     let keys = node::Keystore::open(&data, &node::KeyLock::Passphrase("correct horse".to_owned())).unwrap();
     assert_eq!(keys.names(), ["root", "vote"]);
-    let (root, vote) = (keys.get("root").unwrap().public(), keys.get("vote").unwrap().public());
+    let root = keys.get("root").unwrap().public();
+    let vote = keys.get("vote").unwrap().public();
     assert_eq!(session["key"], root.to_string());
     assert!(root != vote && anchor.contains(&vote.to_string()), "{anchor}");
     // The vote key cannot be derived from a signature of the root key.

@@ -78,10 +78,12 @@ fn wait_for_receipts(firm: &Machine, expected: Value) {
 #[test]
 fn names_reach_those_who_need_them_and_so_does_an_erasure() {
     let network = TestNetwork::new(1);
-    let (validator, firm) = (&network.validators[0], join_unlisted(&network));
+    let validator = &network.validators[0];
+    let firm = join_unlisted(&network);
     let forwarder = network.join("Forwarder", "CN", "forwarder");
     let mut carrier = network.join("Carrier", "DE", "carrier");
-    let (own, partner) = (firm.subject("party", "self"), add_partner(&firm));
+    let own = firm.subject("party", "self");
+    let partner = add_partner(&firm);
     wait_for_profile(&firm, &own, json!([FIRM, FIRM_STREET, 0]));
     let unknown = forwarder.wait_until(&open(&own), "the unlisted firm", |_| true);
     let label = unknown["view"]["profile"]["name"]["en"].as_str().unwrap();
@@ -140,7 +142,8 @@ fn names_reach_those_who_need_them_and_so_does_an_erasure() {
 #[test]
 fn seller_learns_the_name_of_an_unlisted_buyer_with_its_enquiry() {
     let network = TestNetwork::new(1);
-    let (seller, buyer) = (network.join("Seller", "DE", "exporter"), join_unlisted(&network));
+    let seller = network.join("Seller", "DE", "exporter");
+    let buyer = join_unlisted(&network);
     let product = product_payload("P-1")["body"].clone();
     seller.sign("supply-chain.product-defined.1", product, json!({}));
     let product = seller.subject("product", "P-1");
@@ -186,7 +189,8 @@ fn erased_person_does_not_return_with_an_old_backup() {
 #[test]
 fn linked_customer_reads_the_waybill_of_an_earlier_shipment() {
     let network = TestNetwork::new(1);
-    let (firm, customer) = (&network.validators[0], network.join("Customer", "DE", "buyer"));
+    let firm = &network.validators[0];
+    let customer = network.join("Customer", "DE", "buyer");
     let partner = add_partner(firm);
     let private = json!({ "seal": "SL-4471", "booking": "BK-9082", "master_bill": "MBL-5530" });
     let shipment = plan_shipment(firm, &partner, private);

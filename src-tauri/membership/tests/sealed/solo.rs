@@ -188,7 +188,8 @@ fn erasure_leaves_no_trace_in_the_folder_and_every_proof_intact() {
 #[test]
 fn erasure_refuses_what_is_no_person_of_ours() {
     let firm = solo_firm();
-    let (partner, own) = (add_partner(&firm), firm.subject("party", "self"));
+    let partner = add_partner(&firm);
+    let own = firm.subject("party", "self");
     let foreign_field = json!([{ "record": "ab".repeat(32), "name": "amount" }]);
     for (subject, contact, mentions, code) in [
         (&own, None, json!([]), "erasure.no-person"),

@@ -57,7 +57,8 @@ impl ChainFixture {
             return Err(NodeError::Unknown(violation.to_string()));
         }
         let prepared = prepared.ok_or_else(|| NodeError::Unknown("no block".to_owned()))?;
-        let (height, block) = (prepared.header.height, prepared.header.id());
+        let height = prepared.header.height;
+        let block = prepared.header.id();
         let precommit = precommit_bytes(self.chain.network(), height, 0, &block);
         let known = |key: &&SecretKey| self.chain.validators().get(&key.public()).is_some();
         let mut signatures: Vec<CommitSignature> = keys

@@ -37,7 +37,8 @@ impl Approvals {
 
     /// The message announcing our own approval, while the approved set is not in force.
     pub fn announcement(&self, chain: &Chain) -> Option<PeerMessage> {
-        let (status, key) = (chain.rule_status(), self.key.public());
+        let status = chain.rule_status();
+        let key = self.key.public();
         if status.approved == status.current || chain.validators().get(&key).is_none() {
             return None;
         }
@@ -71,9 +72,12 @@ impl Approvals {
 
     /// The weight of the validators that have approved a set, this one included.
     pub fn approving_weight(&self, chain: &Chain, set: RuleSet) -> u64 {
-        let approved = |key: &PublicKey| match *key == self.key.public() {
-            true => Some(chain.rule_status().approved),
-            false => self.received.get(key).copied(),
+        let approved = |key: &PublicKey| {
+            if *key == self.key.public() {
+                Some(chain.rule_status().approved)
+            } else {
+                self.received.get(key).copied()
+            }
         };
         let validators = chain.validators().validators().iter();
         let approving = validators.filter(|validator| approved(&validator.key) >= Some(set));

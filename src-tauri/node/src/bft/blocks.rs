@@ -71,9 +71,11 @@ impl BftNode {
     /// Evicts candidates that are already in a block or were refused too often. A refused record is retried because its
     /// dependencies may still arrive.
     pub(super) fn evict_unincluded(&mut self, chain: &Chain, candidates: &[Arc<Candidate>], outcomes: Vec<Outcome>) {
-        let (mut settled, mut refused) = (Vec::new(), Vec::new());
+        let mut settled = Vec::new();
+        let mut refused = Vec::new();
         for (candidate, outcome) in candidates.iter().zip(outcomes) {
-            let (id, leaf) = (candidate.record.id(), candidate.record.leaf());
+            let id = candidate.record.id();
+            let leaf = candidate.record.leaf();
             let done = match &outcome {
                 Outcome::Confirmed { height, .. } => *height <= chain.height(),
                 Outcome::Refused(_) => match self.mempool.get_mut(&leaf) {

@@ -139,7 +139,8 @@ impl PeerMessage {
             TAG_BODY => {
                 let (height, rest) = rest.split_first_chunk::<8>().ok_or(MalformedMessage("height"))?;
                 let (block, rest) = rest.split_first_chunk::<32>().ok_or(MalformedMessage("block"))?;
-                let (height, leaves) = (u64::from_be_bytes(*height), parse_hashes(rest)?);
+                let height = u64::from_be_bytes(*height);
+                let leaves = parse_hashes(rest)?;
                 let block = Hash(*block);
                 Ok(match preproposal_time(&block) {
                     Some(time) => Self::Preproposal(Preproposal { height, time, leaves }),

@@ -173,7 +173,8 @@ impl BftNode {
     ///
     /// With a key outside the validator set it only follows: it stores decided blocks and signs nothing.
     pub fn new(chain: &Chain, key: Arc<SecretKey>, votes: VoteStore, timeouts: Timeouts, now: Now) -> Result<Self> {
-        let (saved, floor) = (votes.highest_height()?, votes.signing_floor()?);
+        let saved = votes.highest_height()?;
+        let floor = votes.signing_floor()?;
         let recovering = floor >= VoteStore::FLOOR_CONFIRMED || saved < chain.height();
         let signing_floor = floor.max(saved.saturating_sub(1));
         Ok(Self {
@@ -305,7 +306,8 @@ impl BftNode {
                     .entry(*record.party())
                     .or_insert(self.quota_owner(chain, record.party())?),
             };
-            let (leaf, bytes) = (record.leaf(), record.bytes().len());
+            let leaf = record.leaf();
+            let bytes = record.bytes().len();
             let entry = MempoolEntry {
                 candidate: Arc::clone(&candidate),
                 attempts: 0,
@@ -331,9 +333,10 @@ impl BftNode {
     /// The mempool quota that a party's records count against: its own, or one shared by all non-members, however many
     /// identities they use.
     fn quota_owner(&self, chain: &mut Chain, party: &Party) -> Result<Party> {
-        Ok(match chain.is_member(party)? {
-            true => *party,
-            false => Party::of(self.key),
+        Ok(if chain.is_member(party)? {
+            *party
+        } else {
+            Party::of(self.key)
         })
     }
 

@@ -59,9 +59,10 @@ impl BftNode {
             && next > self.signing_floor;
         let idle = (votes && !self.is_deciding(next)).then(|| self.next_height_at(chain, now));
         let sync_at = self.block_sync.next_poll_at();
-        let soon = match self.preproposals.is_building() {
-            true => Some(now.millis),
-            false => self.deferred_round.map(|_| now.millis + 5),
+        let soon = if self.preproposals.is_building() {
+            Some(now.millis)
+        } else {
+            self.deferred_round.map(|_| now.millis + 5)
         };
         [timers, idle, sync_at, soon]
             .into_iter()

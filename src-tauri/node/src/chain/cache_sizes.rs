@@ -21,9 +21,10 @@ impl Chain {
             return;
         }
         let is_solo = self.is_one_firms_ledger();
-        self.overlay.cache.set_limit(match is_solo {
-            true => state_cache::SOLO_LIMIT_BYTES,
-            false => state_cache::VALIDATOR_LIMIT_BYTES,
+        self.overlay.cache.set_limit(if is_solo {
+            state_cache::SOLO_LIMIT_BYTES
+        } else {
+            state_cache::VALIDATOR_LIMIT_BYTES
         });
     }
 

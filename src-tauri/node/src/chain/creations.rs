@@ -87,7 +87,9 @@ pub(super) fn built_on(store: &Store, refused: &[(Record, Violation)]) -> Result
         return Ok(Vec::new());
     }
     let refused: BTreeSet<Hash> = refused.iter().map(|(record, _)| record.id()).collect();
-    let (pending, mut lost, mut fallen) = (store.pending_records()?, Creations::default(), Vec::new());
+    let pending = store.pending_records()?;
+    let mut lost = Creations::default();
+    let mut fallen = Vec::new();
     let mut invalidated = InvalidatedRecords::<Violation>::new(store, &pending);
     for record in &pending {
         let inherited = invalidated.visit(record)?;

@@ -73,7 +73,8 @@ impl EvidenceDraft {
 
     /// Proves the records and their blocks, and returns the file's canonical bytes.
     pub fn finish(self, store: &Store, genesis: &Genesis, openings: Vec<Opening>) -> Result<Vec<u8>> {
-        let (about, height) = (self.about, self.head.header.height);
+        let about = self.about;
+        let height = self.head.header.height;
         let evidence = Evidence {
             about: about.clone(),
             blocks: prove_blocks(store, height, &self.records)?,
@@ -157,7 +158,8 @@ pub fn prove_blocks(store: &Store, head: u64, records: &BTreeMap<u64, StoredReco
 
 /// Builds each record's inclusion proof, hashing each block's tree once.
 pub fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>> {
-    let (mut height, mut tree) = (0, merkle::Tree::default());
+    let mut height = 0;
+    let mut tree = merkle::Tree::default();
     records
         .values()
         .map(|stored| {

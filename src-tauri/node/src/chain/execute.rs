@@ -323,9 +323,10 @@ impl Overlay {
             changed.last_record = last_record;
             return Ok(new.append_to(&mut changed.next, at.height));
         }
-        let committed = match new.creates {
-            true => None,
-            false => self.committed(store, new.subject)?.cloned(),
+        let committed = if new.creates {
+            None
+        } else {
+            self.committed(store, new.subject)?.cloned()
         };
         let mut next = committed.unwrap_or_else(|| {
             self.newest_number += 1;

@@ -33,7 +33,8 @@ fn registration(key: &SecretKey, claimed: Time, valid_millis: i64) -> Candidate 
 fn only_an_unshared_ledger_under_set_3_takes_a_self_dated_record() {
     let folder = std::env::temp_dir().join(format!("sealroad-self-dated-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
-    let (store, key) = (Store::open(&folder).unwrap(), SecretKey::from_seed(&[7; 32]));
+    let store = Store::open(&folder).unwrap();
+    let key = SecretKey::from_seed(&[7; 32]);
     let validator = Validator {
         key: key.public(),
         party: Party::of(key.public()),

@@ -65,15 +65,17 @@ fn has_only_waited(record: &Record, violation: &Violation) -> bool {
 /// Other firms' pending records that conflict with `record`: they advance a subject from the same turn or a later one.
 /// If it advances nothing, those that write the same subjects.
 fn find_conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
-    let contradicts = |one: &&Record| match record.seen().is_empty() {
-        true => one
-            .subjects()
-            .iter()
-            .any(|subject| !systems::is_sink(subject) && record.subjects().contains(subject)),
-        false => record
-            .seen()
-            .iter()
-            .any(|(subject, turn)| one.seen().get(subject).is_some_and(|seen| seen >= turn)),
+    let contradicts = |one: &&Record| {
+        if record.seen().is_empty() {
+            one.subjects()
+                .iter()
+                .any(|subject| !systems::is_sink(subject) && record.subjects().contains(subject))
+        } else {
+            record
+                .seen()
+                .iter()
+                .any(|(subject, turn)| one.seen().get(subject).is_some_and(|seen| seen >= turn))
+        }
     };
     let others = pending.iter().filter(|one| one.party() != record.party());
     others.filter(contradicts).map(Record::id).collect()
@@ -234,7 +236,8 @@ impl Chain {
         let pending = self.store.pending_records()?;
         let party_records = pending.iter().filter(|record| record.party() == party);
         let mut open: Vec<Subject> = party_records.flat_map(Record::subjects).cloned().collect();
-        let (mut known, mut unknown) = (BTreeSet::new(), BTreeSet::new());
+        let mut known = BTreeSet::new();
+        let mut unknown = BTreeSet::new();
         if open.is_empty() {
             return Ok(unknown);
         }

@@ -86,11 +86,10 @@ impl OfflineNode {
             let profile = json!({"name": {"en": "Firm"}, "country": "DE", "identifiers": [], "roles": ["carrier"]});
             self.commit_remotely(firm, "parties.registered.1", &json!({ "profile": profile }));
         }
-        let (seller, buyer) = (firm_party(SELLER), firm_party(BUYER));
-        let (order, leg) = (
-            self.order(),
-            json!({"from": sample_place(), "to": sample_place(), "mode": "rail"}),
-        );
+        let seller = firm_party(SELLER);
+        let buyer = firm_party(BUYER);
+        let order = self.order();
+        let leg = json!({"from": sample_place(), "to": sample_place(), "mode": "rail"});
         let ordered = json!({"number": "A1", "seller": seller, "lines": order_lines(),
             "delivery": {"incoterm": "DAP", "place": sample_place(), "by": "2026-03-20T12:00:00.000Z"}});
         self.commit_remotely(BUYER, "marketplace.ordered.1", &ordered);
@@ -214,7 +213,10 @@ fn order_lines() -> Value {
 #[test]
 fn offline_carrier_accepts_handover_and_departs() {
     let mut node = OfflineNode::new("moves-on");
-    let (now, seller, order, shipment) = (node.now, firm_party(SELLER), node.order(), node.shipment());
+    let now = node.now;
+    let seller = firm_party(SELLER);
+    let order = node.order();
+    let shipment = node.shipment();
     for firm in [SELLER, BUYER, CARRIER] {
         node.receive_evidence(&Subject::party(&firm_party(firm)));
     }
@@ -246,7 +248,9 @@ fn offline_carrier_accepts_handover_and_departs() {
 #[test]
 fn new_subscriber_supersedes_pending_record() {
     let mut node = OfflineNode::new("signed-again");
-    let (order, seller, buyer) = (node.order(), firm_party(SELLER), firm_party(BUYER));
+    let order = node.order();
+    let seller = firm_party(SELLER);
+    let buyer = firm_party(BUYER);
     node.sync_subject(&order);
     let invoice = json!({"number": "R1", "order": order, "due": "2026-04-01T12:00:00.000Z"});
     let invoice = node.sign(SELLER, "marketplace.invoiced.1", &invoice);

@@ -178,17 +178,19 @@ impl Node {
     ) -> Result<(ExchangeMessage, ExchangeOutcome)> {
         let mut random = StdRng::from_seed(crate::random()?);
         let good = record::verify_batch(&message.records, &mut random);
-        let (mut candidates, mut forged): (Vec<Candidate>, _) = (Vec::new(), Vec::new());
+        let mut candidates: Vec<Candidate> = Vec::new();
+        let mut forged = Vec::new();
         for (record, good) in message.records.into_iter().zip(good) {
-            match good {
-                true => candidates.push(Candidate::parse(record)),
-                false => forged.push(PeerRefusal {
+            if good {
+                candidates.push(Candidate::parse(record))
+            } else {
+                forged.push(PeerRefusal {
                     against: Vec::new(),
                     field: "proof.proofValue".to_owned(),
                     id: record.id(),
                     rule: "node.bad-signature".to_owned(),
                     values: std::collections::BTreeMap::new(),
-                }),
+                })
             }
         }
         let (proved, has_invalid) = self.verify_evidence(&message.evidence)?;
@@ -201,7 +203,8 @@ impl Node {
             party: contact.party,
             node: contact.node,
         };
-        let (have, withheld) = (message.have, message.withheld);
+        let have = message.have;
+        let withheld = message.withheld;
         let received: Vec<Record> = candidates.iter().map(|one| one.record.clone()).collect();
         let needing = received.clone();
         let (mut imported, held) = self.with_driver(move |driver| {
@@ -239,7 +242,8 @@ impl Node {
     /// invalid.
     fn verify_evidence(&self, files: &[Vec<u8>]) -> Result<(Vec<Evidence>, bool)> {
         let anchor = self.anchor();
-        let (mut verified, mut has_invalid) = (Vec::new(), false);
+        let mut verified = Vec::new();
+        let mut has_invalid = false;
         for bytes in files {
             match Evidence::parse(bytes) {
                 Ok(file) if is_valid_proof(bytes, &file.about, &anchor) => {

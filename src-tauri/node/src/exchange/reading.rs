@@ -45,7 +45,8 @@ impl Node {
             let routes = routes(store, gate, outbox)?;
             for subject in wanted {
                 if !gate.is_whole(subject)? {
-                    let (subject, subscribers) = (subject.clone(), routes.get(subject).cloned());
+                    let subscribers = routes.get(subject).cloned();
+                    let subject = subject.clone();
                     shareable.withheld.push(WithheldSubject { subject, subscribers });
                 } else if shareable.evidence.len() < MAX_EVIDENCE_FILES {
                     shareable
@@ -68,7 +69,8 @@ impl Node {
         if refusals.is_empty() || !self.checks_reading() {
             return Ok(());
         }
-        let (outbox, pending) = (self.outbox()?, self.pending_entries()?);
+        let outbox = self.outbox()?;
+        let pending = self.pending_entries()?;
         self.with_contact_gate(contact, (&outbox, &pending), |_, gate| {
             // These two are decided without any state.
             for refusal in refusals
@@ -104,7 +106,8 @@ impl Node {
 
 /// The subscribers of the outbox's subjects of which the contact gets at least a disclosure, and of all that they notify.
 fn routes(store: &Store, gate: &Gate<'_>, outbox: &[Record]) -> Result<BTreeMap<Subject, Vec<Subject>>> {
-    let (mut open, mut routes) = (Vec::new(), BTreeMap::new());
+    let mut open = Vec::new();
+    let mut routes = BTreeMap::new();
     for subject in outbox.iter().flat_map(Record::subjects) {
         if gate.reading(subject)? >= Reading::Disclosure {
             open.push(subject.clone());
@@ -160,7 +163,8 @@ pub fn adopt_withheld(
             .cloned(),
     );
     let Some(light) = driver.light() else { return Ok(false) };
-    let (store, mut changed) = (&driver.chain.store, false);
+    let store = &driver.chain.store;
+    let mut changed = false;
     let transaction = store.connection.unchecked_transaction()?;
     for one in withheld {
         if needed.contains(&one.subject) && store.subject(&one.subject)?.is_none() {

@@ -144,12 +144,14 @@ impl LightClient {
         if !self.should_store(&chain.store, &taken.subject, &records)? {
             return Ok(());
         }
-        let (changed, height) = (!records.is_empty(), page.head.header.height);
+        let changed = !records.is_empty();
+        let height = page.head.header.height;
         let Some((value, state)) = taken.present else {
             // A subject that does not exist is dropped from the offers.
-            return match chain.store.unfollow_offer(&taken.subject)? {
-                true => Ok(()),
-                false => chain.store.save_synced(&taken.subject, height, now, None),
+            return if chain.store.unfollow_offer(&taken.subject)? {
+                Ok(())
+            } else {
+                chain.store.save_synced(&taken.subject, height, now, None)
             };
         };
         if changed {
@@ -235,9 +237,12 @@ impl LightClient {
             .chain(subscribers)
             .chain(read.filter(|read| systems::parts::is_part(read)))
             .filter(|next| !self.is_foreign_credit_file(next));
-        others.try_for_each(|next| match is_public(next) {
-            true => store.follow_offer(next),
-            false => store.follow(next),
+        others.try_for_each(|next| {
+            if is_public(next) {
+                store.follow_offer(next)
+            } else {
+                store.follow(next)
+            }
         })
     }
 
@@ -320,7 +325,8 @@ impl LightClient {
     /// Our expired records: the trusted header is past their deadline, and one of their subjects is synced up to it
     /// without them. If all are withheld, a quorum that knows who we are must have scanned that far without naming them.
     fn expired_records(&mut self, store: &Store) -> Result<Vec<(Record, Violation)>> {
-        let (before, height) = (std::mem::take(&mut self.overdue_since), self.trusted.height());
+        let before = std::mem::take(&mut self.overdue_since);
+        let height = self.trusted.height();
         let mut lapsed = Vec::new();
         for record in store.pending_records()? {
             if !brought::has_expired(&record, self.trusted.time()) {

@@ -108,9 +108,10 @@ impl LightClient {
                 continue;
             }
             let known = store.withheld_mark(subject)?.unwrap_or_default();
-            let (first, second) = match settled {
-                true => (subscribers.clone(), known.subscribers),
-                false => (known.subscribers, subscribers.clone()),
+            let (first, second) = if settled {
+                (subscribers.clone(), known.subscribers)
+            } else {
+                (known.subscribers, subscribers.clone())
             };
             // A contact may have named the subscribers before the record that entitles us to them is confirmed.
             let mark = WithheldMark {
@@ -167,10 +168,12 @@ impl LightClient {
         if reported.is_empty() && self.refusals.records.is_empty() {
             return Ok(Vec::new());
         }
-        let (pending, total) = (chain.store.pending_records()?, self.trusted.validators().weight());
+        let pending = chain.store.pending_records()?;
+        let total = self.trusted.validators().weight();
         let mut before = std::mem::take(&mut self.refusals.records);
         let mut invalidated = InvalidatedRecords::new(&chain.store, &pending);
-        let (mut written, mut refused): (BTreeSet<&Subject>, _) = (BTreeSet::new(), Vec::new());
+        let mut written: BTreeSet<&Subject> = BTreeSet::new();
+        let mut refused = Vec::new();
         let mut earlier = BTreeSet::new();
         for record in &pending {
             let mut why = invalidated.visit(record)?;

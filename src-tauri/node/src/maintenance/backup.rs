@@ -77,7 +77,8 @@ fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
     fs::restrict_to_owner(draft);
     let mut files = BTreeMap::new();
     for name in [LEDGER_FILE].into_iter().chain(COMPANION_FILES) {
-        let (from, to) = (folder.join(name), draft.join(name));
+        let from = folder.join(name);
+        let to = draft.join(name);
         match name {
             _ if !from.try_exists().map_err(NodeError::io_at("read", &from))? => continue,
             LEDGER_FILE | LOCAL_STORE_FILE => copy_database(&from, &to)?,
@@ -165,7 +166,8 @@ fn temp_path(to: &Path) -> PathBuf {
 /// Copies the complete documents, still sealed; partial downloads are fetched again. Returns all that belong in the
 /// copy: a damaged one must not prevent it, and is then found to be missing.
 fn copy_documents(from: &Path, to: &Path) -> Result<Vec<Hash>> {
-    let (from, to) = (BlobStore::in_folder(from), BlobStore::in_folder(to));
+    let from = BlobStore::in_folder(from);
+    let to = BlobStore::in_folder(to);
     let mut expected = Vec::new();
     for hash in from.list()? {
         match from.get(&hash) {

@@ -100,7 +100,8 @@ impl Drop for WorkFolder {
 /// Encrypts a plain backup into a new folder, and reads each file back.
 pub(super) fn write(plain: &Path, to: &Path, readers: Readers, losses: &[Loss]) -> Result<()> {
     let key = Zeroizing::new(crate::random::<32>()?);
-    let (mut files, mut folders) = (BTreeMap::new(), vec![String::new()]);
+    let mut files = BTreeMap::new();
+    let mut folders = vec![String::new()];
     while let Some(prefix) = folders.pop() {
         let target = to.join(&prefix);
         std::fs::create_dir_all(&target).map_err(NodeError::io_at("make", &target))?;
@@ -134,9 +135,10 @@ pub(super) fn write(plain: &Path, to: &Path, readers: Readers, losses: &[Loss]) 
     HEADER_FILES
         .iter()
         .try_for_each(|name| write_atomic(&to.join(name), &bytes))?;
-    match EncryptedBackup::open(to)?.is_some_and(|written| written.altered_files().is_empty()) {
-        true => Ok(()),
-        false => Err(NodeError::damaged(HEADER_FILES[0], "the backup does not read back")),
+    if EncryptedBackup::open(to)?.is_some_and(|written| written.altered_files().is_empty()) {
+        Ok(())
+    } else {
+        Err(NodeError::damaged(HEADER_FILES[0], "the backup does not read back"))
     }
 }
 
@@ -234,7 +236,8 @@ impl EncryptedBackup {
             let Some(name) = stored.strip_suffix(SUFFIX) else {
                 continue;
             };
-            let (from, to) = (self.path.join(stored), work.0.join(name));
+            let from = self.path.join(stored);
+            let to = work.0.join(name);
             let decrypted = File::open(&from).and_then(|mut file| {
                 std::fs::create_dir_all(to.parent().unwrap_or(&work.0))?;
                 file_cipher::decrypt(&key, name, &mut file, &mut fs::private().create_new(true).open(&to)?)

@@ -24,7 +24,8 @@ pub fn stage_move<E: From<NodeError>>(
     complete: impl FnOnce(LocalStore) -> std::result::Result<(), E>,
 ) -> std::result::Result<(), E> {
     let moving = folder.join(MOVING_DIR);
-    let (work, draft) = (moving.join("work"), moving.join("draft"));
+    let work = moving.join("work");
+    let draft = moving.join("draft");
     for path in [&work, &draft] {
         fs::remove_folder(path).map_err(NodeError::io_at("remove", path))?;
     }
@@ -57,7 +58,9 @@ fn copy_entries(from: &Path, to: &Path, keeps: impl Fn(&str) -> bool, rewrite: i
     let mut statement = source.prepare("SELECT space, key, value, changed FROM desk")?;
     let mut rows = statement.query([])?;
     while let Some(row) = rows.next()? {
-        let (space, key, value): (String, String, String) = (row.get(0)?, row.get(1)?, row.get(2)?);
+        let space: String = row.get(0)?;
+        let key: String = row.get(1)?;
+        let value: String = row.get(2)?;
         if keeps(&space) {
             transaction.execute(
                 "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",

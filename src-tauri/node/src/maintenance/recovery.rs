@@ -98,8 +98,10 @@ impl BackupSources {
     /// # Errors
     /// If the folder cannot be read or written.
     pub fn recover(&self, folder: &DataFolder, store: &LocalStore, losses: &[Loss]) -> Result<Recovered> {
-        let (entries, documents) = (EntryReader::open(folder.path())?, BlobStore::for_folder(folder));
-        let (mut recovered, mut changes) = (Recovered::default(), Vec::new());
+        let entries = EntryReader::open(folder.path())?;
+        let documents = BlobStore::for_folder(folder);
+        let mut recovered = Recovered::default();
+        let mut changes = Vec::new();
         for loss in losses {
             match loss {
                 Loss::File(_) => {}
@@ -168,7 +170,8 @@ pub fn give_up(folder: &DataFolder, store: &LocalStore, losses: &[Loss]) -> Resu
     // In a network, a document that is absent is downloaded again.
     let is_shared = folder.path().join(INVITATION_FILE).exists();
     let erased = |key: &String| Change::put(ERASED_SPACE, key, Value::Null);
-    let (mut changes, mut attachments) = (Vec::new(), Vec::new());
+    let mut changes = Vec::new();
+    let mut attachments = Vec::new();
     for loss in losses {
         match loss {
             Loss::File(_) => {}

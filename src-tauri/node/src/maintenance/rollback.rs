@@ -112,7 +112,8 @@ fn choose(folder: &Path, to: Option<&Path>) -> Result<Snapshot> {
 }
 
 fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
-    let (draft, aside) = (folder.join(DRAFT_DIR), folder.join(ASIDE_DIR));
+    let draft = folder.join(DRAFT_DIR);
+    let aside = folder.join(ASIDE_DIR);
     snapshot.copy_to(&draft)?;
     // Peers send again what a restored desktop has lost, and a vote key no longer counts as unused.
     if draft.join(INVITATION_FILE).exists() || draft.join(VALIDATOR_FILE).exists() {
@@ -269,7 +270,8 @@ mod tests {
 
     #[test]
     fn backup_holds_what_a_crash_left_in_the_log() {
-        let (running, crashed) = (Folder::new(), Folder::new());
+        let running = Folder::new();
+        let crashed = Folder::new();
         let schema = ["CREATE TABLE blocks(height); INSERT INTO blocks VALUES(5)"];
         let _open = crate::store::open_database(&running.0.join("db"), "test", 1, &schema).unwrap();
         for log in ["", "-wal"] {

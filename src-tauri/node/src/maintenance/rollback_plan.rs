@@ -48,7 +48,8 @@ pub(super) fn plan(folder: &Path, backup: &Path, discard: bool) -> Result<Plan> 
 
 /// The version that wrote the backup, if it is an earlier one with the same formats.
 fn earlier_reader(folder: &Path, backup: &Path) -> Option<FolderFormat> {
-    let (present, earlier) = (FolderFormat::read(folder)?, FolderFormat::read(backup)?);
+    let present = FolderFormat::read(folder)?;
+    let earlier = FolderFormat::read(backup)?;
     (present.is_newer_than(Some(&earlier)) && !present.has_format_beyond(&earlier)).then_some(earlier)
 }
 
@@ -78,7 +79,8 @@ fn signed_height(folder: &Path) -> Option<(Hash, u64)> {
 
 /// Counts the records in the folder's blocks after the last block that the backup has too.
 fn records_missing_from(backup: &Path, folder: &Path) -> Option<u64> {
-    let (earlier, present) = (open(&backup.join(LEDGER_FILE))?, open(&folder.join(LEDGER_FILE))?);
+    let earlier = open(&backup.join(LEDGER_FILE))?;
+    let present = open(&folder.join(LEDGER_FILE))?;
     let mut blocks = present
         .prepare("SELECT height, id, count FROM blocks ORDER BY height DESC")
         .ok()?;

@@ -180,7 +180,8 @@ impl Marker<'_> {
             "SELECT id, subject FROM rows WHERE id > ?1 UNION ALL SELECT id, subject FROM rewritten CROSS JOIN rows USING(id)",
         )?;
         let has_unconfirmed: bool = self.views.query_value("SELECT EXISTS(SELECT 1 FROM unconfirmed)", [])?;
-        let (mut rows, mut has_changed) = (statement.query([last_row])?, false);
+        let mut rows = statement.query([last_row])?;
+        let mut has_changed = false;
         while let Some(row) = rows.next()? {
             let subject = parse_subject(&row.get::<_, String>(1)?)?;
             self.subject(&subject, || Ok(row.get(0)?))?;

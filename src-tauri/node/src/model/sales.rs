@@ -74,7 +74,8 @@ pub fn month_number(day: NaiveDate) -> i32 {
 
 pub(super) fn insert(views: &Connection, id: i64, entries: &[SalesEntry]) -> Result<()> {
     for (position, entry) in (0_u32..).zip(entries) {
-        let (party, MonthlySales { month, net, opening }) = (intern(views, entry.party.as_str())?, entry.sales);
+        let party = intern(views, entry.party.as_str())?;
+        let MonthlySales { month, net, opening } = entry.sales;
         let product = entry
             .product
             .as_ref()

@@ -50,7 +50,8 @@ impl ReadModel<'_> {
                     continue;
                 };
                 replace_rows(views, stale, rows)?;
-                let (row_type, expires) = (stale.subject.type_name(), rows.expires.map(Time::millis));
+                let row_type = stale.subject.type_name();
+                let expires = rows.expires.map(Time::millis);
                 let sql = "INSERT INTO derived VALUES(?1, ?2, ?3, ?4, ?5)";
                 views.execute_cached(sql, params![stale.id, ledger, row_type, at.millis(), expires])?;
             }
@@ -61,7 +62,8 @@ impl ReadModel<'_> {
 }
 
 fn replace_rows(views: &Connection, stale: &StaleSubject, rows: &DerivedRows) -> Result<()> {
-    let (id, row_type) = (stale.id, stale.subject.type_name());
+    let id = stale.id;
+    let row_type = stale.subject.type_name();
     remove_rows(views, id)?;
     relations::insert(views, id, &rows.relations)?;
     money::insert(views, id, &rows.money)?;

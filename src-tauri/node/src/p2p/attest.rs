@@ -17,9 +17,10 @@ const MAX_RESPONSE_BYTES: usize = 4 << 20;
 
 /// Answers a request.
 pub fn serve(node: &Node, requester: &Requester, request: &AttestRequest) -> Result<Reply> {
-    let asker = match requester.is_validator {
-        true => Asker::Validator,
-        false => Asker::Reader(requester.party()),
+    let asker = if requester.is_validator {
+        Asker::Validator
+    } else {
+        Asker::Reader(requester.party())
     };
     let refuse = |declined: Declined| {
         let (status, code) = declined.refusal();
@@ -33,9 +34,10 @@ pub fn serve(node: &Node, requester: &Requester, request: &AttestRequest) -> Res
         Err(declined) => return Ok(refuse(declined)),
     };
     let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
-    Ok(match body.len() <= MAX_RESPONSE_BYTES {
-        true => Reply::whole(body),
-        false => refuse(Declined::TooLarge),
+    Ok(if body.len() <= MAX_RESPONSE_BYTES {
+        Reply::whole(body)
+    } else {
+        refuse(Declined::TooLarge)
     })
 }
 

@@ -46,7 +46,8 @@ impl ValidatorLinks {
         let thread = std::thread::Builder::new()
             .name("fetch".to_owned())
             .spawn({
-                let (net, validators) = (Arc::clone(&net), Arc::clone(&validators));
+                let net = Arc::clone(&net);
+                let validators = Arc::clone(&validators);
                 move || fetch_loop(&node, &net, &validators, &wanted)
             })
             .map_err(NodeError::io("start the thread fetch"))?;
@@ -129,7 +130,8 @@ impl Broadcast for ValidatorLinks {
     }
 
     fn connected_peers(&self) -> usize {
-        let (book, now) = (self.transport.book(), Instant::now());
+        let book = self.transport.book();
+        let now = Instant::now();
         let peers = self.validators.other_node_keys().into_iter();
         peers
             .filter(|peer| book.presence(peer, now) == Presence::Online)

@@ -183,9 +183,10 @@ impl Contacts {
 
     /// Grows or shrinks a contact's send window, by whether a message arrived in time.
     pub fn adjust_send_window(&self, node: PublicKey, in_time: bool) {
-        match in_time {
-            true => self.send_windows().grow(&node),
-            false => self.send_windows().shrink(node, MAX_RECORD_BYTES),
+        if in_time {
+            self.send_windows().grow(&node)
+        } else {
+            self.send_windows().shrink(node, MAX_RECORD_BYTES)
         }
     }
 
@@ -253,7 +254,8 @@ impl Contacts {
     pub fn openings_to_send(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>> {
         let mut batch = OpeningBatch::default();
         if let Some((attachments, private)) = self.stores.get() {
-            let (mailbox, desktop) = (self.mailbox(), (&contact.party, &contact.node));
+            let mailbox = self.mailbox();
+            let desktop = (&contact.party, &contact.node);
             // After a read error the opening stays queued.
             let is_entitled = |opening: &Opening| {
                 (mailbox.as_ref()).is_none_or(|mailbox| mailbox.may_disclose(node, desktop, opening).unwrap_or(false))

@@ -142,16 +142,19 @@ impl Scheduler {
                 // The thread has finished; any panic was already reported.
                 let _ended = thread.join();
             }
-            match self.rerun.remove(&key) {
-                true => self.due.remove(&key),
-                false => self.due.insert(key, Instant::now() + delay),
+            if self.rerun.remove(&key) {
+                self.due.remove(&key);
+            } else {
+                self.due.insert(key, Instant::now() + delay);
             };
         }
     }
 
     /// Starts a session. Returns false if no thread could be spawned.
     fn start_session(&mut self, node: &Arc<Node>, contact: &Contact) -> bool {
-        let (node, contact, key) = (Arc::clone(node), contact.clone(), contact.node);
+        let key = contact.node;
+        let node = Arc::clone(node);
+        let contact = contact.clone();
         let guard = SessionGuard {
             key,
             delay: RETRY_DELAY,
@@ -208,7 +211,8 @@ impl SessionContext {
     fn run_session(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>> {
         let mut answer = ExchangeMessage::default();
         let mut wanted: Vec<Subject> = Vec::new();
-        let (mut any, mut has_verdicts) = (false, false);
+        let mut any = false;
+        let mut has_verdicts = false;
         let started = Instant::now();
         for turn in 0..MAX_MESSAGES {
             // After the first message, resend records only if the peer requested subjects.

@@ -81,9 +81,10 @@ pub fn serve_chunk(attachments: &AttachmentIndex, contact: &Contact, query: &str
         return Ok(Reply::refused(416, "documents.out-of-range", ""));
     }
     // Serving data that our disk has corrupted would get us penalised.
-    let chunk = match attachments.is_intact(&hash)? {
-        true => attachments.documents().read_chunk(&hash, offset, length)?,
-        false => None,
+    let chunk = if attachments.is_intact(&hash)? {
+        attachments.documents().read_chunk(&hash, offset, length)?
+    } else {
+        None
     };
     let Some(chunk) = chunk else {
         return Ok(Reply::refused(404, "documents.not-here", ""));
@@ -230,7 +231,8 @@ impl Downloader {
 
     /// The desktop that disclosed a document, or another of its author's, and then the mailboxes that answer.
     fn sources(&self, attachment: &Attachment) -> Vec<Source> {
-        let (author, mut desktops) = (attachment.author, self.contacts.all());
+        let author = attachment.author;
+        let mut desktops = self.contacts.all();
         desktops.retain(|contact| contact.party == author && !contact.addresses.is_empty());
         desktops.sort_by_key(|contact| Some(contact.node) != attachment.from);
         let links = self.contacts.mailbox().map(|mailbox| mailbox.online_links());
@@ -286,11 +288,9 @@ impl Downloader {
         attachment: &Attachment,
         source: Source,
     ) -> Result<(), DownloadFailure> {
-        let (documents, hash, size) = (
-            attachments.documents(),
-            attachment.document.hash,
-            attachment.document.bytes,
-        );
+        let documents = attachments.documents();
+        let hash = attachment.document.hash;
+        let size = attachment.document.bytes;
         let before = self.partials.get(&hash).copied();
         let can_resume = before.is_none_or(|partial| partial.source.author == source.author);
         let stored = documents.partial_size(&hash);
@@ -312,9 +312,10 @@ impl Downloader {
             self.partials.insert(hash, Partial { source, is_sole });
         }
         // After a wrong hash with several possible causes, the download starts again from this source alone.
-        match offset + length < size || documents.finish_download(&hash)? || !is_sole {
-            true => Ok(()),
-            false => Err(self.blame(source, "documents.wrong-hash")),
+        if offset + length < size || documents.finish_download(&hash)? || !is_sole {
+            Ok(())
+        } else {
+            Err(self.blame(source, "documents.wrong-hash"))
         }
     }
 

@@ -105,7 +105,8 @@ impl ProofClient {
         let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
         let first = self.rotation.fetch_add(1, Ordering::Relaxed);
         let validators = self.validators.other_node_keys();
-        let (mut answered, mut withheld) = (false, false);
+        let mut answered = false;
+        let mut withheld = false;
         for at in 0..validators.len() {
             let Some(peer) = validators.get((first + at) % validators.len()) else {
                 break;
@@ -134,9 +135,10 @@ impl ProofClient {
                 return Ok(bytes.to_vec());
             }
             // A peer that merely lags is not penalised.
-            let (code, points) = match verify(&bytes, subject, &node.anchor(), None) {
-                true => ("light.old-evidence", 0),
-                false => ("light.bad-evidence", UNREADABLE_PENALTY),
+            let (code, points) = if verify(&bytes, subject, &node.anchor(), None) {
+                ("light.old-evidence", 0)
+            } else {
+                ("light.bad-evidence", UNREADABLE_PENALTY)
             };
             self.transport.book().penalise(*peer, code, points, Instant::now());
         }

@@ -100,9 +100,10 @@ impl RequestHandler {
 
     /// Serves the routes that give records, states, evidence or hints.
     fn serve_reader(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
-        let asking = match !node.checks_reading() || self.validators.is_seated(from) {
-            true => Asking::Validator,
-            false => Asking::Reader(self.identify(node, from, request)?.party()),
+        let asking = if !node.checks_reading() || self.validators.is_seated(from) {
+            Asking::Validator
+        } else {
+            Asking::Reader(self.identify(node, from, request)?.party())
         };
         match request.path {
             Path::RecordStatus => record_status(node, asking, &request.body),
@@ -177,7 +178,8 @@ impl PeerService for RequestHandler {
             Path::Mailbox => self.serve_mailbox(&node, &from, &request),
             Path::Consensus => self.handle_consensus(&node, from, &request.body),
             Path::Records if !self.stamps.matches(&request.query, &request.body) => {
-                let (status, code) = (Refusal::Stamp.status(), Refusal::Stamp.code());
+                let status = Refusal::Stamp.status();
+                let code = Refusal::Stamp.code();
                 Ok(Reply::refused(status, code, "made for another body").with_penalty(code, UNREADABLE_PENALTY))
             }
             Path::Records => submit_records(&node, &request.body),
@@ -271,9 +273,10 @@ fn serve_blocks(node: &Node, (asking, vote): (Asking, Option<PublicKey>), query:
         if until <= from {
             let set = node.validators_of(u64::MAX)?;
             let is_operator = party.is_some_and(|party| systems::alliance::state::is_operator(&party, &set));
-            let code = match is_operator && vote.is_none() {
-                true => "reading.unknown-validator",
-                false => VALIDATORS_ONLY,
+            let code = if is_operator && vote.is_none() {
+                "reading.unknown-validator"
+            } else {
+                VALIDATORS_ONLY
             };
             return Ok(Reply::refused(403, code, "whole blocks are for validators"));
         }

@@ -108,7 +108,8 @@ impl Network {
         let validators = Arc::new(validators.with_seated(Arc::clone(&node.shared.seated)));
         let handler = RequestHandler::new(node, Arc::clone(&validators), Arc::clone(&contacts));
         let applications = Arc::clone(&handler.applications);
-        let (mailbox_server, node_key) = (Arc::clone(&handler.mailbox), Arc::new(membership.key));
+        let mailbox_server = Arc::clone(&handler.mailbox);
+        let node_key = Arc::new(membership.key);
         let config = TransportConfig {
             key: Arc::clone(&node_key),
             network: node.network(),
@@ -131,7 +132,8 @@ impl Network {
         attest::connect(node, &net, &validators);
         let mut threads = vec![fetching];
         follow_own_party(node, membership.party, &net, &validators)?;
-        let (polling, stamp_backlog) = (Arc::new(WakeSignal::default()), Arc::default());
+        let polling = Arc::new(WakeSignal::default());
+        let stamp_backlog = Arc::default();
         threads.push(poll::start(
             Arc::downgrade(node),
             Arc::clone(&net),
@@ -291,7 +293,8 @@ impl Network {
         };
         let links = self.mailbox.get().map(|mailbox| mailbox.online_links());
         let published = links.into_iter().flatten().filter_map(|link| {
-            let (mailbox, node) = (self.mailbox.get()?, self.node.upgrade()?);
+            let mailbox = self.mailbox.get()?;
+            let node = self.node.upgrade()?;
             mailbox.download(&node, &link, *hash, 0, MAX_CHUNK_BYTES).ok()
         });
         let mut answers = published.chain(self.contacts.all().into_iter().filter(is_seller).filter_map(ask));

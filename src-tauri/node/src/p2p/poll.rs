@@ -344,7 +344,8 @@ impl Poller {
                 StampedBatch::new(terms, records)?
             }
         };
-        let (validators, rotation) = (self.validators.other_node_keys(), &mut self.submit_rotation);
+        let validators = self.validators.other_node_keys();
+        let rotation = &mut self.submit_rotation;
         let in_turn = validators.iter().filter_map(|_| rotation.advance(&validators));
         match batch.advance(&self.transport, in_turn, SUBMIT_FANOUT) {
             BatchProgress::Waiting => self.stamping = Some(batch),

@@ -60,12 +60,14 @@ impl Poller {
             return Some(());
         }
         let heights = node.read(Store::header_heights).ok()?;
-        let (mut open, mut common_height) = (heights.as_slice(), 0);
+        let mut open = heights.as_slice();
+        let mut common_height = 0;
         while let (below, [height, above @ ..]) = open.split_at(open.len() / 2) {
             let ours = node.read(|store| store.read_block_row(*height)).ok()??;
-            match self.block_at(main, *height)? == ours.id {
-                true => (open, common_height) = (above, *height),
-                false => open = below,
+            if self.block_at(main, *height)? == ours.id {
+                (open, common_height) = (above, *height);
+            } else {
+                open = below;
             }
         }
         self.validators

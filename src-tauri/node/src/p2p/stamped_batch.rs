@@ -69,7 +69,9 @@ impl StampedBatch {
         let Some(stamp) = self.search.run(SEARCH_SLICE) else {
             return BatchProgress::Waiting;
         };
-        let (query, mut accepted, mut is_void) = (stamp.to_query(), 0, false);
+        let query = stamp.to_query();
+        let mut accepted = 0;
+        let mut is_void = false;
         for to in validators {
             match transport.request_blocking(to, Path::Records, &query, self.body.clone()) {
                 Ok(_) => accepted += 1,

@@ -76,16 +76,18 @@ impl ValidatorDirectory {
 
     /// Whether another validator that may have whole blocks has this node key.
     pub fn is_seated(&self, node: &PublicKey) -> bool {
-        let (seated, descriptors) = (self.seated.read(), self.descriptors());
+        let seated = self.seated.read();
+        let descriptors = self.descriptors();
         let mut listed = descriptors.iter().filter(|validator| validator.node == *node);
         *node != self.own && listed.any(|validator| seated.as_ref().is_none_or(|keys| keys.contains(&validator.vote)))
     }
 
     /// Records whether a validator refused us blocks because we are none.
     pub fn note_refusal(&self, node: PublicKey, refused: bool) {
-        match refused {
-            true => self.refusing.write().insert(node),
-            false => self.refusing.write().remove(&node),
+        if refused {
+            self.refusing.write().insert(node);
+        } else {
+            self.refusing.write().remove(&node);
         };
     }
 

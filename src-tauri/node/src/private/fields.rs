@@ -219,7 +219,8 @@ impl PrivateFields {
     /// # Errors
     /// If the local store cannot be read or written.
     pub fn encrypt_secrets(&self) -> Result<()> {
-        let (store, _guard) = (&self.local_store, self.lock_writes());
+        let store = &self.local_store;
+        let _guard = self.lock_writes();
         let Some(key) = store.storage_key() else { return Ok(()) };
         if store.get(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1)? == Some(json!(key.public)) {
             return Ok(());
@@ -267,7 +268,8 @@ impl PrivateFields {
     /// # Errors
     /// If the local store cannot be read.
     pub fn find_own<T>(&self, author: &Party, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
-        let (mut found, mut last) = (Vec::new(), String::new());
+        let mut found = Vec::new();
+        let mut last = String::new();
         loop {
             let page = self
                 .local_store
@@ -338,7 +340,8 @@ impl PrivateFields {
     /// which it may have lost with its local store.
     pub(crate) fn requeue_all(&self, contact: &Contact, restored: Option<Time>) -> Result<()> {
         let _guard = self.lock_writes();
-        let (node, party) = (contact.node.to_string(), contact.party);
+        let node = contact.node.to_string();
+        let party = contact.party;
         let desktop = json!(DisclosurePeer { party, restored });
         if self.local_store.get(PEERS_SPACE, &node)?.as_ref() == Some(&desktop) {
             return Ok(());
@@ -544,7 +547,8 @@ mod tests {
             let due = fields.queued_for(&to.node).unwrap().into_iter();
             due.map(|(record, _)| record.0[0]).collect()
         };
-        let (first, second) = (desktop(11, buyer), desktop(12, buyer));
+        let first = desktop(11, buyer);
+        let second = desktop(12, buyer);
         fields
             .save_own(&us, vec![price_opening(1, [us, buyer]), price_opening(2, [us, other])])
             .unwrap();

@@ -109,7 +109,8 @@ pub fn verify_openings(
         let Some(record) = find_record(node, &opening.record)? else {
             continue;
         };
-        let (id, name) = (opening.record, opening.name.clone());
+        let id = opening.record;
+        let name = opening.name.clone();
         let check = if !authors.contains(record.party()) {
             Err("documents.not-theirs")
         } else if !is_committed(&record, &opening) {

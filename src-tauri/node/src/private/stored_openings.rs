@@ -39,8 +39,10 @@ struct Field<'a> {
 
 impl Serialize for StoredOpenings {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        let (author, record) = (self.author, self.openings.first().map(|opening| opening.record));
-        let (alone, mut openings) = (json!([author]), Vec::new());
+        let author = self.author;
+        let record = self.openings.first().map(|opening| opening.record);
+        let alone = json!([author]);
+        let mut openings = Vec::new();
         for opening in &self.openings {
             let value = &opening.value;
             let is_own = value.as_object().is_some_and(|members| members.len() == 2) && value["readers"] == alone;

@@ -152,9 +152,12 @@ impl<'a> Gate<'a> {
     /// Like [`Self::is_whole`], for an offer that the store has listed in this transaction.
     pub fn is_offer_whole(&self, offer: &Offer) -> Result<bool> {
         let stakes = || self.stakes.of(&offer.subject, self.party().as_ref());
-        let lookup = |subject: &Subject| match *subject == offer.subject && !self.pending.contains_key(subject) {
-            true => self.offer_states.get(self.store, offer),
-            false => self.state(subject),
+        let lookup = |subject: &Subject| {
+            if *subject == offer.subject && !self.pending.contains_key(subject) {
+                self.offer_states.get(self.store, offer)
+            } else {
+                self.state(subject)
+            }
         };
         Ok(access::reading(self.reader.as_ref(), &offer.subject, stakes, self.now, &lookup)? == Reading::Whole)
     }
@@ -202,7 +205,8 @@ impl<'a> Gate<'a> {
 
     /// The first `limit` subjects above `after` in which the reader has a stake and that it may read whole.
     pub fn held_after(&self, after: Option<&Subject>, limit: usize) -> Result<Vec<Subject>> {
-        let (mut held, mut after) = (Vec::new(), after.cloned());
+        let mut held = Vec::new();
+        let mut after = after.cloned();
         let Some(party) = self.party() else { return Ok(held) };
         while held.len() < limit {
             let cursor = after.as_ref().map_or("", Subject::as_str);

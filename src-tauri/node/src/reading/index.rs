@@ -137,7 +137,8 @@ impl ReaderIndex {
             }
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
-            let (mut next, mut last) = (index.next, None);
+            let mut next = index.next;
+            let mut last = None;
             while next < count.min(index.next + TRANSACTION_RECORDS) {
                 let buffered = self.recent.lock().take(next);
                 let read = |gap_end: u64| FactBatch::read(store, next, gap_end.min(count).min(next + READ_RECORDS));
@@ -206,8 +207,9 @@ impl ReaderIndex {
 }
 
 fn record_count(store: &Store) -> Result<u64> {
-    match store.light {
-        true => store.next_record_number(),
-        false => Ok(store.newest_block(false)?.map_or(0, |block| block.first + block.count)),
+    if store.light {
+        store.next_record_number()
+    } else {
+        Ok(store.newest_block(false)?.map_or(0, |block| block.first + block.count))
     }
 }

@@ -21,9 +21,10 @@ impl ReaderIndex {
         while next < numbers.end {
             let first = next - next % SEGMENT_RECORDS;
             next = first + SEGMENT_RECORDS;
-            let segment = match next <= certified {
-                true => self.full_segment(store, first)?,
-                false => self.build_segment(store, first, certified)?,
+            let segment = if next <= certified {
+                self.full_segment(store, first)?
+            } else {
+                self.build_segment(store, first, certified)?
             };
             found.extend(segment.candidates(filter));
         }

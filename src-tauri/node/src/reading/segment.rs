@@ -39,12 +39,13 @@ impl Segment {
             self.postings.extend(terms.map(|[a, b, c, d]| [a, b, c, d, offset]));
             self.end += 1;
         })?;
-        match self.end == end {
-            true => Ok(()),
-            false => Err(NodeError::damaged(
+        if self.end == end {
+            Ok(())
+        } else {
+            Err(NodeError::damaged(
                 LEDGER_FILE,
                 format!("the records from number {start} on"),
-            )),
+            ))
         }
     }
 

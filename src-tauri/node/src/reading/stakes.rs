@@ -93,7 +93,8 @@ impl<'a> Stakes<'a> {
         let limit = u32::try_from(OFFERS).unwrap_or(u32::MAX);
         let values = params![to_sql_int(request.above), height, name, limit];
         self.connection.query_all(sql, values, |row| {
-            let (changed, subject) = (from_sql_int(row.get(0)?), parse_subject(&row.get::<_, String>(1)?)?);
+            let changed = from_sql_int(row.get(0)?);
+            let subject = parse_subject(&row.get::<_, String>(1)?)?;
             Ok(Offer { changed, subject })
         })
     }
@@ -190,7 +191,8 @@ impl<'a> Stakes<'a> {
 
     /// Has all holders of a subject ask about it again.
     fn resubscribe(&mut self, subject: &Subject, height: u64) -> Result<()> {
-        let (entry, mut holders) = (self.entry(subject)?, BTreeSet::new());
+        let entry = self.entry(subject)?;
+        let mut holders = BTreeSet::new();
         for held in entry.stakes.iter_mut().filter(|held| held.since != height) {
             held.since = height;
             holders.insert(held.holder.clone());
@@ -252,7 +254,8 @@ impl<'a> Stakes<'a> {
 
 /// The stake that passes along a link. An owner needs none, as it is a party from the start.
 fn pass_on(from: &Subject, to: &Subject, holder: &Holder, stake: &Stake) -> Option<NewStake> {
-    let (role, basis) = (stake.role.passed_on(from, to)?, stake.basis.clone());
+    let role = stake.role.passed_on(from, to)?;
+    let basis = stake.basis.clone();
     let is_owner = to.owner().is_some_and(|owner| Holder::of(&owner) == *holder);
     (!is_owner).then(|| (to.clone(), holder.clone(), Stake { basis, role }))
 }

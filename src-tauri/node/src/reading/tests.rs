@@ -93,7 +93,8 @@ fn a_tender_is_listed_once_at_its_latest_change() {
 fn buffered_facts_are_taken_once_and_gaps_are_reported() {
     let mut recent = RecentFacts::default();
     let push = |recent: &mut RecentFacts, first, end| {
-        let (last, facts) = (None, Vec::new());
+        let last = None;
+        let facts = Vec::new();
         recent.push(FactBatch {
             first,
             end,

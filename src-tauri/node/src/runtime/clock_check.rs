@@ -70,9 +70,10 @@ impl ClockCheck {
         };
         let follows = |time: Time| (-TOLERANCE_MILLIS..=longest).contains(&(now.millis() - time.millis()));
         // The record is read only if its block's time does not settle the matter.
-        let last = match newest.count == 0 || (now.millis() - newest.time.millis()).abs() <= TOLERANCE_MILLIS {
-            true => newest.time,
-            false => store.stored_record(newest.first + newest.count - 1)?.time,
+        let last = if newest.count == 0 || (now.millis() - newest.time.millis()).abs() <= TOLERANCE_MILLIS {
+            newest.time
+        } else {
+            store.stored_record(newest.first + newest.count - 1)?.time
         };
         if follows(last) || confirmed_time(store, newest.height)?.is_some_and(follows) {
             *reading = uptime.map(|uptime| (now, uptime));
@@ -161,13 +162,14 @@ impl Driver {
             return Ok(());
         };
         // Block time does not follow a clock that goes back.
-        match now > last
+        if now > last
             || candidates
                 .iter()
                 .any(|candidate| is_self_dated(&candidate.borrow().record, last))
         {
-            true => Err(NodeError::ClockJump { now, last }),
-            false => Ok(()),
+            Err(NodeError::ClockJump { now, last })
+        } else {
+            Ok(())
         }
     }
 }
@@ -237,9 +239,12 @@ impl Node {
     pub fn set_clock_check(&self, enabled: bool) -> Result<()> {
         self.with_driver(move |driver| {
             driver.require_undamaged()?;
-            [ENABLED_KEY, SHARED_KEY].into_iter().try_for_each(|key| match enabled {
-                true => driver.chain.store.set_meta(key, b""),
-                false => driver.chain.store.delete_meta(key),
+            [ENABLED_KEY, SHARED_KEY].into_iter().try_for_each(|key| {
+                if enabled {
+                    driver.chain.store.set_meta(key, b"")
+                } else {
+                    driver.chain.store.delete_meta(key)
+                }
             })
         })
     }

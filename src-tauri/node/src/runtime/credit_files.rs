@@ -170,9 +170,10 @@ impl CreditFile {
             time: stored.time,
         };
         let lookup = |id: &Hash| parse(&node.record(id).ok().flatten()?.record).ok();
-        let rules = match Profile::depends_on_rule_set(&payload) {
-            true => node.rule_set_at(stored.height)?,
-            false => RuleSet::NEWEST,
+        let rules = if Profile::depends_on_rule_set(&payload) {
+            node.rule_set_at(stored.height)?
+        } else {
+            RuleSet::NEWEST
         };
         if let Err(MissingRecord(id)) = self.profile.add_under(rules, &committed, lookup) {
             self.missing
@@ -303,7 +304,8 @@ impl<'a> FilesAtHeight<'a> {
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
     /// reopened only when it has grown.
     fn cached_partners(&self, party: &Party) -> Result<Vec<Party>> {
-        let (node, key) = (self.node, Subject::party(party));
+        let node = self.node;
+        let key = Subject::party(party);
         let entry = node.entry(&credit_file(party))?;
         let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
             return Ok(self.file(party)?.profile.partners());

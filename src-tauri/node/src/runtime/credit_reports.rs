@@ -110,7 +110,8 @@ impl Node {
         let Some(first) = self.history(inquiry, 0, 1)?.pop() else {
             return Ok(None);
         };
-        let (height, time) = (first.height, first.time);
+        let height = first.height;
+        let time = first.time;
         Ok(match Payload::parse(first.record.kind(), first.record.body_json()) {
             // An inquiry may also be the first record of a credit file.
             Ok(Payload::CreditInquired(record)) if !systems::is_sink(inquiry) => {

@@ -40,7 +40,8 @@ pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record], waiting: &BTre
 /// main computer, a revocation would otherwise overtake the records of its key.
 pub fn without_overtaking(outbox: &[Record], ready: &[Record]) -> Vec<Record> {
     let ready: BTreeSet<Hash> = ready.iter().map(Record::id).collect();
-    let (mut read, mut sent) = (BTreeSet::new(), Vec::new());
+    let mut read = BTreeSet::new();
+    let mut sent = Vec::new();
     for record in outbox {
         if !ready.contains(&record.id()) {
             read.extend(record.reads().iter().cloned().chain([Subject::party(record.party())]));

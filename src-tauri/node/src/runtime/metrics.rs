@@ -39,7 +39,8 @@ impl Node {
     /// The current metrics. It never waits for the writer thread.
     #[must_use]
     pub fn metrics(&self) -> NodeMetrics {
-        let (head, gauges) = (self.head(), *self.shared.gauges.read());
+        let head = self.head();
+        let gauges = *self.shared.gauges.read();
         NodeMetrics {
             height: head.map_or(0, |head| head.height),
             block_time: head.map(|head| head.time),

@@ -133,8 +133,10 @@ impl Node {
         if driver.light().is_some() {
             reload_proved_states(&mut driver, &evidence_cache)?;
         }
-        let (genesis, clock_check) = (driver.chain.genesis.clone(), Arc::clone(&driver.clock_check));
-        let (reader_index, clock) = (Arc::clone(&driver.reader_index), Arc::clone(&driver.config.clock));
+        let genesis = driver.chain.genesis.clone();
+        let clock_check = Arc::clone(&driver.clock_check);
+        let reader_index = Arc::clone(&driver.reader_index);
+        let clock = Arc::clone(&driver.config.clock);
         info!(folder = %path.display(), network = %genesis.network(), height = driver.height(), mode = driver.mode.name(), "node started");
         let shared = Arc::new(SharedState::default());
         publish_status(&driver, &shared);

@@ -75,7 +75,8 @@ fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Ve
 /// evidence, even for subjects stored here.
 pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<()> {
     let anchor = ledger::Anchor::of(driver.chain.genesis.clone());
-    let (mut named, mut proved) = (Vec::new(), BTreeSet::new());
+    let mut named = Vec::new();
+    let mut proved = BTreeSet::new();
     for record in driver.chain.store.pending_records()? {
         named.extend(record.subjects().iter().chain(record.reads()).cloned());
     }
@@ -144,9 +145,10 @@ mod tests {
             let folder = TempFolder(std::env::temp_dir().join(name));
             std::fs::create_dir_all(&folder.0).unwrap();
             let genesis = evidence.genesis.clone();
-            match light {
-                true => Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap(),
-                false => Driver::create(&folder.0, &genesis).unwrap(),
+            if light {
+                Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap();
+            } else {
+                Driver::create(&folder.0, &genesis).unwrap();
             }
             let mut driver = Driver::open(DriverConfig {
                 folder: folder.0.clone(),

@@ -114,7 +114,8 @@ fn convert_to_full_node(folder: &Path) -> Result<()> {
 
 /// Replaces a ledger with the one that `create` makes, to which the outbox and the rejected records move.
 fn replace_ledger(folder: &Path, store: Store, create: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
-    let (pending, rejected) = (store.pending_records()?, store.rejected_records()?);
+    let pending = store.pending_records()?;
+    let rejected = store.rejected_records()?;
     drop(store);
     // Built in a subfolder and then swapped in, so that a crash loses no signed record.
     let staging = folder.join("whole");

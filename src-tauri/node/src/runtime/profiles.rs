@@ -54,9 +54,10 @@ impl Node {
         self.read(|store| {
             let last = cursor.last.map(|id| store.record_number(&id)).transpose()?.flatten();
             let first = last.filter(|last| last + 1 == cursor.next).map_or(0, |_| cursor.next);
-            let stored = match store.light {
-                true => store.next_record_number()?,
-                false => store.numbers_between(None, None, None)?.1,
+            let stored = if store.light {
+                store.next_record_number()?
+            } else {
+                store.numbers_between(None, None, None)?.1
             };
             let end = stored.min(first + SCAN_RECORDS);
             if end <= first {

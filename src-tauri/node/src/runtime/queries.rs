@@ -295,7 +295,8 @@ impl Node {
     /// On storage errors.
     pub fn histories(&self, subjects: &[Subject]) -> Result<BTreeMap<Subject, (Entry, Vec<StoredRecord>)>> {
         self.read_pinned(|store| {
-            let (mut found, mut all) = (Vec::new(), Vec::new());
+            let mut found = Vec::new();
+            let mut all = Vec::new();
             for subject in subjects {
                 let Some(row) = store.subject(subject)? else { continue };
                 let count = u32::try_from(row.entry.count).unwrap_or(u32::MAX);

@@ -67,9 +67,10 @@ impl Node {
 
     /// Brings the index of readers up to date ahead of the next request.
     pub(crate) fn update_reader_index(&self) -> Result<()> {
-        match self.checks_reading() {
-            true => self.read(|store| self.reader_index.update(store)),
-            false => Ok(()),
+        if self.checks_reading() {
+            self.read(|store| self.reader_index.update(store))
+        } else {
+            Ok(())
         }
     }
 
@@ -90,9 +91,10 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn may_read(&self, reader: Option<&Party>, subject: &Subject) -> Result<Reading> {
-        let reading = match self.checks_reading() {
-            true => self.with_gate(reader.copied(), |gate| gate.reading(subject))?,
-            false => Reading::Whole,
+        let reading = if self.checks_reading() {
+            self.with_gate(reader.copied(), |gate| gate.reading(subject))?
+        } else {
+            Reading::Whole
         };
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
     }
@@ -147,9 +149,10 @@ impl Node {
             {
                 return Err(NodeError::Withheld(subject.to_string()));
             }
-            match state_only {
-                true => EvidenceDraft::of_state(snapshot, halt, subject),
-                false => EvidenceDraft::of_history(snapshot, halt, subject),
+            if state_only {
+                EvidenceDraft::of_state(snapshot, halt, subject)
+            } else {
+                EvidenceDraft::of_history(snapshot, halt, subject)
             }
         })?;
         self.read(|store| draft.finish(store, self.genesis(), Vec::new()))
@@ -186,7 +189,8 @@ impl Node {
 /// Whether a subject exists and may be read whole, and unless `alone` all that it links to. The rest of the closure,
 /// its authors' parties, is public.
 fn is_closure_readable(gate: &Gate<'_>, about: &Subject, alone: bool) -> Result<bool> {
-    let (mut open, mut seen) = (vec![about.clone()], BTreeSet::new());
+    let mut open = vec![about.clone()];
+    let mut seen = BTreeSet::new();
     while let Some(subject) = open.pop() {
         if !seen.insert(subject.clone()) {
             continue;

@@ -173,9 +173,10 @@ impl Driver {
                 None => Outcome::Refused(node_violation(NodeError::DiskFull.code(), "", "")),
             });
         }
-        match outcomes.iter().all(|outcome| matches!(outcome, Outcome::Refused(_))) {
-            true => Err(NodeError::DiskFull),
-            false => Ok(outcomes),
+        if outcomes.iter().all(|outcome| matches!(outcome, Outcome::Refused(_))) {
+            Err(NodeError::DiskFull)
+        } else {
+            Ok(outcomes)
         }
     }
 

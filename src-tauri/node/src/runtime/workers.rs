@@ -435,7 +435,8 @@ impl Writer<'_> {
 
     fn handle_event(&mut self, event: BftEvent) {
         let now = self.now();
-        let (height, halt) = (self.driver.chain.height(), self.driver.halt);
+        let height = self.driver.chain.height();
+        let halt = self.driver.halt;
         let actions = self.driver.handle(now, event);
         if self.driver.chain.height() != height {
             // A failed read is repeated at the next block.

@@ -185,9 +185,10 @@ impl Archive {
     }
 
     fn number_of_copy(&self, record: &Record) -> Result<Option<u64>> {
-        match brought::is_brought(record) {
-            true => self.record_number(&record.id()),
-            false => Ok(None),
+        if brought::is_brought(record) {
+            self.record_number(&record.id())
+        } else {
+            Ok(None)
         }
     }
 

@@ -318,7 +318,8 @@ impl Store {
         if let Some(records) = numbers.iter().map(|number| self.parsed_record(*number)).collect() {
             return Ok(records);
         }
-        let (first, last) = (numbers[0], numbers[numbers.len() - 1]);
+        let first = numbers[0];
+        let last = numbers[numbers.len() - 1];
         let mut wanted = numbers.iter().copied().peekable();
         let mut records = Vec::with_capacity(numbers.len());
         self.for_each_line(first, last - first + 1, |number, line| {

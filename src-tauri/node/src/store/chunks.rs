@@ -68,7 +68,8 @@ mod tests {
     fn only_large_chunks_are_compressed_and_all_read_back() {
         let mut last = LastChunk::default();
         for numbers in [0..1000, 0..3, 0..1000, 1..1001] {
-            let (is_large, lines) = (numbers.len() > 3, lines(numbers));
+            let is_large = numbers.len() > 3;
+            let lines = lines(numbers);
             let stored = encode(&lines);
             assert_eq!(stored.len() < lines.len() / 2, is_large);
             assert_eq!(last.decode(&stored), Some(&lines[..]));

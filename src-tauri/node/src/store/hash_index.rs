@@ -171,7 +171,8 @@ impl HashIndex {
             last,
         }));
         if entries.read().next <= last {
-            let (mut statement, mut entries) = (file.prepare_cached(&self.select_recent_sql)?, entries.write());
+            let mut statement = file.prepare_cached(&self.select_recent_sql)?;
+            let mut entries = entries.write();
             // Outside a transaction a merge may have happened since. Entries after it would leave a gap in the copy.
             let mut rows = statement.query([entries.next, last])?;
             while let Some(row) = rows.next()? {
@@ -300,10 +301,12 @@ mod tests {
     fn all_connections_find_committed_entries_across_rollbacks_and_merges() {
         let folder = TempFolder::new("model");
         let store = Store::open(&folder.0).unwrap();
-        let (writer, reader) = (small_index(true), small_index(false));
+        let writer = small_index(true);
+        let reader = small_index(false);
         let other = Store::open_read_only(&folder.0).unwrap().connection;
         let file = &store.connection;
-        let (mut committed, mut next) = (BTreeMap::new(), 0);
+        let mut committed = BTreeMap::new();
+        let mut next = 0;
         for step in 0_u64..200 {
             let seed = Hash::of(&step.to_le_bytes()).0;
             let fresh: Vec<u64> = (next..).take(usize::from(seed[0] % 20)).collect();
@@ -383,11 +386,9 @@ mod tests {
     #[test]
     fn readers_share_one_copy_and_each_sees_only_its_snapshot() {
         let folder = TempFolder::new("shared");
-        let (store, writer, shared) = (
-            Store::open(&folder.0).unwrap(),
-            small_index(true),
-            SharedHashes::default(),
-        );
+        let store = Store::open(&folder.0).unwrap();
+        let writer = small_index(true);
+        let shared = SharedHashes::default();
         let [old, new] = [(); 2].map(|()| Store::open_pooled(&folder.0, shared.clone()).unwrap());
         let add = |numbers: std::ops::Range<u64>| {
             let entries: Vec<_> = numbers.map(|number| (colliding_hash(number), number)).collect();

@@ -19,14 +19,16 @@ impl Store {
             values.any(|value| kinds.iter().any(|kind| value.starts_with(kind.text().as_bytes())))
         };
         let (archived, numbers) = numbers.split_at(numbers.partition_point(|number| is_archived(*number)));
-        let (mut found, mut seen) = (Vec::new(), 0);
+        let mut found = Vec::new();
+        let mut seen = 0;
         if let Some(archive) = self.shown_archive() {
             for number in archived {
                 found.extend(is_wanted(&archive.record_bytes(*number)?).then_some(*number));
             }
         }
         for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
-            let (first, last) = (near[0], near[near.len() - 1]);
+            let first = near[0];
+            let last = near[near.len() - 1];
             self.for_each_line(first, last - first + 1, |number, line| {
                 if near.binary_search(&number).is_ok() {
                     seen += 1;
@@ -34,9 +36,10 @@ impl Store {
                 }
             })?;
         }
-        match seen == numbers.len() {
-            true => Ok(found),
-            false => Err(NodeError::damaged(LEDGER_FILE, "a record is missing")),
+        if seen == numbers.len() {
+            Ok(found)
+        } else {
+            Err(NodeError::damaged(LEDGER_FILE, "a record is missing"))
         }
     }
 }

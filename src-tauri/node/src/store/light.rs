@@ -173,9 +173,10 @@ impl Store {
 
     pub(crate) fn set_needs_newer_version(&self, subject: &Subject, newer: bool) -> Result<()> {
         let key = format!("{TOO_NEW_PREFIX}{subject}");
-        match newer {
-            true => self.set_meta(&key, &[]),
-            false => self.delete_meta(&key),
+        if newer {
+            self.set_meta(&key, &[])
+        } else {
+            self.delete_meta(&key)
         }
     }
 
@@ -344,8 +345,10 @@ impl Store {
     ) -> Result<(Vec<u64>, u64)> {
         const FROM_WHERE_SQL: &str =
             "FROM places JOIN blocks USING(height) WHERE time >= ?1 AND time < ?2 AND height BETWEEN ?3 AND ?4";
-        let (bottom, top) = (height.map_or(0, to_sql_int), height.map_or(i64::MAX, to_sql_int));
-        let (from, to) = (from.map_or(i64::MIN, Time::millis), to.map_or(i64::MAX, Time::millis));
+        let bottom = height.map_or(0, to_sql_int);
+        let top = height.map_or(i64::MAX, to_sql_int);
+        let from = from.map_or(i64::MIN, Time::millis);
+        let to = to.map_or(i64::MAX, Time::millis);
         let total: i64 = self.connection.query_value(
             &format!("SELECT count(*) {FROM_WHERE_SQL}"),
             params![from, to, bottom, top],

@@ -257,7 +257,9 @@ impl LocalStore {
         let mut statement = source.prepare("SELECT space, key, value, changed FROM desk")?;
         let mut rows = statement.query([])?;
         while let Some(row) = rows.next()? {
-            let (space, key, value): (String, String, String) = (row.get(0)?, row.get(1)?, row.get(2)?);
+            let space: String = row.get(0)?;
+            let key: String = row.get(1)?;
+            let value: String = row.get(2)?;
             transaction.execute(
                 "INSERT INTO desk VALUES(?1, ?2, ?3, ?4)",
                 params![space, key, value, row.get::<_, i64>(3)?],
@@ -411,7 +413,8 @@ impl LocalStore {
     pub fn list_as<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, T, Time)>> {
         let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.reader_of(space).query_all(sql, [space], |row| {
-            let (key, text): (String, String) = (row.get(0)?, row.get(1)?);
+            let key: String = row.get(0)?;
+            let text: String = row.get(1)?;
             let changed = Time::from_millis(row.get(2)?).unwrap_or(Time::MIN);
             Ok((key, parse(&text)?, changed))
         })

@@ -261,20 +261,23 @@ impl MailboxStore {
     fn charge(&self, sender: &Party, allowance: i64, bytes: i64) -> Result<()> {
         let sql = "INSERT INTO usage VALUES(?1, ?2, ?3) ON CONFLICT DO UPDATE SET bytes = bytes + ?3 RETURNING bytes";
         let used = (self.connection).query_u64(sql, params![party_bytes(sender), allowance, bytes])?;
-        match bytes > 0 && !self.is_within_share(used)? {
-            true => Err(MailboxError::Refused(OVER_QUOTA)),
-            false => Ok(()),
+        if bytes > 0 && !self.is_within_share(used)? {
+            Err(MailboxError::Refused(OVER_QUOTA))
+        } else {
+            Ok(())
         }
     }
 
     /// Adds a certificate to the directory.
     pub fn register(&self, device: &DeviceCertificate) -> Result<()> {
-        let (db, bytes) = (&self.connection, device.to_bytes());
+        let db = &self.connection;
+        let bytes = device.to_bytes();
         let known: bool = db.query_value("SELECT EXISTS(SELECT 1 FROM devices WHERE certificate = ?1)", [&bytes])?;
         if known {
             return Ok(());
         }
-        let (party, key) = (party_bytes(&device.party), device.key.as_bytes());
+        let party = party_bytes(&device.party);
+        let key = device.key.as_bytes();
         let transaction = db.unchecked_transaction()?;
         let insert = "INSERT INTO devices(party, key, certificate) VALUES(?1, ?2, ?3)";
         db.execute_cached(insert, params![party, key, bytes])?;
@@ -302,10 +305,13 @@ impl MailboxStore {
     /// Stores all envelopes or none. One that its devices already have from this party, or that was withdrawn, is
     /// dropped.
     pub fn deposit(&self, from: &DeviceCertificate, allowance: Allowance, deposits: &[Deposit]) -> Result<()> {
-        let (db, sender, certificate) = (&self.connection, party_bytes(&from.party), from.to_bytes());
+        let db = &self.connection;
+        let sender = party_bytes(&from.party);
+        let certificate = from.to_bytes();
         let transaction = db.unchecked_transaction()?;
         for deposit in deposits {
-            let (tag, party) = (deposit.tag.as_bytes(), party_bytes(&deposit.party));
+            let tag = deposit.tag.as_bytes();
+            let party = party_bytes(&deposit.party);
             let served = "SELECT reading FROM envelopes JOIN deliveries ON envelope = number
                 WHERE sender = ?1 AND tag = ?2 AND envelopes.party = ?3";
             let served: Vec<[u8; 32]> = db.query_column(served, params![sender, tag, party])?;
@@ -314,9 +320,11 @@ impl MailboxStore {
                 continue;
             }
             let charge = deposit.sealed.len() + certificate.len() + ROW_BYTES * (keys.len() + 1);
-            let (charge, allowance) = (to_sql_int(charge as u64), allowance as i64);
+            let charge = to_sql_int(charge as u64);
+            let allowance = allowance as i64;
             self.charge(&from.party, allowance, charge)?;
-            let (number, document) = (self.next_sequence()?, deposit.document.map(|hash| hash.0));
+            let number = self.next_sequence()?;
+            let document = deposit.document.map(|hash| hash.0);
             db.execute_cached(
                 "INSERT INTO envelopes VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
                 params![
@@ -350,9 +358,11 @@ impl MailboxStore {
             WHERE deliveries.party = ?1 AND reading = ?2 AND envelope > ?3 ORDER BY envelope";
         let mut statement = self.connection.prepare_cached(sql)?;
         let mut rows = statement.query(params![party_bytes(&device.party), device.reading, to_sql_int(after)])?;
-        let (mut envelopes, mut bytes) = (Vec::new(), 0);
+        let mut envelopes = Vec::new();
+        let mut bytes = 0;
         while let Some(row) = rows.next()? {
-            let (certificate, sealed): (Vec<u8>, String) = (row.get(1)?, row.get(2)?);
+            let certificate: Vec<u8> = row.get(1)?;
+            let sealed: String = row.get(2)?;
             bytes += certificate.len() + sealed.len();
             if envelopes.len() >= MAX_ENVELOPES || (bytes > max_bytes && !envelopes.is_empty()) {
                 break;
@@ -368,7 +378,8 @@ impl MailboxStore {
 
     /// Destroys a sender's envelopes and files, and refuses them from now on.
     pub fn withdraw(&self, from: &Party, withdrawals: &[Withdrawal]) -> Result<()> {
-        let (db, sender) = (&self.connection, party_bytes(from));
+        let db = &self.connection;
+        let sender = party_bytes(from);
         let transaction = db.unchecked_transaction()?;
         for withdrawal in withdrawals {
             let sql = "DELETE FROM envelopes WHERE sender = ?1 AND tag = ?2 RETURNING number, allowance, charge";
@@ -431,7 +442,8 @@ impl MailboxStore {
                     Allowance::Files as i64,
                     to_sql_int(upload.size + ROW_BYTES as u64),
                 )?;
-                let (hash, size) = (upload.hash.as_bytes(), to_sql_int(upload.size));
+                let hash = upload.hash.as_bytes();
+                let size = to_sql_int(upload.size);
                 let sql = "INSERT INTO files(hash, sender, size, have, public) VALUES(?1, ?2, ?3, 0, ?4)";
                 db.execute_cached(sql, params![hash, party_bytes(sender), size, upload.public])?;
                 (db.last_insert_rowid(), upload.size, 0)
@@ -455,9 +467,10 @@ impl MailboxStore {
             self.delete_file(sender, &upload.hash)?;
         }
         transaction.commit()?;
-        match is_wrong {
-            true => Err(MailboxError::Refused("mailbox.wrong-hash")),
-            false => Ok(have),
+        if is_wrong {
+            Err(MailboxError::Refused("mailbox.wrong-hash"))
+        } else {
+            Ok(have)
         }
     }
 
@@ -482,7 +495,8 @@ impl MailboxStore {
         let sql = "SELECT start, bytes FROM chunks WHERE file = ?1 AND start < ?3 AND start + length(bytes) > ?2
             ORDER BY start";
         let parts = db.query_all(sql, [number, to_sql_int(offset), to_sql_int(end)], |row| {
-            let (start, mut bytes): (u64, Vec<u8>) = (from_sql_int(row.get(0)?), row.get(1)?);
+            let start: u64 = from_sql_int(row.get(0)?);
+            let mut bytes: Vec<u8> = row.get(1)?;
             let within = |at: u64| usize::try_from(at.saturating_sub(start)).unwrap_or(usize::MAX);
             bytes.truncate(within(end));
             Ok(bytes.split_off(within(offset).min(bytes.len())))

@@ -58,7 +58,9 @@ fn refusal<T: std::fmt::Debug>(result: Result<T>) -> &'static str {
 fn device_collects_its_own_envelopes_once() {
     let folder = Folder::new();
     let store = MailboxStore::open(&folder.0).unwrap();
-    let (seller, clerk, scanner) = (device(1, 1), device(2, 2), device(2, 3));
+    let seller = device(1, 1);
+    let clerk = device(2, 2);
+    let scanner = device(2, 3);
     for _ in 0..2 {
         let deposits = [deposit(1, &clerk), deposit(2, &scanner)];
         store.deposit(&seller, Allowance::Envelopes, &deposits).unwrap();
@@ -89,7 +91,9 @@ fn device_collects_its_own_envelopes_once() {
 fn quota_stops_one_sender_and_loses_nothing() {
     let folder = Folder::new();
     let store = MailboxStore::open(&folder.0).unwrap();
-    let (flooder, seller, buyer) = (device(1, 1), device(2, 2), device(3, 3));
+    let flooder = device(1, 1);
+    let seller = device(2, 2);
+    let buyer = device(3, 3);
     let send = |from, allowance, tag| store.deposit(from, allowance, &[deposit(tag, &buyer)]);
     send(&flooder, Allowance::Envelopes, 1).unwrap();
     store.set_quota(store.used_bytes().unwrap()).unwrap();
@@ -103,7 +107,8 @@ fn quota_stops_one_sender_and_loses_nothing() {
 fn file_is_served_complete_and_to_its_recipients() {
     let folder = Folder::new();
     let store = MailboxStore::open(&folder.0).unwrap();
-    let (seller, buyer) = (device(1, 1), device(2, 2));
+    let seller = device(1, 1);
+    let buyer = device(2, 2);
     let hash = Hash::of(b"packing list");
     let send = |offset, chunk: &[u8]| {
         let upload = Upload {
@@ -134,9 +139,11 @@ fn file_is_served_complete_and_to_its_recipients() {
 
 #[test]
 fn older_copy_has_not_reached_a_later_position() {
-    let (folder, copy) = (Folder::new(), Folder::new());
+    let folder = Folder::new();
+    let copy = Folder::new();
     let store = MailboxStore::open(&folder.0).unwrap();
-    let (seller, buyer) = (device(1, 1), device(2, 2));
+    let seller = device(1, 1);
+    let buyer = device(2, 2);
     let early = store.position().unwrap();
     let file = copy.0.join(MAILBOX_FILE);
     store

@@ -330,9 +330,10 @@ impl Store {
         if self.has_scattered_writes.get() == is_scattered {
             return Ok(());
         }
-        let (cache_kib, checkpoint_pages) = match is_scattered {
-            true => (SCATTERED_CACHE_KIB, SCATTERED_CHECKPOINT_PAGES),
-            false => (BLOCK_CACHE_KIB, AUTO_CHECKPOINT_PAGES),
+        let (cache_kib, checkpoint_pages) = if is_scattered {
+            (SCATTERED_CACHE_KIB, SCATTERED_CHECKPOINT_PAGES)
+        } else {
+            (BLOCK_CACHE_KIB, AUTO_CHECKPOINT_PAGES)
         };
         let file = &self.connection;
         file.pragma_update(None, "cache_size", -cache_kib)?;

@@ -129,7 +129,8 @@ mod tests {
             store.connection.execute(sql, row).unwrap();
         }
         store.commit().unwrap();
-        let (mut listed, mut after) = (Vec::new(), None);
+        let mut listed = Vec::new();
+        let mut after = None;
         loop {
             let page = store.offers(&OffersRequest { above: 0, after }).unwrap();
             listed.extend(page.iter().cloned());

@@ -25,7 +25,8 @@ impl Store {
         let mut parsed = self.parsed_outbox.lock();
         let sql = "SELECT place, record FROM pending ORDER BY place";
         let rows = self.connection.query_all(sql, [], |row| {
-            let (place, bytes): (i64, Vec<u8>) = (row.get(0)?, row.get(1)?);
+            let place: i64 = row.get(0)?;
+            let bytes: Vec<u8> = row.get(1)?;
             let known = parsed
                 .binary_search_by_key(&place, |(place, _)| *place)
                 .ok()

@@ -54,7 +54,8 @@ impl LocalStore {
     /// The storage key as it is sealed to a kit. A damaged entry, or that of another key, is none and is sealed anew.
     pub(crate) fn kit_slot(&self, kit: &PublicKey) -> Result<Option<String>> {
         let slots = self.list_with_damaged::<(Hash, String)>(KIT_SLOTS_SPACE)?;
-        let (name, current) = (kit.to_string(), self.public_storage_key());
+        let name = kit.to_string();
+        let current = self.public_storage_key();
         let slot = slots
             .into_iter()
             .find(|(key, _)| *key == name)

@@ -84,9 +84,10 @@ impl Store {
         if let Some((archive, number)) = self.shown_archive().zip(self.archived_number(subject)?) {
             return archive.subject(self, number).map(|row| Some((row, None)));
         }
-        match self.keys.is_current() {
-            true => self.read_subject(subject),
-            false => self.pinned(|| self.read_subject(subject)),
+        if self.keys.is_current() {
+            self.read_subject(subject)
+        } else {
+            self.pinned(|| self.read_subject(subject))
         }
     }
 
@@ -149,11 +150,14 @@ impl Store {
             .prepare_cached("INSERT INTO subjects VALUES(?1, ?7, ?8, ?2, ?3, ?4, ?5, ?6)")?;
         let mut created = Vec::new();
         for (subject, row, hashed) in subjects {
-            let (number, frontier) = (to_sql_int(row.number), row.frontier.to_bytes());
+            let number = to_sql_int(row.number);
+            let frontier = row.frontier.to_bytes();
             let Entry {
                 count, turn, changed, ..
             } = row.entry;
-            let (count, turn, changed) = (to_sql_int(count), to_sql_int(turn), to_sql_int(changed));
+            let count = to_sql_int(count);
+            let turn = to_sql_int(turn);
+            let changed = to_sql_int(changed);
             if row.number <= newest
                 && update.execute(params![number, count, turn, changed, frontier, hashed.state])? > 0
             {
@@ -162,7 +166,8 @@ impl Store {
             if hashed.state.is_none() {
                 return Err(NodeError::damaged(LEDGER_FILE, format!("subject {subject} is missing")));
             }
-            let (key, name) = (hashed.key.as_bytes(), subject.as_str());
+            let key = hashed.key.as_bytes();
+            let name = subject.as_str();
             insert.execute(params![number, count, turn, changed, frontier, hashed.state, key, name])?;
             created.push((hashed.key, row.number));
         }

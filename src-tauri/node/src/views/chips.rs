@@ -93,7 +93,8 @@ pub fn flag(chip: &str) -> Option<u32> {
 
 /// The time after which a row is late. A shipment without an agreed date is late once its ETA is past.
 pub fn late_after(row: &Row) -> Option<&str> {
-    let (due, expected) = (row.due.as_deref(), row.expected.as_deref());
+    let due = row.due.as_deref();
+    let expected = row.expected.as_deref();
     let deadline = match (&*row.r#type, &*row.status) {
         _ if is_open_shipment(row) => due.or(expected),
         ("invoice", _) | ("order", "agreed") | ("filing", "requested") | ("finance", "drawn") => due,
@@ -217,7 +218,8 @@ impl Chips<'_> {
         types: &BTreeSet<&str>,
         passed: Option<&IdSet>,
     ) -> Result<(BTreeMap<String, u32>, IdSet)> {
-        let (mut groups, mut chosen) = (Vec::new(), IdSet::default());
+        let mut groups = Vec::new();
+        let mut chosen = IdSet::default();
         match passed.filter(|ids| ids.is_few()) {
             Some(few) => groups = self.look_up(views, types, few, &mut chosen)?,
             None => {

@@ -42,9 +42,12 @@ pub struct Delivery {
 
 /// The delivery of a whole order, given the subjects of its shipments; `None` if something cannot be looked up.
 pub fn delivery(subject: &Subject, order: &OrderState, shipments: &[Subject], lookup: &Lookup<'_>) -> Option<Delivery> {
-    let (mut delivery, mut delivered) = (Delivery::default(), order.received.clone());
-    let (mut has_plain_cargo, mut is_awaited) = (false, false);
-    let (mut shared, mut served_first) = (vec![0_i64; order.lines.len()], BTreeSet::new());
+    let mut delivery = Delivery::default();
+    let mut delivered = order.received.clone();
+    let mut has_plain_cargo = false;
+    let mut is_awaited = false;
+    let mut shared = vec![0_i64; order.lines.len()];
+    let mut served_first = BTreeSet::new();
     for name in shipments {
         let tracked = order.shipment_index(name).and_then(|index| order.shipments.get(index));
         let Some(tracked) = tracked.filter(|tracked| tracked.counted.is_none()) else {

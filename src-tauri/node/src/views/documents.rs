@@ -90,7 +90,8 @@ impl DocumentFilter {
     /// The rows that pass each filter; some may be of other types.
     pub(super) fn matches(&self, views: &Connection, types: &[String]) -> Result<Vec<IdSet>> {
         let select = format!("SELECT {ROW_ID} FROM documents AS model WHERE type IN (SELECT value FROM json_each(?1))");
-        let (types, mut sets) = (serde_json::json!(types).to_string(), Vec::new());
+        let types = serde_json::json!(types).to_string();
+        let mut sets = Vec::new();
         if let Some(days) = &self.days {
             let sql = format!("{select} AND day BETWEEN ?2 AND ?3 UNION ALL {select} AND day IS NULL");
             let [first, last] = [*days.start(), *days.end()].map(day_number);

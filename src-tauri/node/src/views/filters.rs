@@ -54,7 +54,8 @@ struct Selection<'a> {
 
 /// The rows that pass all filters but the chip, and the numbers that no row has.
 pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec<String>)> {
-    let (filter, mut not_found) = (&query.filter, Vec::new());
+    let filter = &query.filter;
+    let mut not_found = Vec::new();
     let mut selection = Selection { views, ids: None };
     if let Some(numbers) = &filter.numbers {
         let mut ids = Vec::new();
@@ -192,9 +193,10 @@ impl Selection<'_> {
             let first = format!("{of}:{}:", query.by);
             [first.clone(), first + "\u{10FFFF}"]
         });
-        match ranges.is_empty() {
-            true => Ok(()),
-            false => self.keep_where("rows", &ranges, ends.map(Value::from).collect()),
+        if ranges.is_empty() {
+            Ok(())
+        } else {
+            self.keep_where("rows", &ranges, ends.map(Value::from).collect())
         }
     }
 

@@ -16,7 +16,8 @@ pub struct IdSet(Vec<u64>);
 impl IdSet {
     /// The ids that a query returns.
     pub fn query(views: &Connection, sql: &str, values: impl Params) -> Result<Self> {
-        let (mut set, mut statement) = (Self::default(), views.prepare_cached(sql)?);
+        let mut set = Self::default();
+        let mut statement = views.prepare_cached(sql)?;
         let mut rows = statement.query(values)?;
         while let Some(row) = rows.next()? {
             set.insert(row.get(0)?);

@@ -137,7 +137,8 @@ impl Journey {
         [consignor, consignee]: [LocalText; 2],
         held: bool,
     ) -> Option<RowTransport> {
-        let (first, last) = (plan.legs.first()?, plan.legs.last()?);
+        let first = plan.legs.first()?;
+        let last = plan.legs.last()?;
         // A lorry usually only brings the goods to the train or vessel.
         let main = plan.legs.iter().find(|leg| leg.mode != Mode::Truck).unwrap_or(first);
         let at_destination = state.stage == Stage::AtPlace && state.is_at_destination();

@@ -157,15 +157,17 @@ impl Views {
             .ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?
             .network();
         // An archive that arrives later adds rows.
-        let network = match ledger.with_archive(|| ledger.shown_archive().is_some()) {
-            true => Hash::of(network.as_bytes()),
-            false => network,
+        let network = if ledger.with_archive(|| ledger.shown_archive().is_some()) {
+            Hash::of(network.as_bytes())
+        } else {
+            network
         };
         // A light node has no blocks; it counts the sync responses that delivered records.
-        let newest = match ledger.light {
-            true => ledger.response_sequence()?,
+        let newest = if ledger.light {
+            ledger.response_sequence()?
+        } else {
             // A block that still lacks its certificate counts already.
-            false => ledger.newest_block(false)?.map_or(0, |block| block.height),
+            ledger.newest_block(false)?.map_or(0, |block| block.height)
         };
         let indexed_height = match stored_height(folder, &network) {
             Some(indexed_height) if indexed_height <= newest => indexed_height,
@@ -252,9 +254,10 @@ impl Views {
     fn require_current(&self) -> Result<()> {
         let progress = self.progress();
         let height = progress.target_height;
-        match !progress.is_stale || self.wait_at_most(progress, height, CATCH_UP_TIMEOUT) {
-            true => Ok(()),
-            false => Err(NodeError::NotIndexed),
+        if !progress.is_stale || self.wait_at_most(progress, height, CATCH_UP_TIMEOUT) {
+            Ok(())
+        } else {
+            Err(NodeError::NotIndexed)
         }
     }
 
@@ -267,7 +270,8 @@ impl Views {
         let mut connections = None;
         let mut after_burst = false;
         while let Some(batch) = self.next_batch(after_burst) {
-            let (requests, target_height) = (batch.requests, batch.target_height);
+            let requests = batch.requests;
+            let target_height = batch.target_height;
             match self.index_batch(&mut connections, batch) {
                 Ok(committed) => {
                     after_burst = committed.subjects.len() > BURST_SUBJECTS;
@@ -314,7 +318,8 @@ impl Views {
         while progress.indexed_height >= progress.target_height && !progress.stopped {
             self.progress_changed.wait(&mut progress);
         }
-        let (indexed_height, target_height) = (progress.indexed_height, progress.target_height);
+        let indexed_height = progress.indexed_height;
+        let target_height = progress.target_height;
         let mut next = indexed_height + 1;
         let mut fresh = Vec::new();
         while progress.queued.front().is_some_and(|block| block.height <= next) {

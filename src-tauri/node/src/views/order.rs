@@ -172,7 +172,8 @@ impl SortedRun {
     /// The query for the rows `?1` in order, with their keys.
     fn select(&self, views: &Connection, query: &RowQuery, is_few: bool, direction: &str) -> Result<String> {
         let Self { table, condition, .. } = self;
-        let (is_document, index) = (*table == "documents", self.index_name(query));
+        let is_document = *table == "documents";
+        let index = self.index_name(query);
         let row_id = if is_document { ROW_ID } else { "id" };
         let source = if is_few && is_document {
             "NOT INDEXED WHERE id IN (SELECT value FROM json_each(?1) UNION ALL SELECT unconfirmed.id
@@ -228,7 +229,8 @@ fn chosen_ids(views: &Connection, subjects: &[String], chosen: &IdSet) -> Result
 }
 
 fn sorted_ids(views: &Connection, query: &RowQuery, chosen: &IdSet, offset: u32) -> Result<Vec<u32>> {
-    let (is_few, direction) = (chosen.is_few(), if query.descending { "DESC" } else { "ASC" });
+    let is_few = chosen.is_few();
+    let direction = if query.descending { "DESC" } else { "ASC" };
     let runs = query.sorted_runs().into_iter();
     let selects: Vec<String> = runs
         .map(|run| run.select(views, query, is_few, direction))
@@ -249,7 +251,8 @@ fn sorted_ids(views: &Connection, query: &RowQuery, chosen: &IdSet, offset: u32)
 pub(super) fn missing_indexes(views: &Connection, query: &RowQuery) -> Result<String> {
     let mut statements = String::new();
     for run in query.sorted_runs() {
-        let (name, (of_types, types)) = (run.index_name(query), query.type_condition());
+        let name = run.index_name(query);
+        let (of_types, types) = query.type_condition();
         let is_large = format!("SELECT 1 FROM rows WHERE {of_types} LIMIT 1 OFFSET {FEW_ROWS}");
         if !has_index(views, &name)? && views.prepare_cached(&is_large)?.exists(params_from_iter(types))? {
             statements += &format!("CREATE INDEX IF NOT EXISTS {name} ON {};", run.definition());

@@ -35,9 +35,10 @@ fn is_closed(row: &Row) -> bool {
 
 /// Stores the parties to a row, unless it is closed.
 pub fn save(views: &Connection, id: i64, is_new: bool, row: &Row, parties: &BTreeSet<Party>) -> Result<()> {
-    let stored: Vec<i64> = match is_new || parties.is_empty() {
-        true => Vec::new(),
-        false => views.query_column("SELECT party FROM parts WHERE id = ?1", [id])?,
+    let stored: Vec<i64> = if is_new || parties.is_empty() {
+        Vec::new()
+    } else {
+        views.query_column("SELECT party FROM parts WHERE id = ?1", [id])?
     };
     let open = parties.iter().filter(|_| !is_closed(row));
     let open = Vec::from_iter(open.map(|party| party_column(&party.to_string())));

@@ -88,7 +88,8 @@ fn filled_views() -> Connection {
         .unwrap();
     let firms = [firm(0), firm(1)];
     for id in 1..=ROWS {
-        let (row_type, owner) = (["shipment", "listing"][(id % 2) as usize], usize::from(id % 3 == 0));
+        let row_type = ["shipment", "listing"][(id % 2) as usize];
+        let owner = usize::from(id % 3 == 0);
         insert_row(&views, id, &format!("{row_type}:{}:N-{id}", firms[owner]), "{}");
     }
     for (id, firm, country) in [(ROWS + 1, firms[0], "CN"), (ROWS + 2, firms[1], "DE")] {
@@ -115,12 +116,13 @@ fn filled_views() -> Connection {
 /// The rows that hold each word anywhere, or a short one that is not Chinese at the start of a word.
 fn text_condition(text: &str) -> String {
     let text = words::fold_case(text).replace('\0', "");
-    let tests = text
-        .split_whitespace()
-        .map(|word| match word.chars().count() > 2 || word == "套" {
-            true => format!(" AND instr(words, '{word}')"),
-            false => format!(" AND words GLOB '*[^a-z0-9]{word}*'"),
-        });
+    let tests = text.split_whitespace().map(|word| {
+        if word.chars().count() > 2 || word == "套" {
+            format!(" AND instr(words, '{word}')")
+        } else {
+            format!(" AND words GLOB '*[^a-z0-9]{word}*'")
+        }
+    });
     format!("id IN (SELECT id FROM phrases WHERE 1{})", String::from_iter(tests))
 }
 
@@ -129,7 +131,8 @@ fn the_index_follows_changed_texts_in_any_segment() {
     let views = Connection::open_in_memory().unwrap();
     views.execute_batch(SCHEMA).unwrap();
     let write = |row: i64, words: &str| {
-        let (row_type, words) = ("lot".to_owned(), words.to_owned());
+        let row_type = "lot".to_owned();
+        let words = words.to_owned();
         text_search::write(&views, &[SearchText { row, row_type, words }]).unwrap();
     };
     let found = |text: &str| TextQuery::parse(text).unwrap().newest(&views, 9).unwrap();
@@ -150,10 +153,12 @@ fn the_index_follows_changed_texts_in_any_segment() {
 }
 
 fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {
-    let (row_type, text) = (&query.type_filter[0], text_condition(&query.text));
+    let row_type = &query.type_filter[0];
+    let text = text_condition(&query.text);
     let matching = format!("FROM rows WHERE type = '{row_type}' AND {text} AND {condition}");
     let active = format!("flags & {}", flag("active").unwrap());
-    let (late, kept) = (format!("late_after < '{NOW}'"), format!("keeper = '{}'", firm(0)));
+    let late = format!("late_after < '{NOW}'");
+    let kept = format!("keeper = '{}'", firm(0));
     for (chip, sql, sort, column) in [
         ("all", "1", "number", "number"),
         ("active", active.as_str(), "at", "at"),

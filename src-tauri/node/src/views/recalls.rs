@@ -184,9 +184,10 @@ pub fn dependants(views: &Connection, subject: &Subject, state: &State, recall: 
     let (Some(product), Some(lot)) = (links_of_type(links, "product:").next(), lot) else {
         return Ok(found);
     };
-    let sql = match counts {
-        true => "INSERT OR IGNORE INTO recalled(product, lot, goods) VALUES(?1, ?2, ?3)",
-        false => "DELETE FROM recalled WHERE product = ?1 AND lot = ?2 AND goods = ?3",
+    let sql = if counts {
+        "INSERT OR IGNORE INTO recalled(product, lot, goods) VALUES(?1, ?2, ?3)"
+    } else {
+        "DELETE FROM recalled WHERE product = ?1 AND lot = ?2 AND goods = ?3"
     };
     if views.execute_cached(sql, [product, lot, subject].map(Subject::as_str))? > 0 {
         note_changed(views, lot)?;

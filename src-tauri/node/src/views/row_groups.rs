@@ -36,7 +36,8 @@ impl GroupKey<'_> {
             return Ok(None);
         }
         let sql = "SELECT word, bits FROM row_groups WHERE type = ?1 AND status = ?2 AND flags = ?3";
-        let (mut members, mut statement) = (IdSet::default(), views.prepare_cached(sql)?);
+        let mut members = IdSet::default();
+        let mut statement = views.prepare_cached(sql)?;
         let mut rows = statement.query(params![self.row_type, self.status, self.flags])?;
         while let Some(row) = rows.next()? {
             members.insert_word(row.get(0)?, row.get::<_, i64>(1)?.cast_unsigned());

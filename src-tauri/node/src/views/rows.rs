@@ -220,9 +220,10 @@ impl<'a> RowWriter<'a> {
     }
 
     fn disclosed(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
-        match self.ledger.light {
-            true => disclosed::disclosed_goods(self.views, subject),
-            false => Ok(None),
+        if self.ledger.light {
+            disclosed::disclosed_goods(self.views, subject)
+        } else {
+            Ok(None)
         }
     }
 
@@ -345,9 +346,10 @@ impl<'a> RowWriter<'a> {
                 journey.add(record, &payload);
             }
         }
-        match journey.has_voids {
-            true => self.reindex_shipment(subject, &entry.state, &journey),
-            false => Ok(journey),
+        if journey.has_voids {
+            self.reindex_shipment(subject, &entry.state, &journey)
+        } else {
+            Ok(journey)
         }
     }
 
@@ -387,8 +389,10 @@ impl<'a> RowWriter<'a> {
 
     /// Writes the row of a lot or item from its disclosure.
     fn write_disclosed_row(&self, goods: &DisclosedGoods) -> Result<Option<SearchText>> {
-        let (subject, state) = (&goods.subject, goods.as_state());
-        let (existing, recall) = (self.existing_row(subject)?, disclosed::recall_column(goods));
+        let subject = &goods.subject;
+        let state = goods.as_state();
+        let existing = self.existing_row(subject)?;
+        let recall = disclosed::recall_column(goods);
         let mut row = goods.row();
         row.shipment = self.containing_shipment(subject)?;
         let owner = subject.owner().map(|owner| Subject::party(&owner));
@@ -427,7 +431,8 @@ impl<'a> RowWriter<'a> {
         let mut row = names::named_row(self.views, subject, entry, last, &|other| self.state(other))?;
         self.mark_delivered(subject, &entry.state, &mut row)?;
         row.pending = self.outbox.contains_key(&last.id()).then_some(true);
-        let (mut terms, mut indexed) = (Vec::new(), None);
+        let mut terms = Vec::new();
+        let mut indexed = None;
         match &*entry.state {
             State::Shipment(shipment) => {
                 let only = self.only_record(subject, entry, last);
@@ -635,7 +640,8 @@ impl<'a> RowWriter<'a> {
             .map(|party| name_of(party, &|other| self.state(other)));
         terms.extend(shipment.tracking.clone());
         terms.extend(names.iter().map(join_languages));
-        let (plan, held) = (bodies.iter().find_map(plan_of), summary::is_held(shipment, &bodies));
+        let plan = bodies.iter().find_map(plan_of);
+        let held = summary::is_held(shipment, &bodies);
         terms.extend(plan.into_iter().flat_map(|plan| plan.search_terms().cloned()));
         let transport = plan.and_then(|plan| journey.transport(shipment, plan, names, held));
         terms.extend(transport.as_ref().and_then(|transport| transport.conveyance.clone()));

@@ -149,7 +149,8 @@ fn ids(views: &Connection, key: &str) -> Result<Vec<u32>> {
 
 /// The ids of the shipments that have this number, each with the first kind that matches.
 pub fn ids_numbered(views: &Connection, text: &str) -> Result<Vec<(NumberKind, u32)>> {
-    let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut found = Vec::new();
+    let mut seen = BTreeSet::new();
     for kind in NumberKind::ALL {
         let new = ids(views, &kind.key(text))?.into_iter().filter(|id| seen.insert(*id));
         found.extend(new.map(|id| (kind, id)));

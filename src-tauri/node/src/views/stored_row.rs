@@ -32,7 +32,8 @@ struct Members<'a>(&'a Row);
 
 impl Serialize for Members<'_> {
     fn serialize<S: Serializer>(&self, to: S) -> std::result::Result<S::Ok, S::Error> {
-        let (row, mut members) = (self.0, to.serialize_map(None)?);
+        let row = self.0;
+        let mut members = to.serialize_map(None)?;
         let mut texts = vec![
             ("bill_of_lading", &row.bill_of_lading),
             ("reference", &row.reference),

@@ -71,7 +71,8 @@ pub fn index_all_but(views: &Connection, left: u32) -> Result<()> {
 
 fn index_segment(views: &Connection, segment: u32) -> Result<()> {
     let range = [segment * SEGMENT_BLOCKS, (segment + 1) * SEGMENT_BLOCKS - 1];
-    let (mut slices, mut changed) = (vec![[0_u8; SLICE_BYTES]; SLICES], [0_u8; SLICE_BYTES]);
+    let mut slices = vec![[0_u8; SLICE_BYTES]; SLICES];
+    let mut changed = [0_u8; SLICE_BYTES];
     let sql = "SELECT block - ?1, lines FROM unindexed CROSS JOIN texts USING(block) WHERE block BETWEEN ?1 AND ?2";
     views.query_all(sql, range, |row| {
         let block = (row.get::<_, u32>(0)? % SEGMENT_BLOCKS) as usize;
@@ -82,7 +83,8 @@ fn index_segment(views: &Connection, segment: u32) -> Result<()> {
         Ok(())
     })?;
     for (row, slices) in slices.chunks_mut(ROW_SLICES).enumerate() {
-        let (bits, stored) = (slices.as_flattened_mut(), read_row(views, segment, row)?);
+        let bits = slices.as_flattened_mut();
+        let stored = read_row(views, segment, row)?;
         for (at, byte) in bits.iter_mut().enumerate() {
             *byte |= stored[at] & !changed[at % SLICE_BYTES];
         }

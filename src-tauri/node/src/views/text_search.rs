@@ -23,9 +23,11 @@ pub struct SearchText {
 
 /// Stores the texts that have changed. Of several for one row, the last counts.
 pub fn write(views: &Connection, texts: &[SearchText]) -> Result<()> {
-    let (mut blocks, mut changed) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+    let mut blocks = BTreeMap::<_, Vec<_>>::new();
+    let mut changed = Vec::new();
     for text in texts {
-        let (block, line) = (text.row / i64::from(BLOCK_IDS), text.row % i64::from(BLOCK_IDS));
+        let block = text.row / i64::from(BLOCK_IDS);
+        let line = text.row % i64::from(BLOCK_IDS);
         let lines = blocks.entry((block, text.row_type.as_str())).or_default();
         lines.push((line as usize, text.words.replace('\n', " ")));
     }
@@ -64,7 +66,8 @@ impl TextQuery {
     /// The matching rows of these types among `within`.
     pub fn matches(&self, views: &Connection, types: &BTreeSet<&str>, within: Option<&IdSet>) -> Result<IdSet> {
         let wanted: Option<IdSet> = within.map(|ids| ids.iter().map(|id| id / BLOCK_IDS).collect());
-        let (blocks, mut found) = (self.candidates(views)?.within(wanted.as_ref()), IdSet::default());
+        let blocks = self.candidates(views)?.within(wanted.as_ref());
+        let mut found = IdSet::default();
         for row_type in types {
             let sql = "SELECT block, lines FROM texts WHERE type = ?1 AND substr(?2, block + 1, 1) = x'01'";
             self.scan(views, sql, params![row_type, blocks.as_mask()], true, |id| {
@@ -81,7 +84,8 @@ impl TextQuery {
             .is_autocommit()
             .then(|| views.unchecked_transaction())
             .transpose()?;
-        let (mut blocks, mut found) = (Vec::from_iter(self.candidates(views)?.iter()), BTreeSet::new());
+        let mut blocks = Vec::from_iter(self.candidates(views)?.iter());
+        let mut found = BTreeSet::new();
         while found.len() < limit as usize
             && let Some(block) = blocks.pop()
         {

@@ -36,9 +36,10 @@ pub fn fold_case(text: &str) -> String {
     };
     let mut folded = String::with_capacity(text.len());
     for c in text.chars() {
-        match c.is_ascii() || is_ideograph(c) {
-            true => folded.push(c.to_ascii_lowercase()),
-            false => folded.extend(c.to_lowercase().map(fold)),
+        if c.is_ascii() || is_ideograph(c) {
+            folded.push(c.to_ascii_lowercase())
+        } else {
+            folded.extend(c.to_lowercase().map(fold))
         }
     }
     folded
@@ -66,9 +67,10 @@ impl Word {
     }
 
     pub fn is_in(&self, text: &[u8]) -> bool {
-        match self.is_short {
-            true => self.finder.find_iter(text).any(|at| begins_at(text, at)),
-            false => self.finder.find(text).is_some(),
+        if self.is_short {
+            self.finder.find_iter(text).any(|at| begins_at(text, at))
+        } else {
+            self.finder.find(text).is_some()
         }
     }
 }

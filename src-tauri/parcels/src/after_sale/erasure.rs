@@ -58,7 +58,9 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
             rejected.entry(subject.clone()).or_default().push(one.record.clone());
         }
     }
-    let (pending, us, mut found) = (PendingView::new(workspace), workspace.party(), Vec::new());
+    let pending = PendingView::new(workspace);
+    let us = workspace.party();
+    let mut found = Vec::new();
     for order in orders {
         let mut fields = BTreeSet::new();
         for record in records_of(&pending, &order, &rejected)?
@@ -95,9 +97,10 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u
     let pending = PendingView::new(workspace);
     let orders = orders.iter().map(|text| {
         let order = parse_subject(text)?;
-        match order.type_name() == "order" && is_shop_subject(&pending, &order)? {
-            true => Ok(order),
-            false => Err(ErrorCode::AfterSaleOrder.at("orders").with("value", text)),
+        if order.type_name() == "order" && is_shop_subject(&pending, &order)? {
+            Ok(order)
+        } else {
+            Err(ErrorCode::AfterSaleOrder.at("orders").with("value", text))
         }
     });
     let orders = Vec::from_iter(orders.collect::<Result<BTreeSet<_>>>()?);
@@ -106,7 +109,8 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    let (pending, private) = (derivation.pending, &derivation.pending.workspace.private);
+    let pending = derivation.pending;
+    let private = &derivation.pending.workspace.private;
     let Ok(Some(found)) = derivation.found() else {
         return Ok(());
     };

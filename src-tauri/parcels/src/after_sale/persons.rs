@@ -165,9 +165,8 @@ fn candidates(
 
 /// The orders of the consumer with this e-mail address or order.
 pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
-    let (pending, nobody) = (PendingView::new(workspace), || {
-        ErrorCode::AfterSalePerson.at("person").with("value", text)
-    });
+    let pending = PendingView::new(workspace);
+    let nobody = || ErrorCode::AfterSalePerson.at("person").with("value", text);
     let by_email = Keys::of(&Consumer {
         email: text.to_owned(),
         ..Consumer::default()

@@ -50,7 +50,8 @@ pub struct ConsumerNotice {
 
 /// The terms of all recalls that reach these lots.
 fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>> {
-    let (mut all, mut goods) = (Vec::new(), lots.to_vec());
+    let mut all = Vec::new();
+    let mut goods = lots.to_vec();
     for lot in lots {
         goods.extend(workspace.try_state(lot)?.map(|state| state.links()).unwrap_or_default());
     }
@@ -102,7 +103,8 @@ pub(super) fn recalled(workspace: &Workspace, goods: &[Subject]) -> Result<Vec<S
 
 /// What a consumer with goods of these lots is told; `None` if they are not recalled.
 pub fn recall_notice(workspace: &Workspace, lots: &[Subject], language: &str) -> Result<Option<ConsumerNotice>> {
-    let (all, wording) = (terms_of(workspace, lots)?, Wording(language));
+    let all = terms_of(workspace, lots)?;
+    let wording = Wording(language);
     let sections = all.iter().flat_map(|terms| wording.sections(terms, &terms.contact));
     let sections = sections.map(|(heading, text)| format!("{heading}: {text}"));
     Ok(all.first().map(|gravest| ConsumerNotice {
@@ -245,7 +247,8 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
 
 /// An erased consumer keeps a row: the shop may still reach them by the order's number.
 pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result<GeneratedFile> {
-    let (language, page) = (parse_language(language)?, recall::cases::page::read(workspace, id)?);
+    let language = parse_language(language)?;
+    let page = recall::cases::page::read(workspace, id)?;
     if page.summary.status == RecallStatus::Withdrawn {
         return Err(ErrorCode::RecallWithdrawn.with("value", page.summary.number));
     }
@@ -258,7 +261,8 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     let unknown = translate(language, "after-sale.list.lot-unknown", &[]);
     let row = |Recipient { shop, order, goods }| {
         let number = order.paid_sale().number.clone();
-        let (who, sale) = (order.consumer.unwrap_or_default(), order.sale);
+        let who = order.consumer.unwrap_or_default();
+        let sale = order.sale;
         let wording = Wording(language_of(&sale.country));
         let goods = goods
             .iter()

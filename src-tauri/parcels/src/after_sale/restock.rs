@@ -43,7 +43,8 @@ fn by_lot(
     entry: &ParcelReturn,
 ) -> Result<BTreeMap<(Subject, Unit), Back>> {
     let workspace = pending.workspace;
-    let (mut contents, mut lots) = (batch::contents(pending, order)?, BTreeMap::<_, Back>::new());
+    let mut contents = batch::contents(pending, order)?;
+    let mut lots = BTreeMap::<_, Back>::new();
     for line in &entry.lines {
         let Some(sold) = order.sale.lines.get(line.line as usize) else {
             continue;
@@ -141,7 +142,8 @@ fn take_in(
     order: &ConsumerOrder,
     entry: &ParcelReturn,
 ) -> Result<Vec<Hash>> {
-    let (mut amounts, mut records) = (BTreeMap::<Stock, i64>::new(), Vec::new());
+    let mut amounts = BTreeMap::<Stock, i64>::new();
+    let mut records = Vec::new();
     for line in entry.lines.iter().filter(|line| line.restock == Some(true)) {
         let sold = order.sale.lines.get(line.line as usize);
         let Some(product) = sold.and_then(|sold| sold.product.as_ref()) else {
@@ -173,7 +175,8 @@ pub(super) fn bring_back(
         return take_in(workspace, steps, order, entry);
     };
     let pending = PendingView::new(workspace);
-    let (history, state) = (pending.history(parcel)?, workspace.pending_state(parcel)?);
+    let history = pending.history(parcel)?;
+    let state = workspace.pending_state(parcel)?;
     let plan = history.iter().rev().find_map(|decoded| plan_of(&decoded.payload));
     let (Some(plan), Some(out), Some(State::Shipment(state))) =
         (plan, plan.and_then(|plan| plan.legs.last()), state.as_deref())

@@ -42,7 +42,8 @@ impl Details for ParcelReturn {
 
 /// The returns of an order with their records, oldest first.
 pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, ParcelReturn)>> {
-    let (workspace, mut found) = (pending.workspace, Vec::<(Hash, ParcelReturn)>::new());
+    let workspace = pending.workspace;
+    let mut found = Vec::<(Hash, ParcelReturn)>::new();
     for decoded in pending.history(&notes_subject(&workspace.party(), order, false))? {
         let record = decoded.stored.record;
         if record.commits().iter().any(|field| field.name == RETURN_FIELD) {
@@ -238,8 +239,10 @@ fn paid_for(line: &ShopLine, quantity: u32) -> i64 {
 
 /// Checks the lines, and returns what was paid for them. Goods that were sent again come back first, and for nothing.
 fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> Result<i64> {
-    let (sale, unreplaced) = (&order.sale, order.unreplaced_lines());
-    let (mut seen, mut sum) = (BTreeSet::new(), 0_i64);
+    let sale = &order.sale;
+    let unreplaced = order.unreplaced_lines();
+    let mut seen = BTreeSet::new();
+    let mut sum = 0_i64;
     for back in lines {
         if open.is_empty() {
             return Err(ErrorCode::AfterSaleNotShipped.at("lines").with("value", &sale.number));
@@ -248,7 +251,8 @@ fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelRet
             .iter()
             .find(|open| open.line == back.line)
             .filter(|_| seen.insert(back.line));
-        let (left, sold) = (known.map_or(0, |open| open.left), unreplaced.get(back.line as usize));
+        let left = known.map_or(0, |open| open.left);
+        let sold = unreplaced.get(back.line as usize);
         let Some((known, sold)) = known.zip(sold).filter(|_| back.quantity <= left) else {
             let name = sold.map_or_else(|| back.line.to_string(), |sold| sold.title.clone());
             let error = ErrorCode::AfterSaleQuantity.at("lines").with("name", name);
@@ -340,7 +344,8 @@ fn is_last_out(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool>
 }
 
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
-    let (sale, booked) = (order.paid_sale(), booked(pending, &order.order)?);
+    let sale = order.paid_sale();
+    let booked = booked(pending, &order.order)?;
     let open = returnable(pending, order)?;
     let (reason, lines) = proposal(pending, order, &open, entry)?;
     let is_lost = reason == Reason::Lost;
@@ -428,7 +433,8 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
     if next.lines.is_empty() && next.refund == 0 {
         return Err(ErrorCode::AfterSaleNothing.with("value", &order.sale.number));
     }
-    let (dismissal, mut steps) = (page::dismissal(&pending, &order.order)?, Correction::begin(None)?);
+    let dismissal = page::dismissal(&pending, &order.order)?;
+    let mut steps = Correction::begin(None)?;
     next.records = bring_back(&pending, &mut steps, &order, &next)?;
     let note = details::change(workspace, &order.order, &next)?;
     steps.add(workspace, dismissal.into_iter().chain([note]).collect())?;
@@ -444,11 +450,13 @@ pub(super) fn correct(
 ) -> Result<SignResult> {
     let pending = PendingView::new(workspace);
     let known = find_order(&pending, order)?;
-    let (order, sale) = (known.order.clone(), known.paid_sale());
+    let order = known.order.clone();
+    let sale = known.paid_sale();
     let found = booked(&pending, &order)?
         .into_iter()
         .find(|(id, _)| id.to_string() == record);
-    let ((id, mut wrong), mut steps) = (found.ok_or(ErrorCode::AfterSaleChanged)?, Correction::begin(None)?);
+    let (id, mut wrong) = found.ok_or(ErrorCode::AfterSaleChanged)?;
+    let mut steps = Correction::begin(None)?;
     if let Some(refund) = refund.or(day.map(|_| wrong.refund)) {
         wrong.day = refund_day(workspace, &known, day)?.or(wrong.day);
         wrong.refund = check_refund(

@@ -101,9 +101,10 @@ impl Writer<'_> {
             return Ok(false);
         };
         let others = consumers::by_number_in(&self.pending, &[(order.shop.clone(), shop.clone())], id)?;
-        let (list, key) = match others.is_empty() {
-            true => (&mut self.reply.warnings, "parcel-batch.key-unsure"),
-            false => (&mut self.run.problems, "parcel-batch.key-taken"),
+        let (list, key) = if others.is_empty() {
+            (&mut self.reply.warnings, "parcel-batch.key-unsure")
+        } else {
+            (&mut self.run.problems, "parcel-batch.key-taken")
         };
         list.push(problem(
             order,

@@ -179,9 +179,10 @@ impl Layout {
                 .iter()
                 .filter(|line| line.product.is_some() && line.quantity > 0 && line.as_sold().is_some())
         };
-        match lines().next().is_some() && lines().all(has_key) {
-            true => lines().map(|line| row(Some(line))).collect(),
-            false => vec![row(None)],
+        if lines().next().is_some() && lines().all(has_key) {
+            lines().map(|line| row(Some(line))).collect()
+        } else {
+            vec![row(None)]
         }
     }
 

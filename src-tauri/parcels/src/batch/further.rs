@@ -40,7 +40,8 @@ fn goods(
     if open.is_empty() {
         return Err(run.text("parcel-batch.resent-before", &[]));
     }
-    let (all, mut taken) = (order.unreplaced_lines(), Vec::new());
+    let all = order.unreplaced_lines();
+    let mut taken = Vec::new();
     for (at, quantity) in BTreeMap::from_iter(part.lines.iter().flatten().copied()) {
         let line = all.get(at as usize).filter(|line| line.product.is_some());
         let most = line.map_or(0, |line| line.quantity);
@@ -56,9 +57,10 @@ fn goods(
     if part.lines.is_none() {
         taken.clone_from(&open);
     }
-    match taken.is_empty() || (!is_replacement && taken == open) {
-        true => Err(run.text("parcel-batch.part-empty", &[])),
-        false => Ok(taken),
+    if taken.is_empty() || (!is_replacement && taken == open) {
+        Err(run.text("parcel-batch.part-empty", &[]))
+    } else {
+        Ok(taken)
     }
 }
 
@@ -70,7 +72,8 @@ fn enter(
     follows: ParcelFollows,
     keeps_address: bool,
 ) -> Result<((Subject, String), Signed)> {
-    let (pending, whole) = (PendingView::new(workspace), order.paid_sale());
+    let pending = PendingView::new(workspace);
+    let whole = order.paid_sale();
     let shop = consumers::shop(workspace, &order.shop)?.ok_or(ErrorCode::DetailsNotHere)?;
     let mut count = 1_u32;
     let (subject, number) = loop {
@@ -107,12 +110,16 @@ fn enter(
 
 pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: bool) -> Result<FurtherParcels> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run, mut report) = (exclusive.0.lock(), Run::new(workspace)?, FurtherParcels::default());
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
+    let mut report = FurtherParcels::default();
     let parts = BTreeMap::from_iter(parts.iter().map(|part| (part.order.clone(), part)));
     let mut waiting = run.read(&PendingView::new(workspace), &Vec::from_iter(parts.keys().cloned()))?;
     while !waiting.is_empty() {
         // Parcels of one sale take turns, since each needs the next number.
-        let (mut firsts, mut signed, mut made) = (BTreeSet::new(), Vec::new(), BTreeMap::new());
+        let mut firsts = BTreeSet::new();
+        let mut signed = Vec::new();
+        let mut made = BTreeMap::new();
         let (now, later): (Vec<_>, _) = waiting
             .into_iter()
             .partition(|order| firsts.len() < CHUNK && firsts.insert(first_of(order).clone()));
@@ -121,7 +128,8 @@ pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: b
                 (None, _) => run.skip(order, "parcel-batch.erased"),
                 (_, Err(reason)) => run.problems.push(problem(order, reason)),
                 (Some(person), Ok(lines)) => {
-                    let (first, source) = (first_of(order).clone(), order.order.clone());
+                    let first = first_of(order).clone();
+                    let source = order.order.clone();
                     let entered = enter(
                         workspace,
                         order,
@@ -161,7 +169,9 @@ fn void(workspace: &Workspace, order: &Subject, source: &Subject) -> Result<Sign
 /// Puts a part back into the order that it was split off.
 pub(super) fn rejoin(workspace: &Workspace, orders: &[Subject]) -> Result<FurtherParcels> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run, mut report) = (exclusive.0.lock(), Run::new(workspace)?, FurtherParcels::default());
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
+    let mut report = FurtherParcels::default();
     for subject in orders {
         let pending = PendingView::new(workspace);
         let order = consumers::require(&pending, subject)?;

@@ -34,8 +34,11 @@ fn merged(known: &ParcelNumbers, rows: &BTreeSet<[String; 2]>) -> Result<Option<
 /// Returns the orders that get a number, which is signed if `signs`, and those whose numbers are doubtful.
 pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Result<(Vec<Subject>, Vec<ParcelProblem>)> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run) = (signs.then(|| exclusive.0.lock()), Run::new(workspace)?);
-    let (pending, mut found, mut listed) = (PendingView::new(workspace), Vec::new(), BTreeMap::new());
+    let _held = signs.then(|| exclusive.0.lock());
+    let mut run = Run::new(workspace)?;
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
+    let mut listed = BTreeMap::new();
     for order in run.read(&pending, &Vec::from_iter(reported.keys().cloned()))? {
         match merged(&order.numbers, &reported[&order.order]) {
             _ if order.consumer.is_none() => {}

@@ -49,7 +49,8 @@ pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
     let Some(shipment) = &order.shipment else {
         return Ok(Vec::new());
     };
-    let (found, mut contents) = (pending.find_with_outbox(shipment)?, Vec::new());
+    let found = pending.find_with_outbox(shipment)?;
+    let mut contents = Vec::new();
     for decoded in found.iter().flat_map(|found| &found.records) {
         let Payload::Packed(packed) = &decoded.payload else {
             continue;

@@ -194,7 +194,9 @@ impl Numbering<'_> {
 
     /// Leaves out all entries that contradict each other, since any of them may be the wrong one.
     fn assign(&mut self, entries: &[(ParcelNumberEntry, Option<&str>)]) -> Result<Assigned> {
-        let (mut assigned, mut holders, mut doubtful) = (Assigned::new(), BTreeMap::new(), BTreeMap::new());
+        let mut assigned = Assigned::new();
+        let mut holders = BTreeMap::new();
+        let mut doubtful = BTreeMap::new();
         for (entry, defect) in entries {
             if let Some(key) = defect.or(lists_several(&entry.tracking).then_some("parcel-batch.order-twice")) {
                 self.refuse(entry, self.run.text(key, &[]));
@@ -239,7 +241,8 @@ impl Numbering<'_> {
 
     /// Removes from `assigned` what would replace a number unasked. Returns the other orders that lose one.
     fn settle_conflicts(&mut self, assigned: &mut Assigned) -> Result<Assigned> {
-        let (mut refused, mut losers) = (BTreeSet::new(), Assigned::new());
+        let mut refused = BTreeSet::new();
+        let mut losers = Assigned::new();
         for (order, numbers) in assigned.values().filter(|(order, numbers)| order.numbers != *numbers) {
             let lost = lost_number(order, numbers);
             let mut has_reports = lost.is_some() && is_reported(&self.pending, order)?;
@@ -293,7 +296,8 @@ impl Numbering<'_> {
             ready.push((order, numbers));
         }
         for chunk in ready.chunks(CHUNK) {
-            let (mut composer, mut signed) = (Composer::new(self.run.workspace), Vec::new());
+            let mut composer = Composer::new(self.run.workspace);
+            let mut signed = Vec::new();
             for &(order, numbers) in chunk {
                 let change = consumers::set_numbers(order, numbers);
                 signed.push((order, sign(self.run.workspace, &mut composer, &[change])));
@@ -340,10 +344,8 @@ pub(super) fn save(
             ParcelStage::Cancelled | ParcelStage::Unpaid | ParcelStage::OnHold
         );
         if is_stopped && numbers.tracking.is_some() {
-            let (number, reason) = (
-                order.sale.number.clone(),
-                numbering.run.text("parcel-batch.label-unwanted", &[]),
-            );
+            let number = order.sale.number.clone();
+            let reason = numbering.run.text("parcel-batch.label-unwanted", &[]);
             numbering.report.warnings.push(ParcelNumberProblem { number, reason });
         }
     }

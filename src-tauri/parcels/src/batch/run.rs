@@ -37,7 +37,8 @@ pub(crate) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
 }
 
 pub(crate) fn sign(workspace: &Workspace, composer: &mut Composer<'_>, changes: &[Change]) -> Result<Signed> {
-    let (identity, mut all) = (workspace.identity(), Vec::new());
+    let identity = workspace.identity();
+    let mut all = Vec::new();
     for (payload, private) in changes {
         all.extend(composer.draft_document(&identity.party, payload, private, workspace.clock.now())?);
     }
@@ -72,9 +73,10 @@ impl<'a> Run<'a> {
     /// The message of an error about one order. A missing key or a failing disk ends the whole action instead.
     pub(crate) fn reason(&self, error: UserError) -> Result<String> {
         let lacks_key = error.code == ErrorCode::Locked || error.code == ErrorCode::NoKey;
-        match lacks_key || error.is_storage_failure() || error.code.starts_with("node.") {
-            true => Err(error),
-            false => Ok(error.message(self.language)),
+        if lacks_key || error.is_storage_failure() || error.code.starts_with("node.") {
+            Err(error)
+        } else {
+            Ok(error.message(self.language))
         }
     }
 
@@ -90,7 +92,8 @@ impl<'a> Run<'a> {
                 Ok(None) => self.reason(ErrorCode::ParcelNumberOrder.into())?,
                 Err(error) => self.reason(error)?,
             };
-            let (order, number) = (order.clone(), number_of(order));
+            let number = number_of(order);
+            let order = order.clone();
             self.problems.push(ParcelProblem { order, number, reason });
         }
         found.sort_by_cached_key(|order| (order.sale.ordered_on.clone(), order.sale.number.len()));
@@ -112,7 +115,9 @@ impl<'a> Run<'a> {
             number,
             reason,
         };
-        let (mut records, mut salted, mut ranges) = (Vec::new(), Vec::new(), Vec::new());
+        let mut records = Vec::new();
+        let mut salted = Vec::new();
+        let mut ranges = Vec::new();
         for (order, number, signed) in orders {
             match signed {
                 Ok((its_records, its_fields)) => {

@@ -140,8 +140,10 @@ struct Plan {
 
 impl Plan {
     fn make(run: &mut Run<'_>, orders: &[Subject], options: ShipOptions) -> Result<Self> {
-        let (workspace, mut catalogue) = (run.workspace, Catalogue::default());
-        let (pending, time) = (PendingView::new(workspace), workspace.clock.now());
+        let workspace = run.workspace;
+        let mut catalogue = Catalogue::default();
+        let pending = PendingView::new(workspace);
+        let time = workspace.clock.now();
         let mut report = ShippedParcels::default();
         let orders = shippable(run, &pending, orders, options, &mut report)?;
         let needed = demand(&orders);
@@ -404,7 +406,8 @@ fn next_shipment(
     order: &Subject,
     to: &Place,
 ) -> Result<(Subject, bool)> {
-    let (mut number, mut attempt) = (number_of(order), 1_u32);
+    let mut number = number_of(order);
+    let mut attempt = 1_u32;
     let prefix: String = number.chars().take(NUMBER_PREFIX).collect();
     loop {
         let shipment = Subject::owned("shipment", &workspace.party(), &number);
@@ -444,7 +447,8 @@ pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Resul
 
 pub(super) fn ship_with(workspace: &Workspace, orders: &[Subject], options: ShipOptions) -> Result<ShippedParcels> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
     let mut plan = Plan::make(&mut run, orders, options)?;
     let mut shipped = Vec::new();
     for lots in plan.new_lots.chunks(CHUNK) {
@@ -452,7 +456,8 @@ pub(super) fn ship_with(workspace: &Workspace, orders: &[Subject], options: Ship
     }
     unprinted::expect_papers(workspace, plan.parcels.iter().map(|(order, _)| &order.order))?;
     for parcels in plan.parcels.chunks(CHUNK) {
-        let (mut composer, mut signed) = (Composer::new(workspace), Vec::new());
+        let mut composer = Composer::new(workspace);
+        let mut signed = Vec::new();
         let pending = PendingView::new(workspace);
         for (order, contents) in parcels {
             let changes = plan.changes(&pending, &composer, order, contents);

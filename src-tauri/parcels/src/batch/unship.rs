@@ -31,8 +31,10 @@ pub(crate) fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resu
 
 pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> Result<UnshippedParcels> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
-    let (pending, mut report) = (PendingView::new(workspace), UnshippedParcels::default());
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
+    let pending = PendingView::new(workspace);
+    let mut report = UnshippedParcels::default();
     for orders in run.read(&pending, orders)?.chunks(CHUNK) {
         let mut signed = Vec::new();
         for order in orders {

@@ -34,9 +34,12 @@ fn rule_of(text: &str) -> Option<&'static str> {
     }
     let words = split_words(text);
     let joined = words.concat();
-    let has = |word: &str| match word.is_ascii() && word.len() < MIN_PART_LETTERS {
-        true => words.iter().any(|own| own == word),
-        false => joined.contains(word),
+    let has = |word: &str| {
+        if word.is_ascii() && word.len() < MIN_PART_LETTERS {
+            words.iter().any(|own| own == word)
+        } else {
+            joined.contains(word)
+        }
     };
     let rules = RULES.lines().filter_map(|line| line.split_once('\t'));
     let mut fitting = rules.filter(|(_, groups)| groups.split('\t').all(|group| group.split('|').any(has)));

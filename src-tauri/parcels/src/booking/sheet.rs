@@ -61,14 +61,16 @@ impl<'a> Reader<'a> {
         person: &'p Consumer,
         template: &'p BookingTemplate,
     ) -> Result<BookedParcel<'p>> {
-        let ioss = match template.has(BookingField::Ioss) {
-            true => self.postal.ioss(order)?,
-            false => None,
+        let ioss = if template.has(BookingField::Ioss) {
+            self.postal.ioss(order)?
+        } else {
+            None
         };
         // The carrier declares these items, and each costs duty.
-        let document = match template.has_item_rows || template.item_limit().is_some() {
-            true => self.postal.read_items(order)?,
-            false => self.postal.read(order)?,
+        let document = if template.has_item_rows || template.item_limit().is_some() {
+            self.postal.read_items(order)?
+        } else {
+            self.postal.read(order)?
         };
         Ok(BookedParcel {
             template,

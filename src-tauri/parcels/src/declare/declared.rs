@@ -96,10 +96,8 @@ pub(super) fn reference(workspace: &Workspace, order: &Subject) -> Result<String
 
 /// Shows that an order has changed. It outlasts an erasure, so it is too short to single out a person or a number.
 pub(super) fn checksum(workspace: &Workspace, order: &ConsumerOrder, border: ParcelBorder) -> Result<String> {
-    let (sale, person) = (
-        &order.sale,
-        order.consumer.as_ref().filter(|_| border == ParcelBorder::Import),
-    );
+    let sale = &order.sale;
+    let person = order.consumer.as_ref().filter(|_| border == ParcelBorder::Import);
     let address = person.map(|one| (&one.name, &one.street, &one.postcode, &one.town));
     let lines: Vec<_> = sale
         .lines
@@ -139,7 +137,8 @@ fn change_all<T>(
 ) -> Result<()> {
     let exclusive = workspace.extension::<Exclusive>();
     let _turn = exclusive.0.lock();
-    let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
     for (order, input) in orders {
         consumers::require(&pending, &order)?;
         let before = ParcelDeclared::read(&pending, &order)?;
@@ -153,13 +152,15 @@ fn change_all<T>(
 }
 
 pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Result<()> {
-    let (at, mut orders) = (workspace.clock.now(), BTreeMap::<Subject, Vec<&ParcelWritten>>::new());
+    let at = workspace.clock.now();
+    let mut orders = BTreeMap::<Subject, Vec<&ParcelWritten>>::new();
     for one in written {
         orders.entry(one.order.clone()).or_default().push(one);
     }
     change_all(workspace, orders, |declared, own| {
         for one in own {
-            let (known, stated) = (declared.at(one.border), Some(one.stated.clone()));
+            let known = declared.at(one.border);
+            let stated = Some(one.stated.clone());
             if known.as_ref().is_none_or(|known| known.stated != stated) {
                 *known = Some(ParcelDeclaration { at, stated });
             }
@@ -175,7 +176,8 @@ pub(super) fn mark(
     only: Option<ParcelBorder>,
     is_elsewhere: bool,
 ) -> Result<()> {
-    let (at, mut chosen) = (workspace.clock.now(), BTreeMap::new());
+    let at = workspace.clock.now();
+    let mut chosen = BTreeMap::new();
     for order in orders {
         let order = parse_subject(order)?;
         let is_rejected = only != Some(ParcelBorder::Import) && !receipts::rejected(workspace, &order)?.is_empty();

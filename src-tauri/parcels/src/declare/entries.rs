@@ -244,7 +244,8 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
         };
         typed.entry(about).or_default().insert(name, value);
     }
-    let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
     for (about, mut values) in typed {
         if about.type_name() == "product" {
             let cell = |name: &str| base::json::from_value::<DeclarationCell>(name.into()).ok();

@@ -61,7 +61,8 @@ pub(super) fn particulars(
     boxes: &BTreeMap<B, String>,
     parcel: &Parcel<'_>,
 ) -> Result<Particulars> {
-    let (firm, shop) = (form.firm(ParcelEntryGroup::Export), parcel.shop_owner());
+    let firm = form.firm(ParcelEntryGroup::Export);
+    let shop = parcel.shop_owner();
     let known = |name: B| boxes.get(&name).map_or("", String::as_str);
     let us = form.ask(&firm, "shipper", known(B::Shipper), NAME)?;
     let code = form.ask(&firm, "credit-code", known(B::CreditCode), Rule::Box(B::CreditCode))?;
@@ -98,7 +99,8 @@ pub(super) fn particulars(
         BY_AIR,
         Rule::Choice(&["5", "6", "4", "3", "2"]),
     )?;
-    let (at, country) = (form.pending.workspace.clock.now(), &parcel.order.sale.country);
+    let at = form.pending.workspace.clock.now();
+    let country = &parcel.order.sale.country;
     Ok(Particulars {
         at,
         sender: party(us, code),
@@ -172,9 +174,10 @@ impl OrderNumbers {
 
 /// An article number that fits the list, and still differs from others.
 fn item_number(number: &str) -> String {
-    match number.chars().count() > ITEM_CHARS {
-        true => format!("{number:.13}-{}", digest(number, 6)),
-        false => number.to_owned(),
+    if number.chars().count() > ITEM_CHARS {
+        format!("{number:.13}-{}", digest(number, 6))
+    } else {
+        number.to_owned()
     }
 }
 
@@ -185,7 +188,8 @@ pub(super) fn documents(
     order_number: String,
     packs: &Packs,
 ) -> Result<TradeDocuments> {
-    let (sale, mut list) = (&parcel.order.sale, parcel.document.clone());
+    let sale = &parcel.order.sale;
+    let mut list = parcel.document.clone();
     let currency = if knows_currency(&sale.currency) {
         &sale.currency
     } else {

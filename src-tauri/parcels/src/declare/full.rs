@@ -48,7 +48,8 @@ pub(super) fn document(
 
 /// The header elements beyond those of H7. The previous document is known only on arrival, to the declarant.
 pub(super) fn header(form: &mut Form<'_>, parcel: &Parcel<'_>, dispatch_country: &str) -> Result<Vec<Element>> {
-    let (order, firm) = (parcel.order, form.firm(ParcelEntryGroup::Import));
+    let order = parcel.order;
+    let firm = form.firm(ParcelEntryGroup::Import);
     let own = [
         (
             "border_mode",

@@ -39,7 +39,8 @@ pub(super) struct Header {
 
 impl Header {
     pub(super) fn ask(form: &mut Form<'_>, us: &NamedParty, sent_from: &str, packs: &Packs) -> Result<Self> {
-        let (firm, was_faulty) = (form.firm(ParcelEntryGroup::Import), std::mem::take(&mut form.is_faulty));
+        let firm = form.firm(ParcelEntryGroup::Import);
+        let was_faulty = std::mem::take(&mut form.is_faulty);
         let office = form.value(&firm.about, "import_office", "")?;
         let layout = if office.starts_with("DK") { "dms" } else { "wco" };
         let is_danish = form.ask(&firm, "layout", layout, Rule::Choice(&["wco", "dms"]))? == "dms";
@@ -150,7 +151,8 @@ pub(super) fn document(
     header: &Header,
     packs: &Packs,
 ) -> Result<(DeclarationDocument, Option<ParcelCause>)> {
-    let (sale, mut document) = (&parcel.order.sale, parcel.document.clone());
+    let sale = &parcel.order.sale;
+    let mut document = parcel.document.clone();
     document.regime = Some(Regime::EuH7);
     document.order = document
         .order
@@ -289,7 +291,8 @@ pub(super) fn vat_scheme(form: &mut Form<'_>, parcel: &Parcel<'_>) -> Result<(St
     if let Some(number) = words.find(|word| is_ioss_number(word)) {
         return Ok((IOSS.to_owned(), Some(number.to_owned())));
     }
-    let (shop, own) = (parcel.shop_owner(), parcel.shop.ioss.as_deref().unwrap_or_default());
+    let shop = parcel.shop_owner();
+    let own = parcel.shop.ioss.as_deref().unwrap_or_default();
     let procedure = form.ask(&shop, "vat", IOSS, Rule::Choice(&[IOSS, "F49", "F53"]))?;
     let number = (procedure == IOSS).then(|| form.ask(&shop, "ioss", own, Rule::Ioss));
     Ok((procedure, number.transpose()?))
@@ -302,7 +305,8 @@ pub(super) fn describe_goods(
     packs: &Packs,
 ) -> Result<()> {
     for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
-        let (owner, listed) = (product_owner(product), &product.identifiers);
+        let owner = product_owner(product);
+        let listed = &product.identifiers;
         let hs = product
             .view
             .hs

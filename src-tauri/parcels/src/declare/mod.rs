@@ -57,10 +57,8 @@ fn declare(
     mode: ParcelDeclareMode,
     is_archive: bool,
 ) -> Result<ParcelDeclarations> {
-    let (output, language) = (
-        run::run(workspace, orders, mode)?,
-        settings::language(&workspace.local_store)?,
-    );
+    let output = run::run(workspace, orders, mode)?;
+    let language = settings::language(&workspace.local_store)?;
     let time = file_time(workspace);
     let mut files = output.files;
     for (code, parts) in ["303", "505", "603"].into_iter().zip(output.messages) {

@@ -67,7 +67,8 @@ fn cached<T: Clone>(known: &mut BTreeMap<Subject, T>, key: &Subject, read: impl 
 
 impl ParcelReader {
     pub(super) fn read<'a>(&mut self, form: &mut Form<'_>, order: &'a ConsumerOrder) -> Result<Parcel<'a>> {
-        let (pending, sale) = (form.pending.clone(), &order.sale);
+        let pending = form.pending.clone();
+        let sale = &order.sale;
         let mut packed: BTreeMap<(Subject, Option<String>), Decimal> = BTreeMap::new();
         let mut has_eu_stock = false;
         for content in batch::contents(&pending, order)? {
@@ -76,7 +77,8 @@ impl ParcelReader {
             let sum = packed.entry((content.product, origin)).or_default();
             *sum = *sum + Decimal::from_minor(content.quantity.value, content.quantity.scale.into());
         }
-        let (mut products, mut lines) = (Vec::new(), Vec::new());
+        let mut products = Vec::new();
+        let mut lines = Vec::new();
         for (at, ((subject, origin), quantity)) in (1..).zip(packed) {
             let product = cached(&mut self.products, &subject, || {
                 RetailProduct::read(&pending, &subject, None).map(Rc::new)
@@ -171,21 +173,20 @@ fn line(
 ) -> Result<DeclaredLine> {
     let sale = &order.sale;
     let lines = order.valued_lines();
-    let (owner, view, digits) = (
-        product_owner(product),
-        &product.view,
-        minor_digits(&sale.currency).into(),
-    );
+    let owner = product_owner(product);
+    let view = &product.view;
+    let digits = minor_digits(&sale.currency).into();
     let sold = || {
         lines
             .iter()
             .filter(|line| line.product.as_ref() == Some(&product.subject))
     };
     let paid: Decimal = sold().map(|line| Decimal::from_minor(line.net, digits)).sum();
-    let total = match paid > Decimal::ZERO {
-        true => paid.pro_rata(quantity, sold().map(|line| Decimal::from(line.quantity)).sum()),
+    let total = if paid > Decimal::ZERO {
+        paid.pro_rata(quantity, sold().map(|line| Decimal::from(line.quantity)).sum())
+    } else {
         // Customs accept no goods without a value.
-        false => number(&form.ask(&owner, &format!("free-value.{}", sale.currency), "", Rule::Number)?).times(quantity),
+        number(&form.ask(&owner, &format!("free-value.{}", sale.currency), "", Rule::Number)?).times(quantity)
     };
     let grams = match view.unit.grams().or(view.net_grams) {
         Some(grams) => Decimal::from_minor(grams, 0),

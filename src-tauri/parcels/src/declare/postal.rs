@@ -90,7 +90,8 @@ impl<'a> PostalReader<'a> {
 
     /// The exporter of H7, which is in Latin letters; until that is entered, the name and address of our profile.
     pub(crate) fn sender(&mut self, name: &str, address: &str) -> Result<String> {
-        let (firm, mut lines) = (self.form.firm(ParcelEntryGroup::Import), Vec::new());
+        let firm = self.form.firm(ParcelEntryGroup::Import);
+        let mut lines = Vec::new();
         for (entry, proposed) in [("exporter_name", name), ("exporter_address", address)] {
             let value = self.form.value(&firm.about, entry, proposed)?;
             let missing = value.is_empty().then(|| ErrorCode::DeclarationMissing.into());

@@ -84,7 +84,8 @@ impl Exceptions {
 }
 
 pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) -> Result<Output> {
-    let (mut form, packs) = (Form::new(workspace)?, customs::cases::packs(workspace)?);
+    let mut form = Form::new(workspace)?;
+    let packs = customs::cases::packs(workspace)?;
     let scopes = Rule::Choice(&["both", "export", "import"]);
     let scope = form.ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?;
     let borders = Border::in_scope(if mode == Mode::Broker { "import" } else { &scope });
@@ -96,7 +97,8 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
     for border in borders.iter().filter(|_| orders.is_none()) {
         selected.extend(PARCEL_UNDECLARED.subjects(workspace, border.target())?);
     }
-    let (mut orders, mut exceptions) = (Vec::new(), Exceptions::default());
+    let mut orders = Vec::new();
+    let mut exceptions = Exceptions::default();
     for order in selected {
         match consumers::require(&form.pending, &order) {
             Err(error) if error.code == ErrorCode::DetailsNotHere => {
@@ -179,10 +181,8 @@ impl Run<'_> {
         for border in due {
             self.form.is_faulty = lacks_common_details;
             let known = declared.at(border);
-            let (before, checksum) = (
-                known.as_ref().and_then(|known| known.stated.as_ref()),
-                checksum(self.form.pending.workspace, order, border)?,
-            );
+            let before = known.as_ref().and_then(|known| known.stated.as_ref());
+            let checksum = checksum(self.form.pending.workspace, order, border)?;
             let repeated = before.filter(|_| self.mode == Mode::Rejected);
             let is_change = (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|one| one.is_change);
             // Customs reject what they have already, so only a changed order repeats its accepted messages.
@@ -352,7 +352,8 @@ impl Run<'_> {
     }
 
     fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<DeclarationDocument>> {
-        let (order, language) = (parcel.order, self.form.language);
+        let order = parcel.order;
+        let language = self.form.language;
         let route = &self.routes[&order.order];
         let header = match &mut self.header {
             Some(header) => header,

@@ -168,7 +168,8 @@ pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: Parcel
     orders.dedup();
     let mut marked = ParcelsMarked::default();
     for batch in orders.chunks(BATCH_ORDERS) {
-        let (pending, mut updates) = (PendingView::new(workspace), Vec::new());
+        let pending = PendingView::new(workspace);
+        let mut updates = Vec::new();
         for order in batch {
             let known = consumers::require(&pending, order)?;
             let mut sale = known.sale.clone();

@@ -41,12 +41,13 @@ pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<V
             .iter()
             .any(|name| name.eq_ignore_ascii_case(text))
     });
-    match shops.is_empty() {
-        true => Err(ErrorCode::ConsumerShopUnknown
+    if shops.is_empty() {
+        Err(ErrorCode::ConsumerShopUnknown
             .at("shop")
             .with("value", text)
-            .with("expected", codes)),
-        false => Ok(shops),
+            .with("expected", codes))
+    } else {
+        Ok(shops)
     }
 }
 
@@ -207,10 +208,8 @@ fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
 }
 
 pub(super) fn page(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<ParcelRows> {
-    let (page, pending) = (
-        rows(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)?,
-        PendingView::new(workspace),
-    );
+    let page = rows(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
+    let pending = PendingView::new(workspace);
     let counts = |role: Role| read_model::without_collecting(|| role.targets(workspace, ""));
     Ok(ParcelRows {
         rows: page.rows.into_iter().map(|row| list_row(&pending, row)).collect(),
@@ -224,12 +223,12 @@ pub(super) fn page(workspace: &Workspace, filter: &ParcelFilter, offset: u32, li
 
 /// The amounts of each order, for the books. It names nobody, since no erasure reaches a file.
 pub(super) fn sheet(workspace: &Workspace, filter: &ParcelFilter, language: Language) -> Result<Sheet> {
-    let (pending, word) = (PendingView::new(workspace), |key: String| {
-        translate(language, &key, &[])
-    });
+    let pending = PendingView::new(workspace);
+    let word = |key: String| translate(language, &key, &[]);
     let cells = |row: &Row| -> Result<Vec<Cell>> {
         let order = consumers::require(&pending, &parse_subject(&row.subject)?)?;
-        let (sale, sums) = (&order.sale, &order.sale.amounts);
+        let sale = &order.sale;
+        let sums = &order.sale.amounts;
         let stage = word(format!("states.{}", order.stage.name()));
         let texts = [
             sale.number.clone(),

@@ -14,7 +14,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
 fn page_status(workspace: &Workspace, order: &str) -> Result<ParcelPageStatus> {
-    let (pending, mut gaps) = (PendingView::new(workspace), GapFinder::default());
+    let pending = PendingView::new(workspace);
+    let mut gaps = GapFinder::default();
     let order = consumers::require(&pending, &parse_subject(order)?)?;
     let requests = super::requests::read(&pending, &order.order)?;
     gaps.add(&order);

@@ -45,7 +45,8 @@ pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<B
 
 /// What the page says of the parcel itself. It reads no lot, so a derivation may call it.
 pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
-    let (sale, numbers) = (&order.sale, &order.numbers);
+    let sale = &order.sale;
+    let numbers = &order.numbers;
     let held = order.parcel_lines();
     let goods = held.iter().enumerate().filter(|(_, line)| line.product.is_some());
     let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
@@ -105,7 +106,9 @@ pub(super) fn notices(workspace: &Workspace, lot: &Subject) -> Result<Map<String
 
 /// The data of a page with its parts and its return requests, as of now.
 pub(super) fn current(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
-    let (workspace, lots, mut parts) = (pending.workspace, lots(pending, order)?, Map::new());
+    let workspace = pending.workspace;
+    let lots = lots(pending, order)?;
+    let mut parts = Map::new();
     if let Some(shop) = consumers::shop(workspace, &order.shop)? {
         parts.insert(part_name(&order.shop), shop_part(workspace, &shop)?);
     }

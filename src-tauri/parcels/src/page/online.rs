@@ -243,9 +243,10 @@ pub fn check(pending: &PendingView<'_>, base_url: &str, public: &PublicSite, ord
 
 /// Checks what the parcels of a lot share, if this computer has written it.
 pub fn check_written_lot(workspace: &Workspace, base_url: &str, public: &PublicSite, lot: &Subject) -> Result<()> {
-    match is_written(workspace, lot)? {
-        true => check_lot(workspace, base_url, public, lot),
-        false => Ok(()),
+    if is_written(workspace, lot)? {
+        check_lot(workspace, base_url, public, lot)
+    } else {
+        Ok(())
     }
 }
 

@@ -49,9 +49,10 @@ fn add_uploads(workspace: &Workspace, website: &WebsiteStatus, home: &mut Home) 
     } else if website.waiting > 0 && website.is_uploader && workspace.is_locked() {
         home.now.push(home_entry("website-locked", None, None, &[]));
     } else if website.waiting > website.recalls_waiting {
-        let code = match website.is_uploader {
-            true => "website-uploading",
-            false => "website-waiting",
+        let code = if website.is_uploader {
+            "website-uploading"
+        } else {
+            "website-waiting"
         };
         home.waiting.push(entry(code, website.waiting));
     }

@@ -93,7 +93,8 @@ pub struct ReturnForm {
 
 impl ReturnForm {
     pub fn parse(body: &str) -> Option<Self> {
-        let (mut reason, mut lines) = (None, BTreeMap::<u32, u32>::new());
+        let mut reason = None;
+        let mut lines = BTreeMap::<u32, u32>::new();
         for pair in body.split('&') {
             let is_repeated = match pair.split_once('=')? {
                 ("reason", code) => reason
@@ -126,7 +127,8 @@ pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str)
     let Some(ReturnForm { reason, lines }) = ReturnForm::parse(body).filter(is_valid) else {
         return Ok(None);
     };
-    let (workspace, mut requests) = (pending.workspace, read(pending, &order.order)?);
+    let workspace = pending.workspace;
+    let mut requests = read(pending, &order.order)?;
     if requests
         .open()
         .is_some_and(|open| open.reason == reason && open.lines == lines)

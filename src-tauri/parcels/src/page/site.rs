@@ -219,7 +219,9 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
     let mut files = begin(workspace, &wanted, all)?;
     let mut lots = BTreeSet::from_iter(OUTDATED_LOT.subjects(workspace, "any")?);
     let outdated = OUTDATED_PAGE.subjects(workspace, "any")?;
-    let (pending, mut gaps, mut written) = (PendingView::new(workspace), GapFinder::default(), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut gaps = GapFinder::default();
+    let mut written = Vec::new();
     for subject in outdated {
         let Some(order) = consumers::read(&pending, &subject)? else {
             continue;
@@ -236,7 +238,8 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
     }
     let shops = add_shops(workspace, &mut files)?;
     written.push((SHOPS.to_owned(), shops.into()));
-    let (gaps, (_, archive)) = (gaps.finish(workspace)?, files.finish("parcel-pages.zip")?);
+    let gaps = gaps.finish(workspace)?;
+    let (_, archive) = files.finish("parcel-pages.zip")?;
     PageKind::Parcel.forget_checks(workspace, written.iter().map(|(key, _)| key.clone()))?;
     workspace.local_store.put_all(WRITTEN, written.into_iter())?;
     Ok(ParcelSite {

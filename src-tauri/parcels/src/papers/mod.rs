@@ -124,8 +124,10 @@ fn print(
     stock: LabelStock,
     language: Language,
 ) -> Result<ParcelPapers> {
-    let (pending, mut printer) = (PendingView::new(workspace), Printer::new(workspace, language)?);
-    let (mut parcels, mut seen) = (Vec::new(), BTreeSet::new());
+    let pending = PendingView::new(workspace);
+    let mut printer = Printer::new(workspace, language)?;
+    let mut parcels = Vec::new();
+    let mut seen = BTreeSet::new();
     for subject in orders.iter().filter(|subject| seen.insert(*subject)) {
         let order = consumers::require(&pending, subject)?;
         match obstacle(&order).map(|code| printer.text(code, &[])) {

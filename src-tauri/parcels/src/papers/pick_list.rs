@@ -75,10 +75,12 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Pr
                 Cell::default(),
             ]
         });
-    let (text, figure) = (fitted_column(false), fitted_column(true));
+    let text = fitted_column(false);
+    let figure = fitted_column(true);
     let head = ["sku", "product", "lot", "quantity", "parcels", "picked"];
     let head = head.map(|name| Cell::new(Style::CompactStrong, printer.text(&format!("columns.{name}"), &[])));
-    let (title, time) = (printer.text("pick-list", &[]), f.date_time(printer.time));
+    let title = printer.text("pick-list", &[]);
+    let time = f.date_time(printer.time);
     let mut sheet = Sheet::form(&title, "", Paper::Portrait);
     sheet.add_form_title(Cell::new(Style::FormTitle, title));
     sheet.add_text(printer.text("pick-summary", &[("parcels", &parcels.len().to_string())]));

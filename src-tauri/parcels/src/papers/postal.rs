@@ -32,13 +32,14 @@ const CERTIFICATION: &str = "I, the undersigned, whose name and address are give
     articles prohibited by legislation or by postal or customs regulations.";
 
 pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_post: bool) -> Result<()> {
-    let (workspace, f) = (printer.workspace, LocaleFormat::new(Language::En));
-    let (us, packs) = (
-        letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
-        customs::cases::packs(workspace)?,
-    );
+    let workspace = printer.workspace;
+    let f = LocaleFormat::new(Language::En);
+    let us = letterhead(workspace, &PartyRef::Party(workspace.party()), None)?;
+    let packs = customs::cases::packs(workspace)?;
     let pending = PendingView::new(workspace);
-    let (mut reader, mut forms, mut inland) = (PostalReader::new(workspace, &packs)?, Vec::new(), 0);
+    let mut reader = PostalReader::new(workspace, &packs)?;
+    let mut forms = Vec::new();
+    let mut inland = 0;
     for parcel in parcels.iter().filter(|parcel| parcel.order.shipment.is_some()) {
         if !is_parcel_post && !Route::of(&pending, &parcel.order)?.needs_postal_form() {
             inland += 1;
@@ -110,8 +111,10 @@ impl Layout<'_> {
     }
 
     fn sheet(&self, parcel: &Parcel, document: &DeclarationDocument) -> CodedSheet {
-        let (order, sale) = (&parcel.order, &parcel.order.sale);
-        let (number, tracking) = (number_of(&order.order), order.numbers.tracking.clone());
+        let order = &parcel.order;
+        let sale = &parcel.order.sale;
+        let number = number_of(&order.order);
+        let tracking = order.numbers.tracking.clone();
         let mut sheet = Sheet::form(self.name, &number, self.paper);
         let title = Cell::new(Style::Label(24, true), format!("CUSTOMS DECLARATION {}", self.name));
         sheet.add_row(
@@ -190,11 +193,9 @@ impl Layout<'_> {
             ];
             cells.map(|text| Cell::new(self.plain, text)).into()
         };
-        let (text, figure, value) = (
-            fitted_column(false),
-            fitted_column(true),
-            format!("Value\n({currency})"),
-        );
+        let text = fitted_column(false);
+        let figure = fitted_column(true);
+        let value = format!("Value\n({currency})");
         let head = [
             "Detailed description of contents",
             "Qty",

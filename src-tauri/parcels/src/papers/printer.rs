@@ -163,7 +163,8 @@ impl<'a> Printer<'a> {
     }
 
     fn paginate<'s>(&self, coded: &'s CodedSheet) -> Result<Paginated<'s>> {
-        let (sheet, size) = (&coded.sheet, Margins::of(coded.sheet.paper).page);
+        let sheet = &coded.sheet;
+        let size = Margins::of(coded.sheet.paper).page;
         let mut pages = paginate(
             sheet,
             &[coded.footer.clone(), "{page} / {pages}".to_owned()],

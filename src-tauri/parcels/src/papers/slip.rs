@@ -65,7 +65,8 @@ pub(super) fn print(
         website: base_url(printer.workspace)?,
     };
     printer.reply.needs_website = slips.website.is_none();
-    let (no_shop, no_words) = (Shop::default(), Words::default());
+    let no_shop = Shop::default();
+    let no_words = Words::default();
     printer.write("packing-slips", Language::En, parcels, |parcel| {
         let words = words.get(language_of(&parcel.order.sale.country)).unwrap_or(&no_words);
         slips.sheet(parcel, shops.get(&parcel.order.shop).unwrap_or(&no_shop), words)
@@ -95,7 +96,8 @@ impl Slips<'_> {
     }
 
     fn sheet(&self, parcel: &Parcel, shop: &Shop, words: &Words) -> CodedSheet {
-        let (sale, [small, plain, strong, title]) = (&parcel.order.sale, self.styles());
+        let sale = &parcel.order.sale;
+        let [small, plain, strong, title] = self.styles();
         let qr = self
             .website
             .as_ref()
@@ -148,7 +150,8 @@ impl Slips<'_> {
     }
 
     fn rows(&self, parcel: &Parcel) -> Vec<Vec<Cell>> {
-        let (sale, [small, plain, strong, _]) = (&parcel.order.sale, self.styles());
+        let sale = &parcel.order.sale;
+        let [small, plain, strong, _] = self.styles();
         let f = LocaleFormat::new(Language::from_locale(language_of(&sale.country)));
         let rows = parcel.goods.iter().map(|(product, lot, quantity)| {
             // The consumer knows the shop's title. Variants that share a product each get their count.

@@ -72,7 +72,8 @@ pub(super) fn edit(
     change: impl Fn(&ConsumerOrder, &mut History) -> Result<()>,
 ) -> Result<Vec<ParcelProblem>> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
+    let _held = exclusive.0.lock();
+    let mut run = Run::new(workspace)?;
     let pending = PendingView::new(workspace);
     for orders in run.read(&pending, orders)?.chunks(CHUNK) {
         let mut composer = Composer::new(workspace);
@@ -106,10 +107,8 @@ pub(super) fn set(
     status: ParcelStatus,
     day: Option<&str>,
 ) -> Result<Vec<ParcelProblem>> {
-    let (day, today) = (
-        day.map(|day| days::parse_day(day, "day")).transpose()?,
-        days::today(workspace),
-    );
+    let day = day.map(|day| days::parse_day(day, "day")).transpose()?;
+    let today = days::today(workspace);
     if day > Some(today) {
         return Err(ErrorCode::StatusFuture.at("day"));
     }

@@ -48,7 +48,8 @@ pub(super) struct History {
 
 impl History {
     pub(super) fn read(pending: &PendingView<'_>, order: &ConsumerOrder, with_wording: bool) -> Result<Self> {
-        let (workspace, mut history) = (pending.workspace, Self::default());
+        let workspace = pending.workspace;
+        let mut history = Self::default();
         let mut records = pending.history(&notes_subject(&workspace.party(), &order.order, false))?;
         if let Some(shipment) = &order.shipment {
             records.extend(pending.history(shipment)?);
@@ -64,9 +65,10 @@ impl History {
             }
             let entries: Vec<Entry> =
                 read_private_field(workspace, &id, EVENTS_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
-            let wordings: Option<Vec<(String, String)>> = match with_wording {
-                true => read_private_field(workspace, &id, PLACES_FIELD)?,
-                false => None,
+            let wordings: Option<Vec<(String, String)>> = if with_wording {
+                read_private_field(workspace, &id, PLACES_FIELD)?
+            } else {
+                None
             };
             let mut wordings = wordings.into_iter().flatten();
             for entry in entries {
@@ -120,7 +122,8 @@ impl History {
     /// Each standing entry with what it means after those before it; none if it came too late to mean anything.
     pub(super) fn interpreted(&self) -> Vec<(&Entry, Option<ParcelStatus>)> {
         use ParcelStatus::{Announced, Damaged, Delivered, Lost, Notice, Returned, Returning};
-        let (mut current, mut all) = (None, Vec::new());
+        let mut current = None;
+        let mut all = Vec::new();
         for entry in self.standing() {
             let meaning = match (current, entry.status) {
                 (_, Notice) | (Some(Delivered), Damaged) => None,

@@ -100,7 +100,8 @@ fn drop_repeats(history: &mut History) {
     history
         .entries
         .retain(|key, entry| entry.status != ParcelStatus::Notice || entry.record.is_some() || Some(*key) == newest);
-    let (all, mut repeats) = (Vec::from_iter(history.standing()), Vec::new());
+    let all = Vec::from_iter(history.standing());
+    let mut repeats = Vec::new();
     for run in all.chunk_by(|a, b| a.status == b.status) {
         let is_final = matches!(
             run[0].status,
@@ -149,7 +150,8 @@ impl ParcelIntake {
         }
         drop_repeats(history);
         added.retain(|(_, key)| history.entries.contains_key(key));
-        let (events, mut rows) = (history.events(), Vec::from_iter(added.into_iter().map(|(row, _)| row)));
+        let events = history.events();
+        let mut rows = Vec::from_iter(added.into_iter().map(|(row, _)| row));
         if let Some(last) = events.last() {
             *self.statuses.entry(last.status).or_default() += 1;
             if last.status != ParcelStatus::Announced && order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
@@ -167,21 +169,26 @@ impl ParcelIntake {
 /// Finds the reports that are new, and signs them if `signs`. Taking them in again changes nothing.
 pub fn take_in(workspace: &Workspace, reports: &[ParcelReport], signs: bool) -> Result<ParcelIntake> {
     let exclusive = workspace.extension::<Exclusive>();
-    let (_held, mut run) = (signs.then(|| exclusive.0.lock()), Run::new(workspace)?);
-    let (mut by_order, mut intake) = (BTreeMap::<&Subject, Vec<&ParcelReport>>::new(), ParcelIntake::default());
+    let _held = signs.then(|| exclusive.0.lock());
+    let mut run = Run::new(workspace)?;
+    let mut by_order = BTreeMap::<&Subject, Vec<&ParcelReport>>::new();
+    let mut intake = ParcelIntake::default();
     for report in reports {
         by_order.entry(&report.order).or_default().push(report);
     }
     for chunk in Vec::from_iter(&by_order).chunks(CHUNK) {
-        let (pending, mut composer, mut signed) = (PendingView::new(workspace), Composer::new(workspace), Vec::new());
+        let pending = PendingView::new(workspace);
+        let mut composer = Composer::new(workspace);
+        let mut signed = Vec::new();
         let orders = chunk.iter().map(|(order, _)| consumers::require(&pending, order));
         let orders = orders.collect::<Result<Vec<_>>>()?;
         for (order, (_, reports)) in orders.iter().zip(chunk) {
             let history = History::read(&pending, order, signs).and_then(|mut history| {
                 let rows = intake.add(&run, order, &mut history, reports);
-                match rows.len() > MAX_NEW {
-                    true => Err(ErrorCode::StatusTooMany.with("most", MAX_NEW)),
-                    false => Ok((history, rows)),
+                if rows.len() > MAX_NEW {
+                    Err(ErrorCode::StatusTooMany.with("most", MAX_NEW))
+                } else {
+                    Ok((history, rows))
                 }
             });
             match history {

@@ -38,9 +38,10 @@ pub(super) fn is_delivered(events: &[ParcelEvent]) -> bool {
 
 /// What the shipment lacks. The places are those of its plan, which names only countries.
 fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Result<Vec<Payload>> {
-    let event = match is_delivered(events) {
-        true => events.last(),
-        false => events.iter().find(|event| event.status != ParcelStatus::Announced),
+    let event = if is_delivered(events) {
+        events.last()
+    } else {
+        events.iter().find(|event| event.status != ParcelStatus::Announced)
     };
     let (Some(shipment), Some(event), ParcelStage::Shipped) = (order.shipment.clone(), event, order.stage) else {
         return Ok(Vec::new());
@@ -62,7 +63,9 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
         time: time.max(state.last.unwrap_or(time)),
         zone: "+00:00".to_owned(),
     };
-    let (mode, reported, packages) = (leg.mode, Some(true), state.packages);
+    let mode = leg.mode;
+    let reported = Some(true);
+    let packages = state.packages;
     Ok(if is_delivered(events) {
         let place = leg.to.clone();
         let arrived = Arrived {
@@ -104,7 +107,8 @@ pub(super) fn sign(
     order: &ConsumerOrder,
     history: &History,
 ) -> Result<Signed> {
-    let (workspace, events) = (pending.workspace, history.events());
+    let workspace = pending.workspace;
+    let events = history.events();
     let wrong = history
         .delivery
         .filter(|_| order.stage == ParcelStage::Delivered && !is_delivered(&events));

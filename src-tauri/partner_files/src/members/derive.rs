@@ -51,7 +51,8 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
 
 /// Whether we hold a member's business with its other partners only because we validate.
 fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
-    let (us, firms) = (workspace.party(), sides(workspace.try_state(theirs)?.as_deref()));
+    let us = workspace.party();
+    let firms = sides(workspace.try_state(theirs)?.as_deref());
     if workspace.node.is_light()? || firms.iter().all(|firm| matches!(firm, PartyRef::Party(_))) {
         return Ok(false);
     }
@@ -61,7 +62,8 @@ fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
         }
     }
     // A carrier is neither side.
-    let (history, id) = (PendingView::new(workspace).history(theirs)?, us.to_string());
+    let history = PendingView::new(workspace).history(theirs)?;
+    let id = us.to_string();
     let mut records = history.iter().map(|decoded| &decoded.stored.record);
     Ok(!records.any(|record| *record.party() == us || record.body_json().contains(&id)))
 }

@@ -102,15 +102,18 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
         .entries
         .iter()
         .any(|entry| entry.kind != "lot" && entry.outcome == PartnerFileOutcome::New);
-    match report.warnings.iter().all(crate::products::is_difference) && (is_ordered || !adds) {
-        true => take(workspace, about, &file, None).map(|_| None),
-        false => Ok(Some(report)),
+    if report.warnings.iter().all(crate::products::is_difference) && (is_ordered || !adds) {
+        take(workspace, about, &file, None).map(|_| None)
+    } else {
+        Ok(Some(report))
     }
 }
 
 pub(super) fn receive(workspace: &Workspace) -> Result<()> {
     // Orders sort before their shipments.
-    let (store, mut newest, mut taken) = (&workspace.local_store, BTreeMap::new(), 0);
+    let store = &workspace.local_store;
+    let mut newest = BTreeMap::new();
+    let mut taken = 0;
     for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
         for mail in node::read_mail(store, topic)? {
             let about = Subject::deserialize(&mail.body["about"]).ok();

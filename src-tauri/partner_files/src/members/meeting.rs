@@ -140,8 +140,9 @@ pub(super) fn answer(workspace: &Workspace, id: &str, accept: bool) -> Result<bo
     else {
         return Ok(false);
     };
-    match accept {
-        true => sign_changes(workspace, pin.changes(workspace)?).map(|_| true),
-        false => mark_done(workspace, &mail).map(|()| true),
+    if accept {
+        sign_changes(workspace, pin.changes(workspace)?).map(|_| true)
+    } else {
+        mark_done(workspace, &mail).map(|()| true)
     }
 }

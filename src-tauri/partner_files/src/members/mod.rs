@@ -75,7 +75,8 @@ fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress
 /// Links the partners that have become members and exchanges changes with them, with a pause after each round.
 pub fn catch_up(workspace: &Workspace) -> Result<()> {
     let progress = workspace.extension::<Mutex<Progress>>();
-    let (mut progress, started) = (progress.lock(), Instant::now());
+    let mut progress = progress.lock();
+    let started = Instant::now();
     let is_due = !workspace.is_locked() && progress.next_round.is_none_or(|due| started >= due);
     let Some(network) = workspace.network().filter(|_| is_due) else {
         return Ok(());

@@ -28,10 +28,8 @@ pub(super) fn send_if_changed(
     (topic, to, about): (&str, Party, &str),
     body: Value,
 ) -> Result<()> {
-    let (key, hash) = (
-        format!("{topic} {to} {about}"),
-        json!(Hash::of(body.to_string().as_bytes())),
-    );
+    let key = format!("{topic} {to} {about}");
+    let hash = json!(Hash::of(body.to_string().as_bytes()));
     if workspace.local_store.get(SENT_NAMESPACE, &key)?.as_ref() != Some(&hash) {
         network.send_mail(&[to], topic, body)?;
         workspace.local_store.put(SENT_NAMESPACE, &key, &hash)?;
@@ -58,7 +56,8 @@ fn send_amounts(workspace: &Workspace, network: &Network, subject: &Subject, mem
                 && PrivateValue::from_opening(opening).is_some_and(|value| !value.readers.contains(&member))
         });
         for opening in openings.iter().filter(|_| readers.contains(&member)) {
-            let (about, body) = (format!("{} {}", record.id(), opening.name), json!(opening));
+            let about = format!("{} {}", record.id(), opening.name);
+            let body = json!(opening);
             if body.to_string().len() <= MAX_BYTES {
                 send_if_changed((workspace, network), (AMOUNTS_TOPIC, member, &about), body)?;
             }
@@ -124,7 +123,8 @@ fn send_advice(
         Err(error) if error.is_storage_failure() || error.code == ErrorCode::DetailsNotHere => return Err(error),
         written => written.is_ok(),
     };
-    let (mut advice, is_known) = (outgoing.advice, link.theirs.is_some());
+    let mut advice = outgoing.advice;
+    let is_known = link.theirs.is_some();
     remove_echo(&mut advice, &link);
     // An erasure does not reach this mail, so it names no third firm, and can then only update a copy.
     if advice
@@ -172,7 +172,8 @@ pub(super) fn send(
     for (id, partner, _) in workspace.local_store.list_as::<Subject>(twins::MET_NAMESPACE)? {
         let Ok(member) = id.parse::<Party>() else { continue };
         for related in MAILED_TO.page(workspace, &id, 0, u32::MAX)?.rows {
-            let (subject, key) = (&related.subject, (member, related.subject.clone()));
+            let subject = &related.subject;
+            let key = (member, related.subject.clone());
             if finished.get(&key) == Some(&related.rank) {
                 continue;
             }

@@ -123,7 +123,8 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
     let Some(holder) = find(customer.as_str()).or_else(|| find(&member)) else {
         return Ok(None);
     };
-    let (partial, mut items) = (holdings.partial_lots(), BTreeSet::new());
+    let partial = holdings.partial_lots();
+    let mut items = BTreeSet::new();
     for line in holder.lines.iter().filter(|line| partial.contains(&line.goods.lot)) {
         if let Some(shipment) = &line.shipment {
             items.insert(RecalledItems {

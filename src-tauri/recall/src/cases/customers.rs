@@ -37,7 +37,8 @@ pub(super) fn remember(
     trace: impl FnOnce() -> Result<RecallHoldings>,
 ) -> Result<RecallHoldings> {
     // Read first, so that whatever happens during the trace counts as a change.
-    let (height, outbox) = (workspace.height(), workspace.node.outbox()?);
+    let height = workspace.height();
+    let outbox = workspace.node.outbox()?;
     let holdings = trace()?;
     let customers = ids(&holdings);
     let lines = holdings

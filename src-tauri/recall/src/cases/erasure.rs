@@ -12,7 +12,8 @@ pub struct OpenRecalls;
 
 impl BusinessSystem for OpenRecalls {
     fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
-        let (notices, mut open) = (mail::notices(workspace)?, Vec::new());
+        let notices = mail::notices(workspace)?;
+        let mut open = Vec::new();
         for case in recall_cases::all(workspace)? {
             if case.status() == RecallStatus::Open
                 && page::customers_of(workspace, &case, &notices)?.contains(&partner.to_string())

@@ -55,7 +55,8 @@ fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Langua
     let number =
         |quantity: &Quantity| Cell::Number(quantity.to_string().split(' ').next().unwrap_or_default().to_owned());
     let day = |day: Option<&String>| day.and_then(|day| day.parse().ok()).map_or(Cell::Empty, Cell::Day);
-    let (shipment, stage) = (line.shipment.as_ref(), json!(line.stage));
+    let shipment = line.shipment.as_ref();
+    let stage = json!(line.stage);
     let lot = if line.goods.lot.is_empty() {
         translate(language, "after-sale.list.lot-unknown", &[])
     } else {
@@ -105,7 +106,8 @@ fn workbook(rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
 
 /// The spreadsheet of who has how much.
 pub(crate) fn spreadsheet(workspace: &Workspace, scope: &RecallScope, language: &str) -> Result<GeneratedFile> {
-    let (language, impact) = (parse_language(language)?, impact(workspace, scope)?);
+    let language = parse_language(language)?;
+    let impact = impact(workspace, scope)?;
     let mut all = Vec::new();
     for holder in impact.holders.iter().chain(impact.possible_holders.iter().flatten()) {
         let who = (&holder.name, holder.country.as_deref().unwrap_or_default());
@@ -127,7 +129,8 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
         let picture = Picture::parse(decode_base64(&content, "").ok()?)?;
         picture.is_printable().then(|| (product.clone(), picture))
     };
-    let (untraced, lots) = (untraced::lines(workspace, page)?, page.holdings.lots.iter());
+    let untraced = untraced::lines(workspace, page)?;
+    let lots = page.holdings.lots.iter();
     let goods = lots
         .map(|lot| &lot.goods)
         .chain(untraced.iter().map(|line| &line.goods));
@@ -188,7 +191,8 @@ pub fn consumer_notices(
     page: &RecallPage,
     languages: &[String],
 ) -> Result<Vec<(String, Vec<u8>)>> {
-    let (papers, mut files) = (papers(workspace, page)?, Vec::new());
+    let papers = papers(workspace, page)?;
+    let mut files = Vec::new();
     for language in languages {
         files.push((format!("notice-{language}.pdf"), papers.notice(Wording(language))?));
         files.push((
@@ -245,7 +249,8 @@ pub(crate) fn paper(
 ) -> Result<GeneratedFile> {
     let language = language.map(parse_language).transpose()?;
     let page = page::read(workspace, &recall_cases::require(workspace, id)?.details.id)?;
-    let (papers, number) = (papers(workspace, &page)?, &page.summary.number);
+    let papers = papers(workspace, &page)?;
+    let number = &page.summary.number;
     let possible = holdings::possible_customers(workspace, &page.holdings)?;
     let customers = Vec::from_iter(page.holdings.customers.iter().chain(&possible));
     let chosen = language.unwrap_or_default();

@@ -69,7 +69,8 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
         .iter()
         .filter(|line| is_own || line.stage != ImpactStage::Returned)
     {
-        let (goods, unit) = (&line.goods, line.quantity.unit);
+        let goods = &line.goods;
+        let unit = line.quantity.unit;
         let product = if goods.product.is_empty() {
             &goods.lot
         } else {
@@ -162,9 +163,12 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
 
 /// What we have entered or a customer has reported, whichever is further.
 pub(super) fn answer(entered: Option<&RecallProgress>, reported: Option<&RecallTotals>) -> RecallAnswer {
-    let reported = reported.map(|totals| match totals.closed {
-        true => RecallAnswer::Done,
-        false => RecallAnswer::Acknowledged,
+    let reported = reported.map(|totals| {
+        if totals.closed {
+            RecallAnswer::Done
+        } else {
+            RecallAnswer::Acknowledged
+        }
     });
     reported
         .max(entered.map(|progress| progress.answer))

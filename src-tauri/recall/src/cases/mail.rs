@@ -109,12 +109,14 @@ fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> 
 
 /// The notices to our firm about goods that their senders have shipped to it.
 pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
-    let (us, mut notices) = (workspace.party(), Vec::<Notice>::new());
+    let us = workspace.party();
+    let mut notices = Vec::<Notice>::new();
     for mail in node::read_mail(&workspace.local_store, NOTICE_TOPIC)? {
         let Some(body) = NoticeBody::parse(&mail.body).filter(|_| mail.from != us) else {
             continue;
         };
-        let (mut goods, mut unlocated) = (BTreeSet::new(), BTreeSet::new());
+        let mut goods = BTreeSet::new();
+        let mut unlocated = BTreeSet::new();
         for (one, shipment) in body.lines {
             let ours = super::met::bought_in(workspace, &mail.from, (&one, &shipment), &mut unlocated)?;
             goods.extend(ours.goods);
@@ -161,7 +163,8 @@ pub(super) struct Answers(BTreeMap<(String, Party), RecallTotals>);
 
 impl Answers {
     pub(super) fn read(workspace: &Workspace) -> Result<Self> {
-        let (us, mut answers) = (workspace.party(), BTreeMap::new());
+        let us = workspace.party();
+        let mut answers = BTreeMap::new();
         for mail in node::read_mail(&workspace.local_store, ANSWER_TOPIC)? {
             if let Some(AnswerBody { recall, totals }) = AnswerBody::parse(&mail.body).filter(|_| mail.from != us) {
                 answers.insert((recall, mail.from), totals);
@@ -235,7 +238,8 @@ fn notice_lines(
             items.insert((lot.to_string(), serial), item);
         }
     }
-    let (partial, mut found) = (page.holdings.partial_lots(), BTreeSet::new());
+    let partial = page.holdings.partial_lots();
+    let mut found = BTreeSet::new();
     for line in customers.iter().flat_map(|customer| &customer.lines) {
         let Some(shipment) = line
             .shipment
@@ -244,7 +248,8 @@ fn notice_lines(
         else {
             continue;
         };
-        let (lot, shipment) = (&line.goods.lot, parse_subject(&shipment.subject)?);
+        let lot = &line.goods.lot;
+        let shipment = parse_subject(&shipment.subject)?;
         if partial.contains(lot) {
             let held = line
                 .serials
@@ -278,10 +283,8 @@ fn send_if_changed(
     (topic, to, recall): (&str, Party, &str),
     bodies: Vec<Value>,
 ) -> Result<()> {
-    let (key, hash) = (
-        format!("{topic} {to} {recall}"),
-        json!(Hash::of(json!(bodies).to_string().as_bytes())),
-    );
+    let key = format!("{topic} {to} {recall}");
+    let hash = json!(Hash::of(json!(bodies).to_string().as_bytes()));
     if workspace.local_store.get(SENT_NAMESPACE, &key)?.as_ref() == Some(&hash) {
         return Ok(());
     }
@@ -315,9 +318,11 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
     if cases.is_empty() {
         return Ok(());
     }
-    let (notices, answers) = (notices(workspace)?, Answers::read(workspace)?);
+    let notices = notices(workspace)?;
+    let answers = Answers::read(workspace)?;
     for case in cases {
-        let (id, status) = (&case.details.id, case.status());
+        let id = &case.details.id;
+        let status = case.status();
         let ended = fingerprint(workspace, &case, &notices, &answers)?;
         if workspace.local_store.get(SENT_NAMESPACE, id)?.as_ref() == Some(&ended) {
             continue;
@@ -372,7 +377,8 @@ pub fn on_signed(workspace: &Workspace, signed: &SignResult) {
 /// Passes on new totals and shipments, taking at most a twentieth of the time.
 pub fn catch_up(workspace: &Workspace) -> Result<()> {
     let next = workspace.extension::<NextRound>();
-    let (mut next, started) = (next.0.lock(), Instant::now());
+    let mut next = next.0.lock();
+    let started = Instant::now();
     let Some(network) = workspace.network().filter(|_| next.is_none_or(|due| started >= due)) else {
         return Ok(());
     };

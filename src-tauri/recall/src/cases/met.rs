@@ -27,7 +27,8 @@ pub(super) fn bought_in(
     (goods, shipment): (&Subject, &Subject),
     unlocated: &mut BTreeSet<String>,
 ) -> Result<BoughtIn> {
-    let (us, mut found) = (PartyRef::Party(workspace.party()), BoughtIn::default());
+    let us = PartyRef::Party(workspace.party());
+    let mut found = BoughtIn::default();
     let is_direct =
         matches!(workspace.try_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
     let named = match goods.type_name() {
@@ -49,9 +50,10 @@ pub(super) fn bought_in(
         let is_entered_by_hand = lots.len() > filed.0.len();
         found.has_delivery |=
             is_entered_by_hand || filed.0.contains_key(&suppliers::as_first_known(workspace, shipment)?);
-        found.goods.extend(match line.serials.is_empty() {
-            true => lots,
-            false => line.our_goods(workspace, supplier, unlocated)?,
+        found.goods.extend(if line.serials.is_empty() {
+            lots
+        } else {
+            line.our_goods(workspace, supplier, unlocated)?
         });
     }
     Ok(found)

@@ -56,9 +56,10 @@ const MAX_NOTE_CHARS: usize = 1_000;
 
 /// Sealed details need rule set 2.
 fn require_rule_set(workspace: &Workspace) -> Result<()> {
-    match workspace.node.rule_status().current < RuleSet::Two {
-        true => Err(ErrorCode::RecallRuleSet.into()),
-        false => Ok(()),
+    if workspace.node.rule_status().current < RuleSet::Two {
+        Err(ErrorCode::RecallRuleSet.into())
+    } else {
+        Ok(())
     }
 }
 
@@ -162,7 +163,8 @@ pub(crate) fn review(
     } else {
         impact(workspace, scope)?
     };
-    let (goods, scope) = (goods_to_name(&impact)?, fixed_scope(scope, &impact));
+    let goods = goods_to_name(&impact)?;
+    let scope = fixed_scope(scope, &impact);
     // A notice of which we may have nothing can be acknowledged all the same.
     let is_doubtful = notice.is_some() && !impact.gaps.is_empty();
     if impact.lots.is_empty() && goods.is_empty() && !is_doubtful {
@@ -186,10 +188,8 @@ pub(crate) fn review(
         None => refuse_repeat(workspace, &scope, &terms)?,
     }
     // A dealer has no goods of its own to name, and its texts must meet the same rules.
-    let (us, example) = (
-        workspace.party(),
-        parse_subject(&format!("lot:{}:1", workspace.party()))?,
-    );
+    let us = workspace.party();
+    let example = parse_subject(&format!("lot:{}:1", workspace.party()))?;
     recalled(&[example], &terms).access_set(&us)?;
     let records = goods.chunks(GOODS_PER_RECORD).map(|about| recalled(about, &terms));
     let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
@@ -297,9 +297,10 @@ pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn:
     if note.is_empty() {
         return Err(ErrorCode::RecallNoteMissing.at("note"));
     }
-    let mut changes = match withdrawn {
-        true => releases(workspace, &case, &note)?,
-        false => Vec::new(),
+    let mut changes = if withdrawn {
+        releases(workspace, &case, &note)?
+    } else {
+        Vec::new()
     };
     let at = workspace.clock.now().to_string();
     case.details.customers = page::customers_of(workspace, &case, &mail::notices(workspace)?)?;

@@ -109,7 +109,8 @@ pub(super) fn customers_of(workspace: &Workspace, case: &Case, notices: &[Notice
 
 fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallSummary> {
     let details = &case.details;
-    let (customers, mut acknowledged) = (customers_of(workspace, case, notices)?, 0);
+    let customers = customers_of(workspace, case, notices)?;
+    let mut acknowledged = 0;
     for customer in &customers {
         let filed = file_answers::of(case, customer);
         let reported = answers.of(workspace, &details.id, customer)?.or(filed.as_ref());
@@ -148,8 +149,10 @@ fn notice_summary(workspace: &Workspace, notice: &Notice) -> Result<RecallSummar
 
 /// Our recalls and the notices that we have not acknowledged, newest first.
 pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
-    let (cases, notices) = (recall_cases::all(workspace)?, mail::notices(workspace)?);
-    let (answers, mut all) = (Answers::read(workspace)?, Vec::new());
+    let cases = recall_cases::all(workspace)?;
+    let notices = mail::notices(workspace)?;
+    let answers = Answers::read(workspace)?;
+    let mut all = Vec::new();
     for case in &cases {
         all.push(case_summary(workspace, case, &notices, &answers)?);
     }

@@ -86,12 +86,13 @@ pub(crate) fn needs_spreadsheet(line: &ImpactLine) -> bool {
 }
 
 fn serials_text(f: &LocaleFormat, line: &ImpactLine) -> String {
-    match needs_spreadsheet(line) {
-        true => f.translate(
+    if needs_spreadsheet(line) {
+        f.translate(
             "recall.serials-listed",
             &[("number", &f.count(line.serials.len() as u64))],
-        ),
-        false => ranges(&line.serials).join(", "),
+        )
+    } else {
+        ranges(&line.serials).join(", ")
     }
 }
 
@@ -150,7 +151,8 @@ fn reported_text(f: &LocaleFormat, totals: &RecallTotals) -> String {
 impl RecallPapers<'_> {
     /// The letter to a customer, followed by the notice for its own customers. Neither shows what others received.
     pub(crate) fn letter(&self, customer: &RecallHolding, to: &Letterhead, language: Language) -> Result<Vec<u8>> {
-        let (f, wording) = (&LocaleFormat::new(language), Wording(language.tag()));
+        let f = &LocaleFormat::new(language);
+        let wording = Wording(language.tag());
         let mut holders = self.page.holdings.possible_holders.iter().flatten();
         let holder = holders.find(|holder| holder.id == customer.id);
         let possible: &[ImpactLine] = holder.map(|holder| holder.lines.as_slice()).unwrap_or_default();
@@ -172,7 +174,8 @@ impl RecallPapers<'_> {
             sheet.add_table(lines_table(f, &customer.lines));
         }
         for amount in &super::holdings::amounts_held(customer) {
-            let (quantity, name) = (quantity_text(f, &amount.affected), f.localize(&amount.name));
+            let quantity = quantity_text(f, &amount.affected);
+            let name = f.localize(&amount.name);
             let total = f.translate("recall.total", &[("name", name), ("quantity", &quantity)]);
             sheet.add_text(Cell::new(Style::Strong, total));
         }
@@ -208,7 +211,8 @@ impl RecallPapers<'_> {
 
     /// The report on the progress so far, which becomes the closing report.
     pub(crate) fn report(&self, language: Language) -> Result<Vec<u8>> {
-        let (f, page) = (&LocaleFormat::new(language), self.page);
+        let f = &LocaleFormat::new(language);
+        let page = self.page;
         let title = page
             .closing
             .as_ref()
@@ -354,21 +358,26 @@ impl RecallPapers<'_> {
             }
         }
         // A consumer has no spreadsheet, so the notice has every range.
-        let marks = lots.into_iter().map(|(number, serials)| match serials.is_empty() {
-            true => number,
-            false => format!("{number} ({})", ranges(serials).join(", ")),
+        let marks = lots.into_iter().map(|(number, serials)| {
+            if serials.is_empty() {
+                number
+            } else {
+                format!("{number} ({})", ranges(serials).join(", "))
+            }
         });
         marks.collect::<Vec<_>>().join(", ")
     }
 
     /// The notice as an e-mail to our shops' consumers. Its first line is the subject.
     pub(crate) fn mail(&self, wording: Wording<'_>) -> String {
-        let (f, terms) = (&LocaleFormat::new(wording.language()), &self.page.summary.terms);
+        let f = &LocaleFormat::new(wording.language());
+        let terms = &self.page.summary.terms;
         let mut paragraphs = vec![wording.title(terms), wording.message("bought")];
         paragraphs.extend(wording.warning(terms));
         let shops = self.holders().filter(|holder| holder.is_shop.is_some());
         for lines in by_product(shops.flat_map(|shop| &shop.lines).chain(&self.untraced)).into_values() {
-            let (label, marks) = (wording.message("lots"), self.marks(wording, &lines));
+            let label = wording.message("lots");
+            let marks = self.marks(wording, &lines);
             let goods = lines.first().map(|line| &line.goods);
             paragraphs
                 .extend(goods.map(|one| format!("{} ({})\n{label}: {marks}", f.localize(&one.name), one.article)));
@@ -379,7 +388,8 @@ impl RecallPapers<'_> {
     }
 
     fn notice_sheet<'l>(&self, wording: Wording<'_>, lines: impl IntoIterator<Item = &'l ImpactLine>) -> Sheet {
-        let (f, terms) = (&LocaleFormat::new(wording.language()), &self.page.summary.terms);
+        let f = &LocaleFormat::new(wording.language());
+        let terms = &self.page.summary.terms;
         // Months have names only in the window's languages.
         let date = |day: &String| {
             if wording.is_further() {

@@ -11,7 +11,8 @@ use workspace::query::names;
 
 /// The affected products, each with whether all its lots are, recorded or not.
 fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
-    let (scope, lots) = (&page.scope, page.holdings.lots.iter());
+    let scope = &page.scope;
+    let lots = page.holdings.lots.iter();
     let mut all: BTreeMap<Subject, bool> = lots
         .filter_map(|lot| Some((lot.goods.product.parse().ok()?, false)))
         .collect();
@@ -48,7 +49,8 @@ fn line(goods: ImpactGoods) -> ImpactLine {
 
 /// All affected goods of the products that such orders hold, wherever the books have them.
 pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<ImpactLine>> {
-    let (holdings, mut lines) = (&page.holdings, Vec::new());
+    let holdings = &page.holdings;
+    let mut lines = Vec::new();
     for (product, is_whole) in products(page) {
         let mut possible = holdings
             .possible_holders

@@ -316,9 +316,10 @@ impl Balance {
             };
             // What a customer returned and then gets again is sold anew.
             let goes_back = if source.is_return { is_to_supplier } else { goes_back };
-            match comes_back || goes_back {
-                true => source.returned = source.returned.saturating_add(transfer.amount),
-                false => source.passed_on = source.passed_on.saturating_add(transfer.amount),
+            if comes_back || goes_back {
+                source.returned = source.returned.saturating_add(transfer.amount);
+            } else {
+                source.passed_on = source.passed_on.saturating_add(transfer.amount);
             }
             source.items_out.extend(transfer.items);
             if let Some(target) = self.account(&lot, Some(&to)) {

@@ -155,7 +155,8 @@ struct Report<'a> {
 
 impl<'a> Report<'a> {
     fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
-        let (row, state) = (names::row(self.snapshot.workspace, subject)?, &carrier.state);
+        let row = names::row(self.snapshot.workspace, subject)?;
+        let state = &carrier.state;
         let is_deducted = self.balance.received.contains(subject)
             || self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()));
         if !is_deducted && row.discrepancy.is_some_and(|found| found.shortage) {
@@ -289,6 +290,10 @@ impl<'a> Report<'a> {
         for delivery in events.deliveries(subject) {
             let mut line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
             if let Some(recalled) = &single {
+                // An event with a bare quantity may include the items.
+                if delivery.serials.is_empty() {
+                    self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
+                }
                 line.serials.retain(|serial| recalled.binary_search(serial).is_ok());
                 if line.serials.is_empty() {
                     continue;
@@ -345,9 +350,12 @@ impl<'a> Report<'a> {
         let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
         let unit = unit.unwrap_or(Unit::H87);
         let quantity = |amount: i64| Quantity::from_millionths(amount, unit);
-        let (own, series) = (self.snapshot.is_ours(subject), self.series(subject, lot)?);
+        let own = self.snapshot.is_ours(subject);
+        let series = self.series(subject, lot)?;
         let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
-        let (mut at, mut used, mut written_off) = (BTreeMap::<ImpactStage, i64>::new(), 0_i64, 0_i64);
+        let mut at = BTreeMap::<ImpactStage, i64>::new();
+        let mut used = 0_i64;
+        let mut written_off = 0_i64;
         let mut sent = self.add_event_deliveries(subject, lot, &goods, unit);
         at.insert(ImpactStage::Delivered, sent);
         let mut parts = vec![(Part::WithCustomers, sent)];
@@ -413,7 +421,8 @@ impl<'a> Report<'a> {
             let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
                 continue;
             };
-            let (shipment, lot) = (parse_subject(&shipment.subject)?, parse_subject(&line.goods.lot)?);
+            let shipment = parse_subject(&shipment.subject)?;
+            let lot = parse_subject(&line.goods.lot)?;
             if !entered.contains_key(&shipment) {
                 let found = match serials::shipped_query::shipped(self.snapshot.workspace, &shipment) {
                     Err(error) if error.code == ErrorCode::DetailsNotHere => {
@@ -460,7 +469,8 @@ impl<'a> Report<'a> {
     }
 
     fn holders(&mut self, apart: &[&String]) -> Result<Vec<ImpactHolder>> {
-        let (workspace, mut holders) = (self.snapshot.workspace, Vec::new());
+        let workspace = self.snapshot.workspace;
+        let mut holders = Vec::new();
         for (who, (lines, is_customer)) in std::mem::take(&mut self.lines) {
             let is_apart = apart.contains(&&names::id_of(&who));
             let holder = if is_apart {

@@ -175,9 +175,10 @@ impl Conditions {
         let is_within = |day: &NaiveDate| self.days.is_none_or(|[first, last]| (first..=last).contains(day));
         let is_by_maker = self.supplier.is_none() || self.supplier == maker;
         arrivals.retain(|arrival| is_by_maker || self.supplier.as_ref() == Some(&arrival.sender));
-        Ok(match self.is_by_receipt {
-            true => arrivals.iter().flat_map(|arrival| &arrival.days).any(is_within),
-            false => (is_by_maker || !arrivals.is_empty()) && made.as_ref().is_none_or(is_within),
+        Ok(if self.is_by_receipt {
+            arrivals.iter().flat_map(|arrival| &arrival.days).any(is_within)
+        } else {
+            (is_by_maker || !arrivals.is_empty()) && made.as_ref().is_none_or(is_within)
         })
     }
 }

@@ -56,7 +56,8 @@ pub(super) fn missing(
     shipment: &Subject,
     state: &ShipmentState,
 ) -> Result<Vec<(Subject, i64)>> {
-    let (received, mut found) = (received(snapshot, shipment, state)?, Vec::new());
+    let received = received(snapshot, shipment, state)?;
+    let mut found = Vec::new();
     if received.is_empty() {
         return Ok(found);
     }

@@ -108,7 +108,8 @@ impl Firm {
 
     /// Plans and packs a shipment, and adds the first `movements` of departure, arrival and delivery.
     fn ship(&mut self, number: &str, [from, to]: [&str; 2], contents: &[Value], movements: usize) {
-        let (shipment, end) = (self.own("shipment", number), place("Duisburg", "DEDUI"));
+        let shipment = self.own("shipment", number);
+        let end = place("Duisburg", "DEDUI");
         let legs = json!([{ "from": self.site, "to": end, "mode": "rail" }]);
         let plan = json!({ "number": number, "consignor": self.who(from), "consignee": self.who(to), "legs": legs });
         self.add("logistics.shipment-planned", plan);

@@ -53,7 +53,8 @@ impl Model {
         if free.is_empty() {
             return free;
         }
-        let (first, most) = (free[self.below(free.len())], 1 + self.below(5));
+        let first = free[self.below(free.len())];
+        let most = 1 + self.below(5);
         let first = &self.pieces[first];
         free.retain(|at| (&self.pieces[*at].spot, &self.pieces[*at].serial) == (&first.spot, &first.serial));
         free.truncate(most);
@@ -71,7 +72,8 @@ impl Model {
 
     /// Signs the record of the last of these lots, which it may then void or correct.
     fn add_lots(&mut self, mut lots: Vec<(String, i64)>, inputs: &BTreeSet<String>) {
-        let (record, fate) = (self.firm.sign(), self.below(8));
+        let record = self.firm.sign();
+        let fate = self.below(8);
         if fate < 2 {
             let (number, count) = lots.last_mut().unwrap();
             *count = [0, *count - 2][fate];
@@ -92,7 +94,8 @@ impl Model {
     }
 
     fn process(&mut self, step: usize) {
-        let (mut inputs, mut lots) = (Vec::new(), BTreeSet::new());
+        let mut inputs = Vec::new();
+        let mut lots = BTreeSet::new();
         for _ in 0..3 {
             let picked = self.pick(US, |piece| piece.serial.is_none() && !lots.contains(&piece.spot.0));
             let Some(first) = picked.first() else { continue };
@@ -112,7 +115,8 @@ impl Model {
     fn serialise(&mut self, step: usize) {
         let picked = self.pick(US, |piece| piece.serial.is_none() && piece.spot.1.is_none());
         for (n, at) in picked.iter().enumerate().rev() {
-            let (serial, lot) = (format!("{step}号{n}"), self.firm.own("lot", &self.pieces[*at].spot.0));
+            let serial = format!("{step}号{n}");
+            let lot = self.firm.own("lot", &self.pieces[*at].spot.0);
             let body = json!({ "serial": serial, "product": self.firm.own("product", "P"), "lot": lot });
             self.firm.add_event("supply-chain.serial-made", body);
             self.pieces[*at].serial = Some(serial);
@@ -134,7 +138,8 @@ impl Model {
         if to == from {
             return;
         }
-        let (number, mut contents) = (format!("S{step}"), Vec::new());
+        let number = format!("S{step}");
+        let mut contents = Vec::new();
         self.shipments.insert(number.clone(), (to, 0));
         for wants_item in [true, false, false] {
             let picked = self.pick(from, |piece| piece.serial.is_some() == wants_item);
@@ -185,7 +190,9 @@ impl Model {
 
     /// The sums of the stock moves are our loose pieces, and what the states say is left.
     fn compare_stock(&self, seed: u64) {
-        let (machine, mut expected, mut found) = (&self.firm.machine, BTreeMap::new(), BTreeMap::new());
+        let machine = &self.firm.machine;
+        let mut expected = BTreeMap::new();
+        let mut found = BTreeMap::new();
         for piece in self
             .pieces
             .iter()
@@ -217,7 +224,9 @@ impl Model {
     }
 
     fn compare(&self, faulty: &str, seed: u64) {
-        let (tiers, mut lots, mut lines) = (self.tiers(faulty), BTreeMap::new(), BTreeMap::new());
+        let tiers = self.tiers(faulty);
+        let mut lots = BTreeMap::new();
+        let mut lines = BTreeMap::new();
         for piece in self.pieces.iter().filter(|piece| tiers.contains_key(&piece.spot.0)) {
             let (lot, shipment) = &piece.spot;
             let (holder, stage) = match shipment.as_ref().map(|number| self.shipments[number]) {

@@ -101,7 +101,8 @@ fn scope_follows_merged_suppliers_and_the_day_of_a_goods_receipt() {
 #[test]
 fn holders_are_customers_or_suppliers_and_doubts_are_named() {
     let (mut firm, [_, received, made]) = lamps();
-    let (wire, lamps) = (firm.own("lot", "W2"), firm.own("lot", "2026/11-A"));
+    let wire = firm.own("lot", "W2");
+    let lamps = firm.own("lot", "2026/11-A");
     for serial in ["1", "2"] {
         let body = json!({ "serial": serial, "product": firm.own("product", "P"), "lot": lamps });
         firm.add_event("supply-chain.serial-made", body);
@@ -148,7 +149,8 @@ fn holders_are_customers_or_suppliers_and_doubts_are_named() {
     assert_eq!(Vec::from_iter(gaps), [(GapCode::VoidedOutput, "TYPO")]);
 
     let single = firm.impact(json!({ "subjects": [item] }));
-    let (lot, line) = (&single.lots[0], &single.holders[0].lines[0]);
+    let lot = &single.lots[0];
+    let line = &single.holders[0].lines[0];
     assert_eq!((lot.whole, lot.quantity.value, lot.units), (false, 1, 1));
     assert_eq!((single.holders.len(), line.serials.concat().as_str()), (1, "1"));
     assert_eq!(single.about, [item]);

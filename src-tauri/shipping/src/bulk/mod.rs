@@ -116,9 +116,10 @@ fn check_action(action: &BulkAction) -> Result<()> {
         BulkAction::Reroute { stops } => ("stops", stops.len(), route::MAX_STOPS),
         _ => return Ok(()),
     };
-    match value <= most {
-        true => Ok(()),
-        false => Err(ErrorCode::BulkTooLarge.at(field).with("expected", most)),
+    if value <= most {
+        Ok(())
+    } else {
+        Err(ErrorCode::BulkTooLarge.at(field).with("expected", most))
     }
 }
 
@@ -173,9 +174,10 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
     if let Some(eta) = step.eta {
         containers::align_etas(workspace, shipment, eta, &mut step)?;
     }
-    match step.changes.is_empty() {
-        true => Err(ErrorCode::BulkUnchanged.into()),
-        false => Ok(step),
+    if step.changes.is_empty() {
+        Err(ErrorCode::BulkUnchanged.into())
+    } else {
+        Ok(step)
     }
 }
 
@@ -280,9 +282,10 @@ pub(crate) fn sign(workspace: &Workspace, input: &BulkInput, previewed: Option<&
     }
     let (owners, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
     private::store_openings(workspace, &records, salted)?;
-    let receipts = match records.is_empty() {
-        true => Vec::new(),
-        false => submit_with_timeout(workspace, records.clone())?,
+    let receipts = if records.is_empty() {
+        Vec::new()
+    } else {
+        submit_with_timeout(workspace, records.clone())?
     };
     private::discard_refused(workspace, &receipts)?;
     let mut signed = Vec::with_capacity(receipts.len());

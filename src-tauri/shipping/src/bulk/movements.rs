@@ -141,9 +141,10 @@ pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &Event
     let (State::Shipment(state), Stage::AtPlace) = (&*shipment.entry.state, view.stage) else {
         let journey = by_hand::load(pending.workspace, &shipment.subject)?;
         let is_unsigned = journey.log.entries.iter().any(|report| report.awaits_cargo);
-        let code = match is_unsigned {
-            true => ErrorCode::StatusNoCargo,
-            false => ErrorCode::BulkNotArrived,
+        let code = if is_unsigned {
+            ErrorCode::StatusNoCargo
+        } else {
+            ErrorCode::BulkNotArrived
         };
         return Err(code.into());
     };

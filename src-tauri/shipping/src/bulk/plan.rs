@@ -85,7 +85,8 @@ pub(super) fn edit_freight(
     step: &mut Step,
 ) -> Result<()> {
     let rate = |rate: &Money| {
-        let (digits, scale) = (rate.amount, minor_digits(&rate.currency));
+        let digits = rate.amount;
+        let scale = minor_digits(&rate.currency);
         format!("{} {}", rate.currency, Decimal { digits, scale }.to_text())
     };
     let mut values = vec![

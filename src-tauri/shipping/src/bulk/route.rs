@@ -31,7 +31,9 @@ pub(super) fn place_key(place: &Place) -> &str {
 /// The angle between two points, which is enough to compare detours.
 fn distance(a: Point, b: Point) -> f64 {
     let radians = |micro: i64| (micro as f64 / 1e6).to_radians();
-    let (from, to, across) = (radians(a.lat_e6), radians(b.lat_e6), radians(a.lon_e6 - b.lon_e6));
+    let from = radians(a.lat_e6);
+    let to = radians(b.lat_e6);
+    let across = radians(a.lon_e6 - b.lon_e6);
     let cosine = from.sin() * to.sin() + from.cos() * to.cos() * across.cos();
     cosine.clamp(-1.0, 1.0).acos()
 }
@@ -39,7 +41,9 @@ fn distance(a: Point, b: Point) -> f64 {
 /// Divides the leg on which `stop` is the shortest detour; without coordinates, the last.
 fn add_stop(legs: &mut Vec<Leg>, stop: Place) {
     let detour = |(index, leg): (usize, &Leg)| {
-        let (from, via, to) = (leg.from.point?, stop.point?, leg.to.point?);
+        let from = leg.from.point?;
+        let via = stop.point?;
+        let to = leg.to.point?;
         Some((index, distance(from, via) + distance(via, to) - distance(from, to)))
     };
     let shortest = legs

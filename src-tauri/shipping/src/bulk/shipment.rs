@@ -86,7 +86,8 @@ impl Shipment {
     /// Its train or vessel, as on the board: that of the latest departure that names one, unless the plan has named
     /// another since.
     pub(super) fn conveyance(&self) -> Option<&String> {
-        let (mut planned, mut current) = (None, None);
+        let mut planned = None;
+        let mut current = None;
         for record in &self.records {
             if let Some(plan) = plan_of(&record.payload).filter(|plan| plan.conveyance.as_ref() != planned) {
                 planned = plan.conveyance.as_ref();

@@ -108,7 +108,8 @@ fn train((run, rows): shipments::LoadedRun, rolled: u32, next: TrainStep) -> Opt
 /// model after an import.
 pub(crate) fn trains(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit: u32) -> Result<TrainPage> {
     let (runs, total) = shipments::runs(workspace, list, offset, limit)?;
-    let (pending, mut trains) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut trains = Vec::new();
     for (run, mut rows) in runs {
         let mut rolled = 0;
         let mut etas = BTreeMap::<_, (Option<String>, TrainStep)>::new();

@@ -164,7 +164,8 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
             .filter(|text| !text.is_empty())
             .map(str::to_owned)
     };
-    let (conveyance, now) = (given(&entry.conveyance), intake.setting.now);
+    let conveyance = given(&entry.conveyance);
+    let now = intake.setting.now;
     let kind = entry.kind.or(conveyance.as_ref().map(|_| Booked));
     // A container is loaded and departs where it is.
     let first = entry.containers.first().or(intake.journey.plan.container.as_ref());

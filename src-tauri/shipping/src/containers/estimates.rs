@@ -22,9 +22,10 @@ impl Journey {
     /// What the shipment's own ETA is for. A job's only ETA is that at the port of discharge.
     pub(crate) fn eta_section(&self) -> Section {
         let has_both = || self.planned_discharge().is_some() || self.logged_etas(Section::Beyond).next().is_some();
-        match self.has_on_carriage() && (self.is_overland() || has_both()) {
-            true => Section::Beyond,
-            false => Section::Discharge,
+        if self.has_on_carriage() && (self.is_overland() || has_both()) {
+            Section::Beyond
+        } else {
+            Section::Discharge
         }
     }
 

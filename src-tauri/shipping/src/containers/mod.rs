@@ -32,9 +32,10 @@ pub fn progress(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<
 
 pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {
     let mut containers = walk::all(journey);
-    let end = match journey.has_on_carriage() {
-        true => CargoStatus::AtDestination,
-        false => CargoStatus::Arrived,
+    let end = if journey.has_on_carriage() {
+        CargoStatus::AtDestination
+    } else {
+        CargoStatus::Arrived
     };
     for cargo in &mut containers {
         cargo.eta_slip = journey.eta_slip(cargo);

@@ -77,10 +77,12 @@ impl Journey {
 
     /// None if neither the route nor the source tells.
     pub(crate) fn section_of(&self, report: &Report) -> Option<Section> {
-        let (legs, stops) = (&self.plan.legs, self.stops());
+        let legs = &self.plan.legs;
+        let stops = self.stops();
         let index =
             |place: Option<&Place>| place.and_then(|place| stops.iter().position(|stop| is_same_place(stop, place)));
-        let (loading, discharge) = (index(port_of_loading(legs)), index(port_of_discharge(legs)));
+        let loading = index(port_of_loading(legs));
+        let discharge = index(port_of_discharge(legs));
         Some(match index(report.place()) {
             None => match report.role? {
                 PlaceRole::Loading => Section::Loading,

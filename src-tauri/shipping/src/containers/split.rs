@@ -35,7 +35,8 @@ fn own_shipment(workspace: &Workspace, number: &str) -> Result<Subject> {
 
 /// The given number, or the first free one of `S-1-2`, `S-1-3` and so on.
 fn new_number(workspace: &Workspace, old: &str, given: Option<&str>) -> Result<String> {
-    let (given, mut part) = (given.map(str::trim).filter(|number| !number.is_empty()), 2);
+    let given = given.map(str::trim).filter(|number| !number.is_empty());
+    let mut part = 2;
     loop {
         let number = given.map_or_else(|| format!("{old}-{part}"), str::to_owned);
         match workspace.pending_state(&own_shipment(workspace, &number)?)? {
@@ -77,7 +78,8 @@ fn copy<T: Details>(workspace: &Workspace, correction: &mut Correction, from: &S
 }
 
 pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
-    let (mut correction, journey) = (Correction::begin(None)?, load(workspace, shipment)?);
+    let mut correction = Correction::begin(None)?;
+    let journey = load(workspace, shipment)?;
     if shipment.owner() != Some(workspace.party()) || journey.delivery().is_some() {
         return Err(ErrorCode::SplitClosed.into());
     }
@@ -95,12 +97,11 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInp
     if moved.is_empty() {
         moved.clone_from(&kept);
     }
-    let (mut rest, mut part) = (plan_for(&journey, &kept), plan_for(&journey, &moved));
+    let mut rest = plan_for(&journey, &kept);
+    let mut part = plan_for(&journey, &moved);
     part.number = new_number(workspace, &journey.plan.number, input.number.as_deref())?;
-    let (new, records) = (
-        own_shipment(workspace, &part.number)?,
-        versions::load(workspace, shipment)?.records,
-    );
+    let new = own_shipment(workspace, &part.number)?;
+    let records = versions::load(workspace, shipment)?.records;
     let packings = Packings::divide(workspace, &journey, &records, input)?;
     let fields = PlanFields::read(workspace, &records)?;
     let [rest_fields, part_fields] =
@@ -167,7 +168,8 @@ fn move_reports(
     moved: &[ContainerProgress],
     stays_behind: bool,
 ) -> Result<()> {
-    let (setting, before) = (Setting::of(workspace)?, load(workspace, new)?);
+    let setting = Setting::of(workspace)?;
+    let before = load(workspace, new)?;
     let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
     intake.journey.log.split_from = Some(old.plan.number.clone());
     intake.journey.log.removed_entries.clone_from(&old.log.removed_entries);
@@ -202,7 +204,8 @@ fn move_reports(
 
 /// The log keeps the reports of the containers that have gone, since they say whose the signed movements are.
 fn keep_reports(workspace: &Workspace, correction: &mut Correction, shipment: &Subject, split: SplitOff) -> Result<()> {
-    let (setting, before) = (Setting::of(workspace)?, load(workspace, shipment)?);
+    let setting = Setting::of(workspace)?;
+    let before = load(workspace, shipment)?;
     let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
     let kept = walk::all(&before);
     let has_reached = |step: &Step, progress: &ContainerProgress| {
@@ -239,7 +242,8 @@ fn keep_reports(workspace: &Workspace, correction: &mut Correction, shipment: &S
 
 /// Cancels a shipment that was split off, and gives its goods and statuses back.
 pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
-    let (mut correction, journey) = (Correction::begin(None)?, load(workspace, part)?);
+    let mut correction = Correction::begin(None)?;
+    let journey = load(workspace, part)?;
     let whole = own_shipment(
         workspace,
         journey.log.split_from.as_ref().ok_or(ErrorCode::SplitClosed)?,
@@ -251,7 +255,8 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
         .split_into
         .pop_if(|split| is_open && split.number == journey.plan.number)
         .ok_or(ErrorCode::SplitClosed)?;
-    let (pending, mut packings) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut packings = Vec::new();
     let is_repacked = pending.history(&whole)?.iter().any(|decoded| {
         matches!(decoded.payload, Payload::Packed(_)) && !split.records.contains(&decoded.stored.record.id())
     });
@@ -301,7 +306,8 @@ fn return_reports(
     (journey, whole): (&Journey, &Subject),
     split: &SplitOff,
 ) -> Result<()> {
-    let (setting, before) = (Setting::of(workspace)?, load(workspace, whole)?);
+    let setting = Setting::of(workspace)?;
+    let before = load(workspace, whole)?;
     let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
     intake.journey.undone.clear();
     let log = &mut intake.journey.log;

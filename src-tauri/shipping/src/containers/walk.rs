@@ -96,7 +96,8 @@ impl ContainerProgress {
 impl<'a> Walk<'a> {
     /// A vessel takes all that is on board with it.
     fn see_other_container(&mut self, report: &'a Report) {
-        let (progress, departs) = (&self.progress, report.kind() == StatusKind::Departed);
+        let progress = &self.progress;
+        let departs = report.kind() == StatusKind::Departed;
         if !(departs || report.kind() == StatusKind::Arrived) || self.journey.is_haulage(report) {
             return;
         }
@@ -114,7 +115,8 @@ impl<'a> Walk<'a> {
     }
 
     fn take(&mut self, report: &Report) {
-        let (progress, at) = (&mut self.progress, Some(report.status.at.clone()));
+        let progress = &mut self.progress;
+        let at = Some(report.status.at.clone());
         match report.kind() {
             StatusKind::Held if self.journey.is_hold_open(report) => {
                 progress.holds.push(event_of(self.journey, report))
@@ -215,7 +217,9 @@ impl<'a> Walk<'a> {
     /// Off the route, what went before tells.
     fn section_of(&self, report: &Report) -> Section {
         use StatusKind::{Available, Departed, Discharged, GateIn, GateOut, Loaded};
-        let (journey, legs, place) = (self.journey, &self.journey.plan.legs, report.place());
+        let journey = self.journey;
+        let legs = &self.journey.plan.legs;
+        let place = report.place();
         let has_left = self
             .progress
             .legs
@@ -243,8 +247,10 @@ impl<'a> Walk<'a> {
     fn status_after(&self, report: &Report, section: Section) -> Option<CargoStatus> {
         use Section::{Before, Between, Beyond, Discharge, Loading};
         use StatusKind::{Arrived, Available, Delivered, Departed, Discharged, GateIn, GateOut, Loaded, Transloaded};
-        let (journey, now) = (self.journey, self.progress.status);
-        let (is_haulage, is_end) = (journey.is_haulage(report), journey.is_destination(report.place()));
+        let journey = self.journey;
+        let now = self.progress.status;
+        let is_haulage = journey.is_haulage(report);
+        let is_end = journey.is_destination(report.place());
         let is_waiting = now != CargoStatus::Rolled && self.progress.legs.is_empty();
         Some(match (report.kind(), section) {
             (StatusKind::EmptyPickedUp, _) if now == CargoStatus::Booked => CargoStatus::EmptyPickedUp,
@@ -300,7 +306,8 @@ impl<'a> Walk<'a> {
             self.board(report);
             self.extend_legs(report);
         }
-        let (progress, at) = (&mut self.progress, &report.status.at);
+        let progress = &mut self.progress;
+        let at = &report.status.at;
         if !was_there && !is_carriage && section == Section::Discharge && report.is_at(progress.place.as_ref()) {
             // What looked like a port on the way was that of discharge.
             progress.discharged.clone_from(&progress.at);
@@ -340,15 +347,16 @@ impl<'a> Walk<'a> {
     }
 
     fn extend_legs(&mut self, report: &Report) {
-        let (legs, at, place) = (
-            &mut self.progress.legs,
-            Some(report.status.at.clone()),
-            &report.status.place,
-        );
+        let legs = &mut self.progress.legs;
+        let at = Some(report.status.at.clone());
+        let place = &report.status.place;
         let begins = !matches!(report.kind(), StatusKind::Arrived | StatusKind::Discharged);
-        let continues = legs.last().is_some_and(|leg| match begins {
-            true => leg.arrived.is_none() && (leg.from.is_none() || report.is_at(leg.from.as_ref())),
-            false => leg.arrived.is_none() || report.is_at(leg.to.as_ref()),
+        let continues = legs.last().is_some_and(|leg| {
+            if begins {
+                leg.arrived.is_none() && (leg.from.is_none() || report.is_at(leg.from.as_ref()))
+            } else {
+                leg.arrived.is_none() || report.is_at(leg.to.as_ref())
+            }
         });
         if !continues {
             let origin = port_of_loading(&self.journey.plan.legs).cloned();
@@ -388,7 +396,8 @@ impl<'a> Walk<'a> {
         }
         let last_free_day = self.newest(|report| report.kind() == StatusKind::LastFreeDay);
         let named = self.newest(|report| report.conveyance.is_some() && !journey.is_haulage(report));
-        let (is_apart, progress) = (self.progress.is_apart(journey), &mut self.progress);
+        let is_apart = self.progress.is_apart(journey);
+        let progress = &mut self.progress;
         progress.last_free_day = last_free_day.map(|report| report.status.at.clone());
         if let [_, .., (assigned, noted)] = journey.conveyances.as_slice() {
             // A person has named a vessel since, which no report knows.
@@ -433,7 +442,8 @@ impl<'a> Walk<'a> {
         // The ETA of the vessel that it missed is not its own.
         let roll =
             self.newest(|report| report.kind() == StatusKind::Rolled && self.progress.status == CargoStatus::Rolled);
-        let (progress, since) = (&mut self.progress, roll.and_then(|roll| roll.noted));
+        let progress = &mut self.progress;
+        let since = roll.and_then(|roll| roll.noted);
         let is_plan_current = !is_apart && journey.eta_changes.last().map(|(_, noted)| *noted) >= since;
         let eta = |section| match journey.reported_eta(progress.container.as_ref(), section, is_apart) {
             Some(report) if report.noted >= since => Some(report.status.at.clone()),
@@ -448,10 +458,8 @@ impl<'a> Walk<'a> {
         if self.progress.status >= CargoStatus::Arrived {
             return;
         }
-        let (planned, mut legs) = (
-            main_carriage(&self.journey.plan.legs),
-            std::mem::take(&mut self.progress.legs),
-        );
+        let planned = main_carriage(&self.journey.plan.legs);
+        let mut legs = std::mem::take(&mut self.progress.legs);
         let reached = |place| {
             legs.iter()
                 .flat_map(|leg| leg.from.iter().chain(&leg.to))

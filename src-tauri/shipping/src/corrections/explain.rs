@@ -32,7 +32,8 @@ const MAX_NAMED: usize = 8;
 type Amount = (Subject, (i64, Unit));
 
 pub(super) fn effects(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let (shipments, mut effects) = (corrected_shipments(correction), Vec::new());
+    let shipments = corrected_shipments(correction);
+    let mut effects = Vec::new();
     if shipments.is_empty() {
         return Ok(effects);
     }
@@ -69,11 +70,10 @@ pub(super) fn effects(workspace: &Workspace, correction: &Correction) -> Result<
 }
 
 fn shipment_effects(workspace: &Workspace, correction: &Correction, shipment: &Subject) -> Result<Vec<SigningEffect>> {
-    let (before, after) = (
-        Correction::before(|| state_of(workspace, shipment))?,
-        state_of(workspace, shipment)?,
-    );
-    let (sentence, mut effects) = (|code: &str| effect_message(code, []), Vec::new());
+    let before = Correction::before(|| state_of(workspace, shipment))?;
+    let after = state_of(workspace, shipment)?;
+    let sentence = |code: &str| effect_message(code, []);
+    let mut effects = Vec::new();
     match (after.stage, successor(correction)) {
         (Stage::Cancelled, Some(next)) => {
             return Ok(vec![

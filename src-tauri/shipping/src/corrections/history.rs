@@ -126,7 +126,8 @@ impl History {
 
     /// What the state returns to without a record.
     pub(super) fn restored(&self, original: &Step) -> Option<Restored> {
-        let (id, mut restored) = (original.record.id(), Restored::default());
+        let id = original.record.id();
+        let mut restored = Restored::default();
         match &original.payload {
             Payload::Departed(_) | Payload::Arrived(_) => {
                 let others = self.journey().into_iter().filter(|(other, _)| *other != id);

@@ -60,7 +60,8 @@ fn keeps_journey(correction: &Correction, voided: &[Step]) -> bool {
 
 pub(super) fn journeys(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
     let receipt = |steps: &[Step]| steps.iter().find_map(receipt_in).map(|(_, receipt)| receipt);
-    let (miscount, recount) = (receipt(&correction.voided), receipt(&correction.added));
+    let miscount = receipt(&correction.voided);
+    let recount = receipt(&correction.added);
     for shipment in corrected_shipments(correction) {
         let of_shipment = correction
             .voided

@@ -32,13 +32,14 @@ pub(super) fn take_back(
         Payload::Delivered(body) => (&body.place, &body.at),
         _ => return Err(ErrorCode::SharedVoidKind.into()),
     };
-    let payload = match wrong.reason == CorrectionReason::DidNotOccur {
-        true => before.clone(),
-        false => Payload::ShipmentCorrected(Corrected {
+    let payload = if wrong.reason == CorrectionReason::DidNotOccur {
+        before.clone()
+    } else {
+        Payload::ShipmentCorrected(Corrected {
             place: wrong.place.as_ref().map(|_| place.clone()),
             at: wrong.at.as_ref().map(|_| at.clone()),
             ..wrong.clone()
-        }),
+        })
     };
     correction
         .add(workspace, vec![(payload, PrivateValues::new())])

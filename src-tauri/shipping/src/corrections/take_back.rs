@@ -43,7 +43,9 @@ pub(super) fn dependents(workspace: &Workspace, correction: &mut Correction, ori
 
 /// The records to take back first, in that order.
 fn resting_on(workspace: &Workspace, correction: &Correction, original: &Step, history: &History) -> Result<Vec<Hash>> {
-    let (id, us, state) = (original.record.id(), workspace.party(), &history.state);
+    let id = original.record.id();
+    let us = workspace.party();
+    let state = &history.state;
     Ok(match &original.payload {
         Payload::ShipmentPlanned(_) => {
             // Everything that happened to the shipment, from its end back to its packing.
@@ -123,7 +125,8 @@ pub(super) fn goods_receipts<'a>(
     orders: impl IntoIterator<Item = &'a Subject>,
     shipment: &Subject,
 ) -> Result<Vec<Hash>> {
-    let (pending, mut found) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
     for order in orders {
         for decoded in pending.history(order)?.iter().rev() {
             let counts = matches!(&decoded.payload, Payload::GoodsReceived(receipt) if receipt.shipment == *shipment);
@@ -145,7 +148,8 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
         Some(first) => Step::read(workspace, first)?.record.claimed(),
         None => original.record.claimed(),
     };
-    let (history, mut found) = (History::load(workspace, shipment)?, Vec::new());
+    let history = History::load(workspace, shipment)?;
+    let mut found = Vec::new();
     for id in goods_receipts(workspace, linked_orders(&history), shipment)? {
         let step = Step::read(workspace, &id)?;
         let has_its_time = matches!(&step.payload, Payload::GoodsReceived(received) if received.at == receipt.at);
@@ -169,7 +173,8 @@ fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &
 
 /// Fails, naming the record, if delivered goods were processed, packed again or written off.
 pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result<()> {
-    let (shipment, is_large) = (&history.subject, history.state.newest_reservation().is_some());
+    let shipment = &history.subject;
+    let is_large = history.state.newest_reservation().is_some();
     let mut stocks = BTreeSet::from([shipment.clone()]);
     for packed in history.records.iter().flat_map(|(_, payload)| uses(payload)) {
         stocks.insert(counting_stock(&workspace.party(), shipment, packed.goods, is_large)?);
@@ -253,7 +258,8 @@ fn substitute_for_void(
     original: &Step,
     history: &History,
 ) -> Result<Option<Payload>> {
-    let (shipment, record) = (history.subject.clone(), original.record.id());
+    let shipment = history.subject.clone();
+    let record = original.record.id();
     let reason: String = match correction.reason() {
         Some(reason) => reason.chars().take(MAX_REASON).collect(),
         None => translate(

@@ -26,7 +26,8 @@ use workspace::records::private::read_private_field;
 
 /// The binding orders of a shipment that we can read.
 pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let (state, mut orders) = (pending.try_state(shipment)?, Vec::new());
+    let state = pending.try_state(shipment)?;
+    let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for subject in subscribers.filter(|subject| subject.as_str().starts_with("order:")) {
         if let Some(View::Order(order)) = pending.view(subject)?
@@ -90,7 +91,8 @@ pub(super) fn deadlines(
     shipment: &Subject,
     wanted: impl Fn(Time) -> bool,
 ) -> Result<Vec<Deadline>> {
-    let (workspace, mut found) = (pending.workspace, Vec::new());
+    let workspace = pending.workspace;
+    let mut found = Vec::new();
     let us = PartyRef::Party(workspace.party());
     for order in agreed_orders(pending, shipment)? {
         // A deadline for the place of departure does not depend on the arrival.
@@ -132,7 +134,8 @@ pub(crate) fn contracts_at_risk(
     shipment: &Subject,
     arrival: Time,
 ) -> Result<Vec<ContractAtRisk>> {
-    let (workspace, mut found) = (pending.workspace, Vec::new());
+    let workspace = pending.workspace;
+    let mut found = Vec::new();
     for deadline in deadlines(pending, shipment, |by| by < arrival)? {
         // The goods are not at the order's place yet.
         let earliest = workspace.clock.now().min(arrival);

@@ -65,7 +65,8 @@ pub(crate) fn derive(
 
 fn watch(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
     let Derivation { pending, subject, .. } = *derivation;
-    let (situation, run) = (journey.situation(), run_of(derivation.row));
+    let situation = journey.situation();
+    let run = run_of(derivation.row);
     if let Some(due) = journey.due
         && journey.latest_eta.is_none_or(|stated| stated <= due)
         && !derivation.is_past(due)

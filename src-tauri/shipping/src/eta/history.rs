@@ -55,7 +55,8 @@ pub(super) fn trip_rank(trip: &Journey, arrived: Time) -> i64 {
 
 /// What a completed trip adds to each series.
 pub(super) fn observations(trip: &Journey, arrived: Time) -> BTreeMap<String, Observation> {
-    let (lane, mut found) = (&trip.lane, BTreeMap::new());
+    let lane = &trip.lane;
+    let mut found = BTreeMap::new();
     let remaining = |since: Time| arrived.millis() - since.millis();
     for milestone in &trip.milestones {
         let place = &milestone.place;

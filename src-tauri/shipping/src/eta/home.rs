@@ -149,7 +149,8 @@ impl Outlook<'_> {
 
     /// One entry for a shipment, or for all on one run.
     fn likely_delays(&mut self) -> Result<Vec<HomeEntry>> {
-        let (mut entries, mut runs) = (Vec::new(), BTreeMap::<Run, (Subject, i64, u32)>::new());
+        let mut entries = Vec::new();
+        let mut runs = BTreeMap::<Run, (Subject, i64, u32)>::new();
         for (target, earliest) in self.model.lowest_ranks(DUE_AHEAD.name)? {
             let (situation, run): (Situation, Option<Run>) = parse(&target)?;
             let arrival = self.arrival_millis(&situation)?;

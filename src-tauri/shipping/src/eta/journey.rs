@@ -114,7 +114,8 @@ impl Journey {
 
     /// None for a cancelled shipment.
     pub(super) fn new(view: &ShipmentView, records: &[DecodedRecord]) -> Option<Self> {
-        let (first, last) = (view.legs.first()?, view.legs.last()?);
+        let first = view.legs.first()?;
+        let last = view.legs.last()?;
         let mut modes = [Mode::Vessel, Mode::Air, Mode::Rail].into_iter();
         let main_mode = modes.find(|mode| view.legs.iter().any(|leg| leg.mode == *mode));
         let lane = Lane {

@@ -32,7 +32,8 @@ const DAY_MILLIS: i64 = 24 * HOUR_MILLIS;
 
 /// The outlook of a shipment, unconfirmed records included.
 pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentOutlook> {
-    let (pending, subject) = (PendingView::new(workspace), parse_subject(shipment)?);
+    let pending = PendingView::new(workspace);
+    let subject = parse_subject(shipment)?;
     let Some((view, records)) = journey::load(&pending, &subject)? else {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
     };
@@ -44,7 +45,8 @@ pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentO
     };
     if let Some(journey) = Journey::new(&view, &records).filter(|journey| journey.arrived.is_none()) {
         let mut history = History::stored(read_model::current(workspace, OBSERVED.types)?);
-        let (situation, now) = (journey.situation(), workspace.clock.now());
+        let situation = journey.situation();
+        let now = workspace.clock.now();
         outlook.estimate = estimate::estimate(&situation, &mut history, now)?;
         let position = Positions::new(&pending)?.of(&subject)?;
         outlook.dwell = dwell::dwell_alert(&journey.at_position(position), &mut history, now)?;

@@ -13,7 +13,8 @@ const TRAINING_PERCENT: usize = 60;
 
 /// The cells of a CSV line, without their quotes.
 fn cells(line: &str) -> Vec<String> {
-    let (mut cells, mut quoted) = (vec![String::new()], false);
+    let mut cells = vec![String::new()];
+    let mut quoted = false;
     for c in line.chars() {
         match c {
             '"' => quoted = !quoted,
@@ -88,10 +89,15 @@ fn estimate_is_no_worse_than_the_plan_on_later_deliveries() {
     let (before, after): (Vec<Journey>, Vec<Journey>) = all.into_iter().partition(|one| one.arrived < Some(split));
     let learned = before.len();
     let mut history = history_of(&before);
-    let (mut plan_days, mut estimate_days, mut width_days, mut punctual) = (0, 0, 0, 0);
-    let (mut covered, mut methods) = (0, BTreeMap::<String, u32>::new());
+    let mut plan_days = 0;
+    let mut estimate_days = 0;
+    let mut width_days = 0;
+    let mut punctual = 0;
+    let mut covered = 0;
+    let mut methods = BTreeMap::<String, u32>::new();
     for mut journey in after.iter().cloned() {
-        let (arrived, plan) = (journey.arrived.take().unwrap(), journey.due.unwrap());
+        let arrived = journey.arrived.take().unwrap();
+        let plan = journey.due.unwrap();
         let found = estimate(&journey.situation(), &mut history, split).unwrap().unwrap();
         let days = |a: Time, b: Time| (a.millis() - b.millis()).abs() / DAY_MILLIS;
         // The plan too is spared a date in the past.

@@ -146,7 +146,8 @@ impl Freight {
         // The consolidator answers for a shared container.
         let has_free_time = |cargo: &&ContainerProgress| {
             let is_agreed = terms != Terms::default() || cargo.last_free_day.is_some();
-            let (is_by_sea, is_numbered) = (main.mode == Mode::Vessel, cargo.container.is_some());
+            let is_by_sea = main.mode == Mode::Vessel;
+            let is_numbered = cargo.container.is_some();
             !fields.is_lcl()
                 && if is_agreed {
                     is_by_sea || is_numbered

@@ -95,10 +95,8 @@ pub(super) fn of_container(
 ) -> Option<FreeTime> {
     let day = |at: &Option<EventTime>| at.as_ref().map(|at| day_at(at.time, port));
     let since = |day: NaiveDate| (today - day).num_days();
-    let (has_arrived, is_out) = (
-        cargo.status >= CargoStatus::Arrived,
-        cargo.status >= CargoStatus::PickedUp,
-    );
+    let has_arrived = cargo.status >= CargoStatus::Arrived;
+    let is_out = cargo.status >= CargoStatus::PickedUp;
     let seen = day(&cargo.at).filter(|_| has_arrived && !is_out);
     let start = day(&cargo.discharged)
         .or(day(&cargo.arrived))
@@ -108,13 +106,15 @@ pub(super) fn of_container(
     let is_current = |stated: &NaiveDate| Some(*stated) >= start && cargo.status != CargoStatus::Rolled;
     let stated = (day(&cargo.last_free_day).filter(is_current)).or(terms.last_free_day.filter(is_current));
     let last_free = stated.or(last_of(start, terms.free_days.or(terms.combined_days)));
-    let (picked_up, is_gate_out) = (day(&cargo.picked_up), cargo.picked_up != cargo.delivered);
+    let picked_up = day(&cargo.picked_up);
+    let is_gate_out = cargo.picked_up != cargo.delivered;
     let running = |last: NaiveDate| Some(today).filter(|_| since(last) <= MAX_OVERDUE_DAYS || !cargo.holds.is_empty());
     let demurrage = last_free.map(|last| {
-        let end = match is_out {
+        let end = if is_out {
             // A late delivery does not say when the container left the terminal.
-            true => picked_up.filter(|out| is_gate_out || *out <= last),
-            false => running(last).filter(|_| has_arrived || stated.is_some()),
+            picked_up.filter(|out| is_gate_out || *out <= last)
+        } else {
+            running(last).filter(|_| has_arrived || stated.is_some())
         };
         FreePeriod {
             is_stated: stated.is_some(),
@@ -165,7 +165,8 @@ mod tests {
     /// Half past midnight in Hamburg on a day of December, which is still the day before in UTC.
     fn at(day: u32) -> Option<EventTime> {
         let time = format!("2026-12-{:02}T23:30:00.000Z", day.checked_sub(1)?);
-        let (time, zone) = (time.parse().unwrap(), "+00:00".to_owned());
+        let time = time.parse().unwrap();
+        let zone = "+00:00".to_owned();
         Some(EventTime { time, zone })
     }
 
@@ -198,7 +199,8 @@ mod tests {
             let today = last_of(NaiveDate::from_ymd_opt(2026, 12, 1), Some(today)).unwrap();
             let found = of_container(&cargo, terms, &port, today).unwrap();
             let [inside, outside] = [found.demurrage, found.detention].map(|period| period.map_or_else(String::new, |period| {
-                let (mark, over) = (if period.is_estimated { "~" } else { "" }, period.days_over.map_or("?".to_owned(), |days| days.to_string()));
+                let mark = if period.is_estimated { "~" } else { "" };
+let over = period.days_over.map_or("?".to_owned(), |days| days.to_string());
                 let cost = period.cost.map(|cost| format!("={}", cost.amount)).unwrap_or_default();
                 format!("{mark}{}+{over}{cost}", &period.last_day[8..])
             }));

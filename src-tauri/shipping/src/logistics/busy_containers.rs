@@ -38,7 +38,8 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     if plan_of(signing.payload).is_none_or(|plan| plan.container.is_none()) {
         return Ok(Vec::new());
     }
-    let (node, now) = (&signing.workspace.node, signing.workspace.clock.now());
+    let node = &signing.workspace.node;
+    let now = signing.workspace.clock.now();
     // Reading the outbox for each container would make the review of a train slow.
     let busy = node.with_confirmed(|tables| named_by(tables, signing.payload, signing.us, now))?;
     let warnings = busy.into_iter().map(|(container, number)| {

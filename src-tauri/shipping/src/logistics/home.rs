@@ -40,10 +40,8 @@ pub(super) fn add_tasks(
     // An unconfirmed offer is answered on the direct exchange page.
     let mut unconfirmed = found.records.iter().skip(found.confirmed);
     if unconfirmed.all(|decoded| decoded.stored.record.id().to_string() != offer.record) {
-        let (time, other) = (
-            offer.at.time.to_string(),
-            names::display_name(derivation.workspace, other)?,
-        );
+        let time = offer.at.time.to_string();
+        let other = names::display_name(derivation.workspace, other)?;
         derivation.add_task(column, entry_with_party(code, derivation.row, Some(time), other));
     }
     Ok(())
@@ -51,9 +49,10 @@ pub(super) fn add_tasks(
 
 fn delay_entry(lateness: &Lateness) -> HomeEntry {
     let deadline = lateness.deadline.clone();
-    match lateness.is_past {
-        true => home_entry("late", None, Some(deadline), &[]),
-        false => home_entry("will-be-late", None, lateness.eta.clone(), &[("due", deadline)]),
+    if lateness.is_past {
+        home_entry("late", None, Some(deadline), &[])
+    } else {
+        home_entry("will-be-late", None, lateness.eta.clone(), &[("due", deadline)])
     }
 }
 
@@ -69,7 +68,8 @@ fn exception_place(found: &PendingSubject, record: &str) -> Option<String> {
 
 /// Adds missing packages, and the open exceptions that still matter.
 fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &PendingSubject) {
-    let (row, delivered) = (derivation.row, view.stage == Stage::Delivered);
+    let row = derivation.row;
+    let delivered = view.stage == Stage::Delivered;
     let missing = i64::from(row.discrepancy.map_or(0, |found| found.missing));
     let is_recent = |at: Time| !derivation.is_past(at.plus_millis(SHORTAGE_VISIBLE_MILLIS));
     let is_shortage_listed = missing > 0 && (!delivered || row.at.parse().is_ok_and(is_recent));

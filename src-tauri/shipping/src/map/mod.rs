@@ -50,10 +50,8 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
     let moves: Vec<_> = moves
         .filter_map(|one| Some((index.index_of(&one.place)?, one)))
         .collect();
-    let (place, is_moving) = (
-        freight.progress.place.as_ref(),
-        freight.progress.status == CargoStatus::InTransit,
-    );
+    let place = freight.progress.place.as_ref();
+    let is_moving = freight.progress.status == CargoStatus::InTransit;
     let reported = place.and_then(|place| index.index_of(place));
     let reported = reported.filter(|place| !is_moving || moves.last().is_none_or(|(last, _)| last != place));
     let eta = freight
@@ -71,9 +69,10 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
         Some(MappedStop {
             place: (*stop)?,
             mode: leg.mode,
-            arrives: match n + 1 == stops.len() {
-                true => eta.clone().or(planned).or_else(|| view.due.clone()),
-                false => planned,
+            arrives: if n + 1 == stops.len() {
+                eta.clone().or(planned).or_else(|| view.due.clone())
+            } else {
+                planned
             },
         })
     });
@@ -134,7 +133,9 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only:
     } else {
         (page.total, others)
     };
-    let (pending, mut index, mut shipments) = (PendingView::new(workspace), PlaceIndex::default(), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut index = PlaceIndex::default();
+    let mut shipments = Vec::new();
     for mut row in page.rows {
         if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
             let freight = Freight::of_row(&pending, &mut row)?.unwrap_or_default();

@@ -93,7 +93,8 @@ fn seals(
 
 impl Expected {
     pub(super) fn load(workspace: &Workspace, shipment: &Subject, pasted: &[String]) -> Result<Self> {
-        let (pending, us) = (PendingView::new(workspace), PartyRef::Party(workspace.party()));
+        let pending = PendingView::new(workspace);
+        let us = PartyRef::Party(workspace.party());
         let view = shipment_view(&pending, shipment)?;
         let is_open_return = view.stage == Stage::Planned
             && matches!(view.consignor, PartyRef::Partner(_))

@@ -56,7 +56,8 @@ fn with_count<T>(
 ) -> Result<T> {
     let latest = workspace.extension::<Latest>();
     let mut latest = latest.lock();
-    let (mut count, height) = (Count::load(workspace, of)?, workspace.height());
+    let mut count = Count::load(workspace, of)?;
+    let height = workspace.height();
     let expected = match latest.take() {
         Some((id, at, known)) if may_be_cached && id == count.id && at == height && known.pasted == count.pasted => {
             known
@@ -151,7 +152,8 @@ pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput)
         let (steps, may_deliver) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
         let purchases = purchase_counts(workspace, expected, &receipt, &steps)?;
         let orders = Vec::from_iter(purchases.iter().map(|received| names::number_of(&received.order)));
-        let (mut records, mut exceptions) = (Vec::new(), Vec::new());
+        let mut records = Vec::new();
+        let mut exceptions = Vec::new();
         for step in steps {
             match step {
                 Payload::ExceptionRaised(raised) => exceptions.push(raised.code),

@@ -64,7 +64,8 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
             authors.insert(former);
         }
     }
-    let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut found = Vec::new();
+    let mut seen = BTreeSet::new();
     for author in &authors {
         let notes = notes_subject(author, shipment, true);
         for decoded in pending.history(&notes)? {
@@ -90,10 +91,8 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
 
 /// Our newest receipt of a shipment.
 pub fn own_receipt(workspace: &Workspace, shipment: &Subject) -> Result<Option<GoodsReceipt>> {
-    let (us, mut all) = (
-        workspace.party().to_string(),
-        receipts(workspace, shipment)?.into_iter(),
-    );
+    let us = workspace.party().to_string();
+    let mut all = receipts(workspace, shipment)?.into_iter();
     Ok(all.rfind(|one| one.party == us).map(|one| one.receipt))
 }
 

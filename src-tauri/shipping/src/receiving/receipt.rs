@@ -25,7 +25,8 @@ const WEIGHT_TOLERANCE_PERCENT: u64 = 1;
 fn check(input: &ReceiptInput) -> Result<()> {
     let unscanned = input.unscanned.unwrap_or(0);
     let length = |text: &Option<String>| i64::from(tally(text.iter().flat_map(|text| text.chars())));
-    let (damaged, most_chars) = (input.unscanned_damaged.unwrap_or(0), MAX_TEXT_CHARS as i64);
+    let damaged = input.unscanned_damaged.unwrap_or(0);
+    let most_chars = MAX_TEXT_CHARS as i64;
     for (field, value, most, code) in [
         (
             "unscanned",
@@ -97,15 +98,14 @@ pub(super) fn build(
         .place
         .clone()
         .map_or_else(|| likely_place(workspace, expected), Ok)?;
-    let (sent, found) = match expected.is_open_return {
-        true => {
-            let packages = tally(count.items().step_by(ITEMS_PER_PACKAGE));
-            (packages, packages)
-        }
-        false => (
+    let (sent, found) = if expected.is_open_return {
+        let packages = tally(count.items().step_by(ITEMS_PER_PACKAGE));
+        (packages, packages)
+    } else {
+        (
             expected.packages,
             tally(count.packages()) + input.unscanned.unwrap_or(0),
-        ),
+        )
     };
     let marks_of = |condition: PackageCondition| {
         let entries = count.entries.iter().filter(move |entry| entry.condition == condition);

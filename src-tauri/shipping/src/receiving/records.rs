@@ -47,10 +47,8 @@ fn is_due(workspace: &Workspace, view: &ShipmentView) -> bool {
 /// Where goods that rest are; for goods in transit, due or sent to us, the end of the route.
 pub(super) fn likely_place(workspace: &Workspace, expected: &Expected) -> Result<Place> {
     let view = &expected.view;
-    let (origin, destination) = (
-        view.legs.first().map(|leg| &leg.from),
-        view.legs.last().map(|leg| &leg.to),
-    );
+    let origin = view.legs.first().map(|leg| &leg.from);
+    let destination = view.legs.last().map(|leg| &leg.to);
     let is_awaited = view.consignee == PartyRef::Party(workspace.party()) || is_due(workspace, view);
     let place = match &view.offer {
         Some(offer) => Some(&offer.place),
@@ -123,8 +121,10 @@ fn taking_over(
     receipt: &GoodsReceipt,
     remark: String,
 ) -> Result<(Vec<Payload>, bool)> {
-    let (view, us) = (&expected.view, PartyRef::Party(workspace.party()));
-    let (shipment, at) = (expected.shipment.clone(), receipt.at.clone());
+    let view = &expected.view;
+    let us = PartyRef::Party(workspace.party());
+    let shipment = expected.shipment.clone();
+    let at = receipt.at.clone();
     let id = |record: &String| record.parse().map_err(|_| ErrorCode::BadRecord);
     let is_at_end = view.legs.last().is_some_and(|leg| is_same(&leg.to, &receipt.place));
     if view.stage == Stage::Delivered {
@@ -133,7 +133,8 @@ fn taking_over(
         let Some(delivery) = delivery.filter(|link| link.packages == receipt.counted) else {
             return Ok((Vec::new(), false));
         };
-        let (record, partner) = (id(&delivery.record)?, None);
+        let record = id(&delivery.record)?;
+        let partner = None;
         return Ok((
             vec![Payload::ShipmentConfirmed(Confirmed {
                 shipment,
@@ -183,10 +184,8 @@ pub(super) fn exceptions(
     receipt: &GoodsReceipt,
     note: impl Fn(&str, u32) -> String,
 ) -> Vec<Payload> {
-    let (none, is_seal_off) = (
-        Vec::new(),
-        matches!(receipt.seal, SealFinding::Differs | SealFinding::Broken),
-    );
+    let none = Vec::new();
+    let is_seal_off = matches!(receipt.seal, SealFinding::Differs | SealFinding::Broken);
     let findings = [
         (ExceptionCode::Shortage, "short", receipt.short, &receipt.missing_marks),
         (
@@ -231,7 +230,8 @@ pub(super) fn exceptions(
 
 /// Words a finding about some of `all` packages.
 pub(super) fn notes(workspace: &Workspace, all: u32) -> Result<impl Fn(&str, u32) -> String> {
-    let (language, all) = (settings::language(&workspace.local_store)?, all.to_string());
+    let language = settings::language(&workspace.local_store)?;
+    let all = all.to_string();
     Ok(move |name: &str, count: u32| {
         let values = [("n", &*count.to_string()), ("all", &*all)];
         translate(language, &format!("receiving.note.{name}"), &values)

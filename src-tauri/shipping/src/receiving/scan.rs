@@ -118,7 +118,8 @@ fn identify(workspace: &Workspace, expected: &Expected, code: &str, mark: &str) 
 
 /// Adds what was found, or moves it to the current pallet.
 fn enter(count: &mut Count, found: &Found) -> Result<ScanResult> {
-    let (earlier, pallet) = (count.entries.len(), count.pallet);
+    let earlier = count.entries.len();
+    let pallet = count.pallet;
     let scan = count.entries.last().map_or(1, |entry| entry.scan.saturating_add(1));
     let mut result = ScanResult::Repeated;
     for (mark, item) in &found.entries {
@@ -132,9 +133,10 @@ fn enter(count: &mut Count, found: &Found) -> Result<ScanResult> {
             None => count.entries.push(CountEntry {
                 mark: mark.clone(),
                 item: item.clone(),
-                condition: match found.is_foreign {
-                    true => PackageCondition::Foreign,
-                    false => PackageCondition::Good,
+                condition: if found.is_foreign {
+                    PackageCondition::Foreign
+                } else {
+                    PackageCondition::Good
                 },
                 pallet,
                 scan,

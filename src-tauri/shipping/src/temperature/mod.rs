@@ -159,8 +159,11 @@ impl StoredSeries {
 /// The readings by which excursions are judged, and the number of periods that were beyond a limit for an unknown
 /// part of their time. Such a period counts for a moment, and one with both extremes beyond it for its whole length.
 fn with_periods(readings: &[(i64, i32)], periods: &[Period], limits: TemperatureLimits) -> (Vec<(i64, i32)>, u32) {
-    let (lowest, highest) = (limits.min.unwrap_or(i32::MIN), limits.max.unwrap_or(i32::MAX));
-    let (mut judged, mut ends, mut partial) = (Vec::new(), BTreeSet::new(), 0);
+    let lowest = limits.min.unwrap_or(i32::MIN);
+    let highest = limits.max.unwrap_or(i32::MAX);
+    let mut judged = Vec::new();
+    let mut ends = BTreeSet::new();
+    let mut partial = 0;
     for &Period { from, to, min, max } in periods {
         // Another firm's times may be anything.
         let [from, to] = [from, to].map(|time| time.clamp(0, i64::from(u32::MAX)));
@@ -186,7 +189,8 @@ fn excursions(readings: &[(i64, i32)], limits: TemperatureLimits) -> Vec<Tempera
         (Some(min), _) if value < min => Some(false),
         _ => None,
     };
-    let (mut found, mut end) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut end = 0;
     for run in readings.chunk_by(|one, next| side(one.1) == side(next.1)) {
         end += run.len();
         let Some((from, first)) = run.first().copied() else {
@@ -226,7 +230,9 @@ impl FirmData {
 }
 
 fn build_page(workspace: &Workspace, shipment: &Subject, ours: FirmData) -> Result<TemperaturePage> {
-    let (mut firms, mut readers, mut incomplete) = (vec![(None, ours)], Vec::new(), false);
+    let mut firms = vec![(None, ours)];
+    let mut readers = Vec::new();
+    let mut incomplete = false;
     for party in details::other_parties(workspace, shipment)? {
         let name = names::party_name(workspace, &party)?;
         readers.push(name.clone());
@@ -312,7 +318,8 @@ fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -
         };
         add_file(&mut ours.log, file, setting)
     });
-    let (report, series) = (report.transpose()?, &mut ours.log.series);
+    let report = report.transpose()?;
+    let series = &mut ours.log.series;
     series.retain(|one| !input.remove.as_ref().is_some_and(|ids| ids.contains(&one.id())));
     ours.log.check_size()?;
     Ok(report)
@@ -333,7 +340,8 @@ pub(crate) fn preview(workspace: &Workspace, input: &TemperatureInput) -> Result
 pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Option<SignResult>> {
     let shipment = parse_subject(&input.subject)?;
     let before = FirmData::read(workspace, &workspace.party(), &shipment)?;
-    let (mut after, mut changes) = (before.clone(), Vec::new());
+    let mut after = before.clone();
+    let mut changes = Vec::new();
     apply(workspace, input, &mut after)?;
     if let Some(limits) = after
         .limits

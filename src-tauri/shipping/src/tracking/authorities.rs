@@ -49,14 +49,12 @@ impl ShipmentStatus {
 
     /// Whether this release ends a hold with these words. It does if either names nobody.
     pub(crate) fn releases(&self, hold: Option<&String>) -> bool {
-        let (own, holders) = (
-            self.authorities(),
-            Self {
-                text: hold.cloned(),
-                ..self.clone()
-            }
-            .authorities(),
-        );
+        let own = self.authorities();
+        let holders = Self {
+            text: hold.cloned(),
+            ..self.clone()
+        }
+        .authorities();
         own.is_empty() || holders.is_empty() || holders.iter().any(|holder| own.contains(holder))
     }
 }

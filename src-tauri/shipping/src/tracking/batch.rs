@@ -151,7 +151,8 @@ impl Drafts<'_, '_> {
                 .composer
                 .draft_with_private(&round.identity.party, &payload, &private, round.setting.now)?;
         let record = Signer::new(round.workspace, round.identity).sign(draft)?;
-        let (id, key) = (record.id(), key_of(&payload));
+        let id = record.id();
+        let key = key_of(&payload);
         self.drafted.push(Drafted {
             record,
             salted,
@@ -232,7 +233,8 @@ impl Work {
     /// Whether a line is a forecast that a later one of the same source replaces, or an event that the source takes back.
     fn is_replaced(&self, index: usize) -> bool {
         let own = &self.lines[index].1;
-        let (event, place) = (&own.event, own.reported.as_ref().map(|status| &status.place));
+        let event = &own.event;
+        let place = own.reported.as_ref().map(|status| &status.place);
         let replaces = |(other, (_, line)): (usize, &(usize, StatusLine))| match &line.event {
             later if later.kind != event.kind || event.withdrawn => false,
             later if later.container != event.container && later.container.is_some() && event.container.is_some() => {
@@ -311,7 +313,9 @@ impl Work {
 
     /// Decides every line from the signed state, and drafts the records.
     fn draft(&mut self, round: &mut Round<'_>) -> Result<()> {
-        let (workspace, setting, overwrite) = (round.workspace, round.setting, round.overwrite);
+        let workspace = round.workspace;
+        let setting = round.setting;
+        let overwrite = round.overwrite;
         let sink = Drafts {
             round,
             declined: &self.declined,
@@ -326,9 +330,11 @@ impl Work {
         let named = BTreeSet::from_iter(self.lines.iter().filter_map(|(_, line)| line.event.container_number()));
         let admitted = Vec::from_iter((0..self.lines.len()).map(|index| self.admit(&mut intake, index, &named)));
         intake.listed = admitted.iter().flatten().map(|(report, _)| report.clone()).collect();
-        let (mut outcomes, mut logged) = (Vec::new(), Vec::new());
+        let mut outcomes = Vec::new();
+        let mut logged = Vec::new();
         for (index, admitted) in admitted.into_iter().enumerate() {
-            let (event, records) = (&self.lines[index].1.event, intake.sink.drafted.len());
+            let event = &self.lines[index].1.event;
+            let records = intake.sink.drafted.len();
             (intake.sink.lines, intake.is_day) = (vec![index], times::is_day(&event.time));
             let taken = admitted.and_then(|(report, refusal)| match refusal {
                 Some(refusal) => Ok(refusal),
@@ -397,7 +403,8 @@ impl Work {
     }
 
     fn refuse(&mut self, record: usize, reason: &UserError) {
-        let (failed, is_own_fault) = (&self.drafted[record], OWN_FAULTS.contains(&reason.code.as_str()));
+        let failed = &self.drafted[record];
+        let is_own_fault = OWN_FAULTS.contains(&reason.code.as_str());
         if failed.lines.is_empty() {
             self.declined.insert(failed.key.clone());
             return;

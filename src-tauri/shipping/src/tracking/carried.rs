@@ -141,8 +141,10 @@ fn is_named(carrier: &str, text: &str) -> bool {
 
 /// The shipments whose carrier's name contains a text, or one of several between `|`, ignoring case.
 pub fn by_carrier(workspace: &Workspace, text: &str) -> Result<Vec<CarriedShipment>> {
-    let (model, text) = (read_model::current(workspace, CARRIED_BY.types)?, text.to_lowercase());
-    let (carriers, mut shipments) = (model.targets(CARRIED_BY.name, "")?, Vec::new());
+    let model = read_model::current(workspace, CARRIED_BY.types)?;
+    let text = text.to_lowercase();
+    let carriers = model.targets(CARRIED_BY.name, "")?;
+    let mut shipments = Vec::new();
     for (carrier, _) in carriers.iter().filter(|(carrier, _)| is_named(carrier, &text)) {
         for related in model.related(CARRIED_BY.name, carrier, 0, u32::MAX)?.rows {
             shipments.push(CarriedShipment {

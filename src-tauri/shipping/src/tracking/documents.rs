@@ -74,10 +74,8 @@ pub(super) fn listed(text: Option<&String>) -> Vec<String> {
 
 impl Documents {
     pub(super) fn of(plan: &ShipmentPlanned, fields: &PlanFields) -> Self {
-        let (masters, mut houses) = (
-            listed(fields.text("master_bill").as_ref()),
-            listed(plan.bill_of_lading.as_ref()),
-        );
+        let masters = listed(fields.text("master_bill").as_ref());
+        let mut houses = listed(plan.bill_of_lading.as_ref());
         houses.retain(|house| !masters.iter().any(|master| is_same_document(house, master)));
         Self {
             has_house_and_master: !houses.is_empty() && !masters.is_empty(),

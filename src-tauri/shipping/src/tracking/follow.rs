@@ -245,7 +245,8 @@ impl<S: Sink> Intake<'_, S> {
         {
             delivery.status.at = step.status.at.clone();
         }
-        let (mode, at) = (self.journey.mode_at(&delivery.status), delivery.status.at.clone());
+        let mode = self.journey.mode_at(&delivery.status);
+        let at = delivery.status.at.clone();
         if !self.is_at_end(&delivery) {
             let mut arrival = delivery.clone();
             (arrival.status.kind, arrival.status.text) = (StatusKind::Arrived, None);
@@ -305,14 +306,16 @@ impl<S: Sink> Intake<'_, S> {
     pub(crate) fn finish(&mut self) -> Result<()> {
         self.is_day = false;
         self.fill_gaps()?;
-        let (journey, before) = (&self.journey, self.before);
+        let journey = &self.journey;
+        let before = self.before;
         let is_changed =
             journey.log != before.log || (!journey.is_overland() && journey.movements.len() != before.movements.len());
         if !is_changed || !self.is_ours() || !self.setting.has_set_2 {
             return Ok(());
         }
-        let (mut containers, mut plan, mut private) =
-            (walk::all(journey), journey.current_plan(), PrivateValues::new());
+        let mut containers = walk::all(journey);
+        let mut plan = journey.current_plan();
+        let mut private = PrivateValues::new();
         containers.retain(|progress| !progress.is_apart(journey));
         let is_new = |name: &String| {
             plan.conveyance

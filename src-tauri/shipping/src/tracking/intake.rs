@@ -275,7 +275,8 @@ impl<'a, S: Sink> Intake<'a, S> {
 
     /// Whether a departure or arrival is one of the goods on their route, not one of a truck at a gate or of the vessel alone.
     fn is_on_route(&self, report: &Report) -> bool {
-        let (journey, departs) = (&self.journey, report.kind() == StatusKind::Departed);
+        let journey = &self.journey;
+        let departs = report.kind() == StatusKind::Departed;
         match journey.section_of(report) {
             _ if report.place().is_none() => false,
             None if journey.is_overland() => true,
@@ -351,7 +352,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         if self.replace_stand_in(&report)? {
             return self.log(report);
         }
-        let (journey, mut signed) = (&self.journey, report.clone());
+        let journey = &self.journey;
+        let mut signed = report.clone();
         let is_other_vessel = report.conveyance.is_some() && !report.is_on(journey.plan.conveyance.as_ref());
         let is_later_vessel = |later: &Report| {
             later.is_actual() && later.time() > report.time() && later.is_on(journey.plan.conveyance.as_ref())
@@ -404,7 +406,8 @@ impl<'a, S: Sink> Intake<'a, S> {
 
     pub(super) fn delivery(&mut self, report: Report) -> Result<Taken> {
         let journey = &self.journey;
-        let (is_end, section) = (journey.is_destination(report.place()), journey.section_of(&report));
+        let is_end = journey.is_destination(report.place());
+        let section = journey.section_of(&report);
         let is_abroad = report.place().is_some_and(|place| place.country.is_some())
             && !is_same_country(report.place(), journey.stops().last().copied());
         if !is_end
@@ -497,7 +500,8 @@ impl<'a, S: Sink> Intake<'a, S> {
     }
 
     fn eta(&mut self, report: Report, age: Ordering) -> Result<Taken> {
-        let (journey, is_partial) = (&self.journey, self.is_partial(&report));
+        let journey = &self.journey;
+        let is_partial = self.is_partial(&report);
         let is_like = |known: &&Report| known.is_like(&report.status) && known.concerns(report.container.as_ref());
         let earlier = Vec::from_iter(journey.log.entries.iter().filter(is_like));
         let is_diversion = |known: &Report| {

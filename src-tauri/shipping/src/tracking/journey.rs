@@ -156,7 +156,8 @@ impl Journey {
             own.cloned().collect()
         };
         for (before, after) in plans.iter().zip(plans.iter().skip(1)) {
-            let (gone, come) = (only_in(before, after), only_in(after, before));
+            let gone = only_in(before, after);
+            let come = only_in(after, before);
             for (old, new) in gone.iter().zip(&come) {
                 if gone.len() != come.len() || self.plan.containers().any(|known| known == old) {
                     continue;
@@ -200,7 +201,8 @@ impl Journey {
 
     /// A source that repeats one of these must not sign it again. It is called before any record is taken in.
     fn voided_movements(&self, pending: &PendingView<'_>) -> Result<Vec<Step>> {
-        let (mut voided, mut records) = (self.clone(), pending.unconfirmed(&self.subject)?);
+        let mut voided = self.clone();
+        let mut records = pending.unconfirmed(&self.subject)?;
         records.extend(signed_history(pending.workspace, &self.subject)?);
         for decoded in &records {
             let Some(void) = decoded.payload.void() else { continue };
@@ -216,7 +218,8 @@ impl Journey {
     pub(crate) fn add(&mut self, record: Hash, payload: &Payload, noted: Time) {
         self.note_changes(payload, noted);
         let step = |kind: StatusKind, place: &Place, at: &EventTime, mode: Option<Mode>| {
-            let (place, at) = (Some(place.clone()), at.clone());
+            let place = Some(place.clone());
+            let at = at.clone();
             let status = ShipmentStatus {
                 kind,
                 place,
@@ -234,7 +237,8 @@ impl Journey {
         };
         match payload {
             Payload::ShipmentAmended(one) => {
-                let (lifecycle, revision) = (one.lifecycle, one.revision);
+                let lifecycle = one.lifecycle;
+                let revision = one.revision;
                 self.version = Some(Version {
                     lifecycle,
                     record,
@@ -327,7 +331,8 @@ impl Journey {
 
     /// The place that an event without one must mean.
     fn implied_place(&self, event: &StatusEvent) -> Option<&Place> {
-        let (legs, stops) = (&self.plan.legs, self.stops());
+        let legs = &self.plan.legs;
+        let stops = self.stops();
         match (event.role, event.kind) {
             (Some(PlaceRole::Transshipment), _) => None,
             (Some(PlaceRole::Final), _) | (None, StatusKind::Delivered) => stops.last().copied(),
@@ -410,17 +415,16 @@ impl Journey {
         if is_today && !event.kind.is_forecast() {
             at.time = now;
         }
-        let (kind, text) = (
-            event.kind,
-            event.text.as_deref().and_then(|text| signable(text, MAX_TEXT_CHARS)),
-        );
+        let kind = event.kind;
+        let text = event.text.as_deref().and_then(|text| signable(text, MAX_TEXT_CHARS));
         Some(ShipmentStatus { kind, place, at, text })
     }
 
     /// The mode of the leg that begins or ends at the place, else of the latest movement, else of the main leg.
     pub(crate) fn mode_at(&self, status: &ShipmentStatus) -> Mode {
         let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| is_same_place(here, place));
-        let (legs, departs) = (&self.plan.legs, status.kind == StatusKind::Departed);
+        let legs = &self.plan.legs;
+        let departs = status.kind == StatusKind::Departed;
         let own = legs
             .iter()
             .find(|leg| is_here(if departs { &leg.from } else { &leg.to }));
@@ -437,7 +441,8 @@ impl Journey {
             StatusKind::Delivered => return Some(Ordering::Less),
             _ => {}
         }
-        let (a, b) = (reported.place.as_ref()?, signed.status.place.as_ref()?);
+        let a = reported.place.as_ref()?;
+        let b = signed.status.place.as_ref()?;
         if is_same_place(a, b) {
             let departs = |status: &ShipmentStatus| status.kind == StatusKind::Departed;
             return Some(departs(reported).cmp(&departs(&signed.status)));

@@ -96,9 +96,10 @@ impl Case<'_> {
 
     /// Corrects a movement to another time or place; with neither, undoes it.
     pub(super) fn correction(&self, step: &Step, at: Option<EventTime>, place: Option<Place>) -> Payload {
-        let reason = match at.is_some() || place.is_some() {
-            true => CorrectionReason::IncorrectEntry,
-            false => CorrectionReason::DidNotOccur,
+        let reason = if at.is_some() || place.is_some() {
+            CorrectionReason::IncorrectEntry
+        } else {
+            CorrectionReason::DidNotOccur
         };
         Payload::ShipmentCorrected(Corrected {
             shipment: self.journey.subject.clone(),
@@ -129,7 +130,8 @@ impl Case<'_> {
     }
 
     pub(super) fn movement(&self) -> Verdict {
-        let (journey, status) = (self.journey, self.status);
+        let journey = self.journey;
+        let status = self.status;
         let Some(place) = &status.place else {
             return Verdict::Log;
         };
@@ -176,7 +178,8 @@ impl Case<'_> {
     }
 
     pub(super) fn movement_record(&self, place: Place, at: EventTime, mode: Mode) -> Payload {
-        let (shipment, reported) = (self.journey.subject.clone(), self.setting.has_set_2.then_some(true));
+        let shipment = self.journey.subject.clone();
+        let reported = self.setting.has_set_2.then_some(true);
         match self.status.kind {
             StatusKind::Departed => Payload::Departed(Departed {
                 shipment,
@@ -204,7 +207,8 @@ impl Case<'_> {
     }
 
     pub(super) fn eta(&self, age: Ordering) -> Verdict {
-        let (journey, status) = (self.journey, self.status);
+        let journey = self.journey;
+        let status = self.status;
         if journey.end().is_some() {
             return Verdict::Repeat;
         }
@@ -237,7 +241,8 @@ impl Case<'_> {
     }
 
     pub(super) fn hold(&self) -> Verdict {
-        let (journey, at) = (self.journey, self.status.at.time);
+        let journey = self.journey;
+        let at = self.status.at.time;
         let is_others = |hold: &Step| journey.logged().any(|known| hold.is_told_by(known));
         if journey.holds.iter().any(|(hold, _)| {
             !is_others(hold) && self.is_then(&hold.status) && self.status.has_authority_of(&hold.status)

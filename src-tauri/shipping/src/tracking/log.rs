@@ -308,7 +308,8 @@ pub(crate) fn is_same_conveyance(left: &str, right: &str) -> bool {
             .collect();
         (name, voyage)
     };
-    let (left, right) = (parts(left), parts(right));
+    let left = parts(left);
+    let right = parts(right);
     // A voyage such as FE612W begins with letters.
     let lacks_voyage = |short: &(String, String), long: &(String, String)| {
         short.1.is_empty() && !long.1.is_empty() && long.0.strip_prefix(&short.0).is_some_and(|rest| rest.len() <= 2)

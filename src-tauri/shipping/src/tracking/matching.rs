@@ -45,8 +45,10 @@ struct Index {
 
 /// Each shipment with its lines, and the lines without a shipment.
 pub(super) fn match_events(workspace: &Workspace, events: &[StatusEvent]) -> Result<(Vec<Matched>, Lines)> {
-    let (mut index, now) = (Index::load(workspace, events)?, workspace.clock.now());
-    let (mut matched, mut unmatched) = (BTreeMap::<Subject, Lines>::new(), Lines::new());
+    let mut index = Index::load(workspace, events)?;
+    let now = workspace.clock.now();
+    let mut matched = BTreeMap::<Subject, Lines>::new();
+    let mut unmatched = Lines::new();
     let mut consolidated = BTreeSet::new();
     for (position, event) in events.iter().enumerate() {
         let mut line = StatusLine::unmatched(event);
@@ -106,7 +108,8 @@ impl Index {
         let rows = shipments::numbered(workspace, &texts)?;
         let pending = PendingView::new(workspace);
         let reader = DetailsReader::new(workspace)?;
-        let (mut found, mut journeys) = (BTreeMap::new(), BTreeMap::new());
+        let mut found = BTreeMap::new();
+        let mut journeys = BTreeMap::new();
         for (text, rows) in texts.into_iter().zip(rows) {
             let mut subjects = Vec::new();
             for (kind, row) in rows {
@@ -381,7 +384,8 @@ fn index_of(workspace: &Workspace, numbers: &[String]) -> Result<Index> {
 
 /// Whether a shipment with any of these numbers is to fly from this place.
 pub fn flies_from(workspace: &Workspace, numbers: &[String], place: &str) -> Result<bool> {
-    let (index, place) = (index_of(workspace, numbers)?, formats::places::parse(place, true).0);
+    let index = index_of(workspace, numbers)?;
+    let place = formats::places::parse(place, true).0;
     let mut legs = index.journeys.values().flat_map(|journey| &journey.plan.legs);
     Ok(legs.any(|leg| {
         leg.mode == systems::shared::goods::Mode::Air && formats::status_words::is_nearby(&leg.from, &place)

@@ -43,7 +43,8 @@ impl<'a> Positions<'a> {
     }
 
     fn find(&self, shipment: &Subject, lookups: &Lookups) -> Option<Position> {
-        let (pending, entry) = (self.pending, lookups.value(self.pending.entry(shipment))?);
+        let pending = self.pending;
+        let entry = lookups.value(self.pending.entry(shipment))?;
         let State::Shipment(state) = &*entry.state else {
             return None;
         };

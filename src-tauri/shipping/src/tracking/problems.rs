@@ -44,7 +44,8 @@ pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -
     let received = workspace.clock.now().to_string();
     let mut problems = BTreeMap::new();
     for line in lines.iter().filter(|line| line.is_problem()) {
-        let (source, received) = (source.to_owned(), received.clone());
+        let source = source.to_owned();
+        let received = received.clone();
         problems.entry(line.id.clone()).or_insert_with(|| {
             json!(StatusProblem {
                 source,

@@ -94,10 +94,8 @@ impl<S: Sink> Intake<'_, S> {
         if journey.main_mode() != Mode::Vessel || !boards(report) || is_booked || !self.setting.has_set_2 {
             return Ok(());
         }
-        let (reports, container) = (
-            journey.reports(),
-            report.container.as_ref().or(journey.plan.container.as_ref()),
-        );
+        let reports = journey.reports();
+        let container = report.container.as_ref().or(journey.plan.container.as_ref());
         let now = walk::follow(journey, &reports, container);
         let is_noticed = now.status == CargoStatus::Rolled && self.rollovers().any(|roll| roll.concerns(container));
         if now.status > CargoStatus::OnBoard

@@ -100,10 +100,12 @@ pub(super) struct Namesake {
 
 /// Our partners that share a name, by its [`name_key`].
 pub(super) fn namesakes(workspace: &Workspace) -> Result<BTreeMap<String, Vec<Namesake>>> {
-    let (model, mut all) = (read_model::current(workspace, REPORT_NAME.types)?, BTreeMap::new());
+    let model = read_model::current(workspace, REPORT_NAME.types)?;
+    let mut all = BTreeMap::new();
     let names = model.targets(REPORT_NAME.name, "")?;
     for (key, total) in names.into_iter().filter(|(_, total)| *total > 1) {
-        let (mut partners, mut per_country) = (Vec::new(), BTreeMap::<Option<String>, u32>::new());
+        let mut partners = Vec::new();
+        let mut per_country = BTreeMap::<Option<String>, u32>::new();
         for related in model.related(REPORT_NAME.name, &key, 0, total)?.rows {
             let (name, country, number): (String, Option<String>, String) =
                 serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;

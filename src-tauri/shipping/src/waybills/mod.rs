@@ -95,7 +95,8 @@ fn requested(workspace: &Workspace, request: &TransportPaperRequest) -> Result<V
         texts.extend(on_board(workspace, conveyance, request.run.clone())?);
     }
     let subjects = texts.iter().take(MAX_SHIPMENTS + 1).map(|text| find(workspace, text));
-    let (mut subjects, mut seen) = (subjects.collect::<Result<Vec<_>>>()?, BTreeSet::new());
+    let mut subjects = subjects.collect::<Result<Vec<_>>>()?;
+    let mut seen = BTreeSet::new();
     if texts.len() <= MAX_SHIPMENTS {
         subjects.retain(|subject| seen.insert(subject.clone()));
     }
@@ -159,7 +160,8 @@ fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<
 
 /// One file with the requested document for each shipment.
 pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> Result<TransportFile> {
-    let (issuer, waybills) = (issuer(workspace, &request.language)?, requested(workspace, request)?);
+    let issuer = issuer(workspace, &request.language)?;
+    let waybills = requested(workspace, request)?;
     let notes = waybills.iter().filter(|_| request.paper == TransportPaper::Cmr);
     let boxes: BTreeSet<u8> = notes.flat_map(|one| issuer.incomplete_cmr_boxes(one)).collect();
     Ok(TransportFile {

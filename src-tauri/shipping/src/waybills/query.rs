@@ -29,9 +29,10 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     };
     let subscribers = found.entry.state.subscribers();
     let has_order = subscribers.iter().any(|one| one.as_str().starts_with("order:"));
-    let trade = match has_order || !view.packages.is_empty() {
-        true => consignment::of_shipment(workspace, shipment)?,
-        false => of_cargo(&view),
+    let trade = if has_order || !view.packages.is_empty() {
+        consignment::of_shipment(workspace, shipment)?
+    } else {
+        of_cargo(&view)
     };
     let fields = PlanFields::read(workspace, &found.records)?;
     let mut containers = trade.packing.containers.clone();

@@ -97,9 +97,10 @@ pub(crate) fn settings(workspace: &Workspace) -> Result<SsccSettings> {
         .local_store
         .get_as::<SsccSettings>(STORE_NAMESPACE, &workspace.party().to_string())?;
     let mut settings: SsccSettings = stored.unwrap_or_default();
-    settings.next = match settings.prefix.is_empty() {
-        true => 1,
-        false => Series::read(workspace, &settings)?.counter.next,
+    settings.next = if settings.prefix.is_empty() {
+        1
+    } else {
+        Series::read(workspace, &settings)?.counter.next
     };
     Ok(settings)
 }
@@ -138,7 +139,8 @@ pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32
     }
     let series = Series::read(workspace, &settings)?;
     series.require_ours()?;
-    let (mut next, mut changes) = (series.counter.next, Vec::new());
+    let mut next = series.counter.next;
+    let mut changes = Vec::new();
     for (shipment, mut issued, count) in needs {
         let first = format!("{}{next:0width$}", series.stem, width = series.serial_digits());
         let runs = if on_pallets {

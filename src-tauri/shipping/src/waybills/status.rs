@@ -24,12 +24,11 @@ use workspace::query::pending::PendingView;
 /// The names for which there may be a report, sorted.
 pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
     let language = settings::language(&workspace.local_store)?;
-    let (firms, us) = (
-        firm_names(workspace)?,
-        names::party_name(workspace, &workspace.party())?,
-    );
+    let firms = firm_names(workspace)?;
+    let us = names::party_name(workspace, &workspace.party())?;
     let firms = firms.iter().filter(|name| **name != us);
-    let (namesakes, mut all) = (namesakes(workspace)?, BTreeSet::new());
+    let namesakes = namesakes(workspace)?;
+    let mut all = BTreeSet::new();
     for name in firms.map(|name| in_language(name, language)).collect::<BTreeSet<_>>() {
         match namesakes.get(&name_key(name)) {
             Some(several) => all.extend(several.iter().map(|namesake| namesake.label.clone())),
@@ -50,10 +49,8 @@ fn firms(waybill: &Waybill) -> [(&PartyRef, &LocalText); 2] {
 
 /// The names under which a shipment is reported.
 pub(super) fn customers_of(workspace: &Workspace, waybill: &Waybill) -> Result<Vec<String>> {
-    let (language, us) = (
-        settings::language(&workspace.local_store)?,
-        PartyRef::Party(workspace.party()),
-    );
+    let language = settings::language(&workspace.local_store)?;
+    let us = PartyRef::Party(workspace.party());
     let others = firms(waybill).into_iter().filter(|(who, _)| **who != us);
     let namesakes = namesakes(workspace)?;
     let others = others.map(|(who, name)| {
@@ -93,7 +90,8 @@ fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
 
 /// The status report for one customer.
 pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Result<GeneratedFile> {
-    let (issuer, key) = (issuer(workspace, &request.language)?, name_key(&request.customer));
+    let issuer = issuer(workspace, &request.language)?;
+    let key = name_key(&request.customer);
     let mut several = namesakes(workspace)?.into_values().flatten();
     let chosen = several.find(|namesake| name_key(&namesake.label) == key);
     let key = chosen.as_ref().map_or(key, |namesake| name_key(&namesake.name));
@@ -106,9 +104,10 @@ pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Re
         .filter(|(who, name)| is_meant(who) && is_named(name, &key));
     let named: BTreeMap<String, &LocalText> = named.map(|(who, name)| (names::id_of(who), name)).collect();
     if waybills.is_empty() || named.len() > 1 {
-        let code = match waybills.is_empty() {
-            true => ErrorCode::WaybillNoCustomer,
-            false => ErrorCode::WaybillSameName,
+        let code = if waybills.is_empty() {
+            ErrorCode::WaybillNoCustomer
+        } else {
+            ErrorCode::WaybillSameName
         };
         return Err(code.at("customer").with("value", &request.customer));
     }

@@ -173,24 +173,25 @@ pub(super) fn labels<'a>(
     let read = if on_pallets { pallet_labels } else { package_labels };
     let issuing = workspace.extension::<sscc::Issuing>();
     let _guard = issuing.0.lock();
-    let (mut count, mut needs) = (0, Vec::new());
+    let mut count = 0;
+    let mut needs = Vec::new();
     for waybill in waybills {
         // Pallets are numbered by position, so those that are gone count too.
-        let numbered = match on_pallets {
-            true => pallets(workspace, waybill)?.last().map_or(0, |last| last.number),
-            false => waybill.totals.packages,
+        let numbered = if on_pallets {
+            pallets(workspace, waybill)?.last().map_or(0, |last| last.number)
+        } else {
+            waybill.totals.packages
         };
         count += numbered as usize;
         if count > MAX_LABELS {
             return Err(ErrorCode::LabelsTooMany.at("shipments").with("most", MAX_LABELS));
         }
         let issued = labels::sscc::issued(workspace, &waybill.view)?;
-        let lacking = match on_pallets {
-            true => (numbered as usize).saturating_sub(labels::sscc::expand(&issued.pallets).count()),
-            false => {
-                let packages = labels::sscc::packages(&waybill.view, &issued);
-                packages.iter().filter(|one| one.sscc.is_none()).count()
-            }
+        let lacking = if on_pallets {
+            (numbered as usize).saturating_sub(labels::sscc::expand(&issued.pallets).count())
+        } else {
+            let packages = labels::sscc::packages(&waybill.view, &issued);
+            packages.iter().filter(|one| one.sscc.is_none()).count()
         };
         if lacking > 0 && request.without_sscc != Some(true) {
             needs.push((parse_subject(&waybill.view.subject)?, issued, lacking as u32));

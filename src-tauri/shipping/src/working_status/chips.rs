@@ -35,9 +35,10 @@ fn correct_positions(derivation: &Derivation<'_>, view: &ShipmentView, freight: 
     let has_moved = matches!(view.stage, Stage::UnderWay | Stage::AtPlace);
     let has_left = has_moved || containers.iter().any(|cargo| cargo.status >= CargoStatus::InTransit);
     let is_any_there = containers.iter().any(|cargo| cargo.is_at_end);
-    let is_in_transit = match is_any_there {
-        true => containers.iter().any(|cargo| !cargo.is_at_end),
-        false => has_left && !transport.at_destination,
+    let is_in_transit = if is_any_there {
+        containers.iter().any(|cargo| !cargo.is_at_end)
+    } else {
+        has_left && !transport.at_destination
     };
     let is_kept = transport.keeper == Some(derivation.workspace.party().to_string());
     let is_in_house = is_kept && is_in_house(derivation, view);

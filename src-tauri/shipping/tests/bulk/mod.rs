@@ -90,7 +90,8 @@ fn a_train_runs_from_departure_to_delivery() {
     import_sheet(&app);
     let step = || runs(&app, "X8153").swap_remove(0)["next"].take();
     let draft = draft_of(&app, "X8153");
-    let (train, all) = (&draft["shipments"], json!({ "changed": 41 }));
+    let train = &draft["shipments"];
+    let all = json!({ "changed": 41 });
     assert_eq!(
         (&draft["departs_from"]["locode"], &draft["conveyance"]),
         (&json!("CNXIA"), &json!("X8153"))
@@ -181,7 +182,8 @@ fn shipments_change_trains_and_only_what_was_previewed_is_signed() {
     let app = app_with_firm(&folder);
     import_sheet(&app);
     let train = draft_of(&app, "X8153")["shipments"].take();
-    let (two, first) = (json!([train[0], train[1]]), json!([train[0]]));
+    let two = json!([train[0], train[1]]);
+    let first = json!([train[0]]);
     let later = json!({ "edit": { "conveyance": "X8153", "departs": "2099-01-01T15:59:59.999Z" } });
     assert_eq!(apply(&app, &two, later), json!({ "changed": 2 }));
     let counts: Vec<Value> = runs(&app, "X8153").iter().map(|run| run["shipments"].clone()).collect();
@@ -299,7 +301,8 @@ fn a_train_waits_and_departs_where_it_was_transloaded() {
     let stop = runs(&app, "X1")[0]["stop"].take();
     assert_eq!((&stop[0]["en"], &stop[1]), (&json!("Dostyk"), &json!(2)));
     let draft = draft_of(&app, "X1");
-    let (train, place) = (&draft["shipments"], &draft["departs_from"]);
+    let train = &draft["shipments"];
+    let place = &draft["departs_from"];
     let outlook = call_ok(&app, json!({ "call": "shipment-outlook", "shipment": train[0] }));
     let map = call_ok(&app, json!({ "call": "shipment-map", "text": "" }));
     let late = call_ok(&app, json!({ "call": "shipment-map", "text": "", "late": true }));

@@ -144,7 +144,8 @@ impl Forwarder {
 
 #[test]
 fn estimate_and_dwell_limit_follow_the_history_of_the_lane() {
-    let (firm, none) = (Forwarder::new(), json!({}));
+    let firm = Forwarder::new();
+    let none = json!({});
     let mut records: Vec<Value> = (0..8).flat_map(|n| firm.past_trip(&format!("P{n}"), n)).collect();
     records.extend(firm.past_trip("SAME-TRAIN", 7));
     records.push(firm.plan("NEW", &by_rail(&json!({ "name": "杜伊斯堡" })), 20));
@@ -199,7 +200,8 @@ fn estimate_and_dwell_limit_follow_the_history_of_the_lane() {
 #[test]
 fn risk_passes_where_the_imported_incoterm_says() {
     let firm = Forwarder::new();
-    let (ningbo, hamburg) = (place("Ningbo", "CNNGB"), place("Hamburg", "DEHAM"));
+    let ningbo = place("Ningbo", "CNNGB");
+    let hamburg = place("Hamburg", "DEHAM");
     let by_sea = json!([{ "from": xian(), "to": ningbo, "mode": "rail" }, { "from": ningbo, "to": hamburg, "mode": "vessel" },
         { "from": hamburg, "to": duisburg(), "mode": "rail" }]);
     let cases = [
@@ -238,8 +240,10 @@ fn risk_passes_where_the_imported_incoterm_says() {
 
 #[test]
 fn new_eta_warns_of_the_deadline_that_it_misses() {
-    let (trade, none) = (TradeFixture::new(), json!({}));
-    let (seller, app) = (&trade.seller, &trade.app);
+    let trade = TradeFixture::new();
+    let none = json!({});
+    let seller = &trade.seller;
+    let app = &trade.app;
     let order = entered_order_body(&trade, &create_goods(&trade).0);
     trade.submit(seller, "marketplace.order-entered", order.clone(), none.clone());
     let mut plan = json!({ "number": "T-S", "consignor": { "party": seller }, "consignee": order["buyer"],

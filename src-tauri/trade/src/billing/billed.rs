@@ -62,7 +62,8 @@ impl BilledPart {
     /// All its goods, charged and free.
     #[must_use]
     pub fn goods(&self) -> Goods {
-        let (mut goods, lines) = (Goods::new(), self.calculation.lines.iter());
+        let mut goods = Goods::new();
+        let lines = self.calculation.lines.iter();
         add_goods(
             &mut goods,
             1,
@@ -88,7 +89,8 @@ impl BilledPart {
 
     /// Divides its goods among shipments, each of which takes what it has room for.
     pub fn fill_shipments(&mut self, room: Vec<(String, Goods)>) {
-        let (mut left, count) = (self.goods(), room.len());
+        let mut left = self.goods();
+        let count = room.len();
         for (index, (shipment, room)) in room.into_iter().enumerate() {
             let fitting = room
                 .into_iter()
@@ -135,7 +137,8 @@ impl Billed {
     #[must_use]
     pub fn of_parts(parts: Vec<BilledPart>) -> Option<Self> {
         let whole = Calculation::joined(parts.iter().map(|part| &part.calculation))?;
-        let (prices, products) = (whole.to_prices(), whole.by_product());
+        let prices = whole.to_prices();
+        let products = whole.by_product();
         let is_plain = whole.is_plain() && products.len() == whole.lines.len();
         let lines = products
             .into_iter()
@@ -143,9 +146,10 @@ impl Billed {
             .zip(&whole.lines)
             .map(|((sum, amount), line)| BilledLine {
                 product: sum.product.to_string(),
-                price: match is_plain {
-                    true => line.price,
-                    false => UnitPrice::from_amount(amount, &sum.quantity, &whole.currency).unwrap_or_default(),
+                price: if is_plain {
+                    line.price
+                } else {
+                    UnitPrice::from_amount(amount, &sum.quantity, &whole.currency).unwrap_or_default()
                 },
                 quantity: sum.quantity,
                 amount,
@@ -173,7 +177,8 @@ impl Billed {
     /// The only part of a document that states none.
     fn plain_part(&self) -> Option<BilledPart> {
         let lines = self.lines.iter().map(|line| {
-            let (product, quantity) = (line.product.parse().ok()?, line.quantity.clone());
+            let product = line.product.parse().ok()?;
+            let quantity = line.quantity.clone();
             Some(CommercialLine::plain(
                 product,
                 quantity,
@@ -225,9 +230,10 @@ impl Billed {
     /// One for each order, or one if there is no order.
     #[must_use]
     pub fn parts(&self) -> Cow<'_, [BilledPart]> {
-        match self.parts.is_empty() {
-            true => Cow::Owned(self.plain_part().into_iter().collect()),
-            false => Cow::Borrowed(&self.parts),
+        if self.parts.is_empty() {
+            Cow::Owned(self.plain_part().into_iter().collect())
+        } else {
+            Cow::Borrowed(&self.parts)
         }
     }
 

@@ -160,7 +160,8 @@ fn explain_amounts(void: &Replaced, replacement: &Replaced) -> Vec<SigningEffect
         let (Some(was), Some(part)) = (void.part_of(order), replacement.part_of(order)) else {
             continue;
         };
-        let (before, after) = (&was.calculation.fees, &part.calculation.fees);
+        let before = &was.calculation.fees;
+        let after = &part.calculation.fees;
         let added = after.iter().filter(|fee| same_fee(before, fee).is_none());
         for fee in before.iter().chain(added) {
             let [from, to] = [before, after].map(|fees| same_fee(fees, fee).map_or(0, |same| same.amount));
@@ -183,7 +184,8 @@ fn explain_amounts(void: &Replaced, replacement: &Replaced) -> Vec<SigningEffect
 }
 
 fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>) -> Result<Vec<SigningEffect>> {
-    let (sheet, is_invoice) = (void.sheet(workspace)?, void.invoiced.is_some());
+    let sheet = void.sheet(workspace)?;
+    let is_invoice = void.invoiced.is_some();
     let about = |code: &str| effect_message(code, []).with_value("number", &void.number);
     let totals = total_of(void).zip(replacement.as_ref().and_then(total_of));
     let mut effects = vec![match replacement.as_ref().zip(totals) {

@@ -128,7 +128,8 @@ impl Creditable {
 
     /// Adds an amount, which contains VAT in the proportion of all that stays uncredited, and frees the deposit.
     fn add_amount(&self, part: &mut BilledPart, amount: i64) {
-        let (available, mut taxes) = (self.left(BilledPart::total), Vec::new());
+        let available = self.left(BilledPart::total);
+        let mut taxes = Vec::new();
         let rest = available - part.total();
         for rate in self.billed.calculation.taxes.iter().map(|group| group.rate) {
             let share = |member: fn(&TaxGroup) -> i64| {
@@ -143,7 +144,8 @@ impl Creditable {
                     pro_rata(left, amount, rest)
                 }
             };
-            let (gross, tax) = (share(|group| group.net + group.tax), share(|group| group.tax));
+            let gross = share(|group| group.net + group.tax);
+            let tax = share(|group| group.tax);
             taxes.extend((amount != 0 && gross != 0).then_some(TaxGroup {
                 rate,
                 net: gross - tax,
@@ -170,7 +172,8 @@ fn entered_fees(
 ) -> Result<Vec<Vec<i64>>> {
     let mut unseen: Vec<(usize, &BillingFee)> = input.fees.iter().flatten().enumerate().collect();
     let freight = check_amount(input.freight, "freight")?.unwrap_or_default();
-    let (mut all, mut freight_left) = (Vec::new(), freight);
+    let mut all = Vec::new();
+    let mut freight_left = freight;
     for order in orders {
         let mut amounts = Vec::new();
         for (fee, left) in order.billed.calculation.fees.iter().zip(order.fees_left()) {
@@ -226,7 +229,9 @@ fn credit(
         .into_iter()
         .map(|lines| lines.quantities)
         .zip(entered_fees(orders, input, currency, draft)?);
-    let (mut parts, mut rests, mut closes) = (Vec::new(), Vec::new(), Vec::new());
+    let mut parts = Vec::new();
+    let mut rests = Vec::new();
+    let mut closes = Vec::new();
     for (order, entered) in orders.iter().zip(entered) {
         let all = (order.quantities_left(), order.fees_left());
         let (quantities, fees) = if cancels { &all } else { &entered };
@@ -280,7 +285,9 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         .billed
         .as_ref()
         .ok_or_else(|| ErrorCode::BillingNoPrices.with("value", &replaced.number))?;
-    let (only_order, mut lines, mut fees) = (replaced.sheet(workspace)?.order, Vec::new(), Vec::new());
+    let only_order = replaced.sheet(workspace)?.order;
+    let mut lines = Vec::new();
+    let mut fees = Vec::new();
     let mut new_prices = Vec::new();
     for part in former.parts().iter() {
         let order = part.order.as_ref().unwrap_or(&only_order);

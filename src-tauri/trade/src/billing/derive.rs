@@ -153,13 +153,12 @@ impl Sale<'_> {
     }
 
     fn relate_receipts<'l>(&self, lines: impl Iterator<Item = (&'l str, &'l PaymentLine)>) {
-        let (derivation, buyer) = (self.derivation, self.buyer.as_str());
+        let derivation = self.derivation;
+        let buyer = self.buyer.as_str();
         let mut seen = std::collections::BTreeMap::new();
         for (position, (currency, line)) in (0_i64..).zip(lines.filter(|(_, line)| line.confirmed)) {
-            let (transfer, day) = (
-                &line.transfer,
-                line.transfer.day.parse::<NaiveDate>().unwrap_or_default(),
-            );
+            let transfer = &line.transfer;
+            let day = line.transfer.day.parse::<NaiveDate>().unwrap_or_default();
             let rank = newest_first(&transfer.day, millis_of(&derivation.row.at) + position);
             derivation.relate_ranked(RECEIVED_FROM, buyer, rank, Some(position.to_string()));
             let is_new_money = line.amount > 0 && transfer.moved.is_none();
@@ -210,7 +209,9 @@ impl Sale<'_> {
     }
 
     fn add_invoice(&self, view: &InvoiceView, sheet: &InvoiceSheet) {
-        let (derivation, buyer, balance) = (self.derivation, self.buyer.as_str(), sheet.balance.as_ref());
+        let derivation = self.derivation;
+        let buyer = self.buyer.as_str();
+        let balance = sheet.balance.as_ref();
         let is_closed = balance.is_some_and(|balance| balance.open == 0);
         let rank = newest_first(&sheet.day, millis_of(&sheet.made)) + if is_closed { 0 } else { OPEN_FIRST };
         derivation.relate_ranked(INVOICED_TO, buyer, rank, None);

@@ -112,7 +112,8 @@ pub(super) fn assign<'a>(entered: &'a [BillingQuantity], wholes: &[Whole<'_>]) -
         let mut meant = places.get(entry.product.as_str()).cloned().unwrap_or_default();
         meant.sort_unstable();
         meant.retain(|&(part, _, at)| {
-            let (order, line) = (wholes[part].order, &wholes[part].calculation.lines[at]);
+            let order = wholes[part].order;
+            let line = &wholes[part].calculation.lines[at];
             assigned[part].entries[at].is_none()
                 && line.quantity.unit == entry.quantity.unit
                 && entry.order.as_deref().is_none_or(|named| named == order)
@@ -172,7 +173,8 @@ impl BillingDraft {
             .map(names::number_of)
             .unwrap_or_default();
         for (line, covered) in whole.calculation.lines.iter().zip(&whole.covered) {
-            let (row, unit) = (names::row(workspace, &line.product)?, line.quantity.unit);
+            let row = names::row(workspace, &line.product)?;
+            let unit = line.quantity.unit;
             let unbilled = || PricedLine {
                 quantity: Quantity::from_millionths(0, unit),
                 value: 0,

@@ -40,9 +40,10 @@ impl OpeningInvoice {
         if !(0..=MAX_BILLED).contains(&self.paid) || (self.total < 0 && self.paid > 0) {
             return Err(ErrorCode::BillingAmount.at("paid"));
         }
-        match self.due < self.day {
-            true => Err(ErrorCode::BillingEarlyDay.at("due").with("expected", self.day)),
-            false => Ok(()),
+        if self.due < self.day {
+            Err(ErrorCode::BillingEarlyDay.at("due").with("expected", self.day))
+        } else {
+            Ok(())
         }
     }
 

@@ -24,9 +24,10 @@ use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
 pub(super) fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
-    match amount <= most {
-        true => Ok(()),
-        false => Err(code.at("amount").with("expected", money_text(most, currency))),
+    if amount <= most {
+        Ok(())
+    } else {
+        Err(code.at("amount").with("expected", money_text(most, currency)))
     }
 }
 
@@ -50,9 +51,11 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, at): (i64, EventT
     }
     let no_prices = || ErrorCode::BillingNoPrices.with("value", &book.view.number);
     let balance = order_balance(pending, &book)?.ok_or_else(no_prices)?;
-    let (unused, currency) = (balance.deposit_received - balance.deposit_used, balance.currency);
+    let unused = balance.deposit_received - balance.deposit_used;
+    let currency = balance.currency;
     let uncovered = (balance.total - balance.invoiced - unused).max(0);
-    let (mut parts, mut rest) = (Parts::new(), gross);
+    let mut parts = Parts::new();
+    let mut rest = gross;
     for sheet in book.invoices.iter().filter(|sheet| sheet.lender.is_none()) {
         let Some(sums) = sheet.balance.as_ref().filter(|sums| sums.currency == currency) else {
             continue;
@@ -88,10 +91,12 @@ fn payment(
     input: &PaymentInput,
     (gross, at): (i64, EventTime),
 ) -> Result<(Payload, String)> {
-    let (sheet, us) = (read_invoice(pending, &invoice)?, pending.workspace.party());
+    let sheet = read_invoice(pending, &invoice)?;
+    let us = pending.workspace.party();
     let no_amount = || ErrorCode::BillingNoPrices.with("value", &sheet.number);
     let balance = sheet.balance.as_ref().ok_or_else(no_amount)?;
-    let (currency, write_off) = (balance.currency.clone(), input.write_off == Some(true));
+    let currency = balance.currency.clone();
+    let write_off = input.write_off == Some(true);
     if gross < 0 {
         if invoice.owner() != Some(us) {
             return Err(ErrorCode::BillingAmount.at("amount"));
@@ -169,7 +174,8 @@ pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Rev
     let about = parse_subject(&input.about)?;
     let transfer = checked_transfer(workspace, input)?;
     let day = days::parse_day(&transfer.day, "day")?;
-    let (pending, gross) = (PendingView::new(workspace), input.amount + transfer.charges);
+    let pending = PendingView::new(workspace);
+    let gross = input.amount + transfer.charges;
     let received = (gross, days::start_of(day)?);
     let (parts, currency) = if type_of(&about) == "order" {
         deposit(&pending, &about, received)?
@@ -179,7 +185,8 @@ pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Rev
         let (payload, currency) = payment(&pending, about, input, received)?;
         (vec![(payload, gross)], currency)
     };
-    let (mut changes, mut charges_left) = (Vec::new(), transfer.charges);
+    let mut changes = Vec::new();
+    let mut charges_left = transfer.charges;
     for (payload, part) in parts {
         let charges = charges_left.min(part.abs());
         charges_left -= charges;

@@ -48,7 +48,8 @@ fn billed_in(part: &BilledPart, shipment: &Subject) -> Goods {
 
 /// Whether a shipment's invoices bill these goods, before or after their credit notes.
 fn is_billed(book: &OrderBook, shipment: &Subject, packed: &Goods) -> bool {
-    let (mut gross, mut net) = (Goods::new(), Goods::new());
+    let mut gross = Goods::new();
+    let mut net = Goods::new();
     for (sign, part) in book
         .invoices_of(shipment.as_str())
         .flat_map(|sheet| signed_parts(sheet, book.subject.as_str()))
@@ -72,7 +73,8 @@ fn packed_shipments(steps: &[Step]) -> BTreeSet<&Subject> {
 }
 
 fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(OrderBook, Goods)>> {
-    let (pending, mut found) = (PendingView::new(workspace), Vec::new());
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
     for order in orders_of(workspace, shipment)? {
         if let Some(book) = OrderBook::find(&pending, &order)?
             && book.view.seller == PartyRef::Party(workspace.party())
@@ -87,10 +89,8 @@ fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(Orde
 
 /// The invoices that a correction outdates, with the changes that concern each.
 fn outdated(workspace: &Workspace, correction: &Correction) -> Result<BTreeMap<String, Vec<Repacked>>> {
-    let (unpacked, packed) = (
-        packed_shipments(&correction.voided),
-        packed_shipments(&correction.added),
-    );
+    let unpacked = packed_shipments(&correction.voided);
+    let packed = packed_shipments(&correction.added);
     let mut found: BTreeMap<String, Vec<Repacked>> = BTreeMap::new();
     for &shipment in &unpacked {
         // A packing for other orders goes into a new shipment.
@@ -151,9 +151,12 @@ fn restated(
     billed: &Billed,
     changes: &[Repacked],
 ) -> Result<Option<BillingInput>> {
-    let (mut orders, mut shipments, mut lines) = (Vec::new(), Vec::new(), Vec::new());
+    let mut orders = Vec::new();
+    let mut shipments = Vec::new();
+    let mut lines = Vec::new();
     for part in billed.parts().iter() {
-        let (order, mut goods) = (part.order.as_deref().unwrap_or(&sheet.order), part.goods());
+        let order = part.order.as_deref().unwrap_or(&sheet.order);
+        let mut goods = part.goods();
         let own = || changes.iter().filter(|change| change.order.as_str() == order);
         for change in own() {
             add_goods(&mut goods, -1, change.before.clone());
@@ -210,7 +213,8 @@ fn replace(
         return Ok(false);
     }
     let record: Hash = sheet.record.parse().map_err(|_| ErrorCode::BadRecord)?;
-    let (original, steps) = (Step::read(workspace, &record)?, correction.added.len());
+    let original = Step::read(workspace, &record)?;
+    let steps = correction.added.len();
     match correction.take_back(workspace, &record) {
         // A pledge, the buyer's consent or this device's mandate must not keep the packing wrong.
         Err(_) if correction.added.len() == steps => return Ok(false),

@@ -28,7 +28,8 @@ fn number(value: ImportValue) -> Cell {
 
 /// The total stands in an order's first line only, so that its column adds up.
 fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language: Language) -> Vec<Cell> {
-    let (sheet, delivery) = (&order.sheet, order.delivery.as_ref());
+    let sheet = &order.sheet;
+    let delivery = order.delivery.as_ref();
     let currency = sheet.currency.clone().unwrap_or_default();
     let local = |text: &LocalText| Cell::Text(in_language(text, language).to_owned());
     let label = |group: &str, value: serde_json::Value| {
@@ -58,7 +59,8 @@ fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language:
 
 /// The workbook of a tender's orders.
 pub(crate) fn export(workspace: &Workspace, subject: &str, language: &str) -> Result<GeneratedFile> {
-    let (language, (_, view)) = (parse_language(language)?, load(workspace, subject)?);
+    let language = parse_language(language)?;
+    let (_, view) = load(workspace, subject)?;
     let text = |name: &str| translate(language, &format!("buyers.{name}"), &[]);
     let mut rows = Vec::new();
     for order in orders(workspace, subject)? {

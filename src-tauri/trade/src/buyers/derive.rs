@@ -82,7 +82,8 @@ fn pledge(derivation: &Derivation<'_>, view: &OrderView, group: &Subject, is_cou
 
 /// A recent flag of us is a task until we reply.
 pub(crate) fn opinion(derivation: &Derivation<'_>, flag: &OpinionState) -> Result<()> {
-    let (workspace, us) = (derivation.workspace, derivation.workspace.party());
+    let workspace = derivation.workspace;
+    let us = derivation.workspace.party();
     if flag.stance != OpinionStance::Flag
         || flag.about.owner() != Some(us)
         || derivation.is_past(flag.time.plus_millis(FLAG_SHOWN_MILLIS))
@@ -91,7 +92,8 @@ pub(crate) fn opinion(derivation: &Derivation<'_>, flag: &OpinionState) -> Resul
     }
     let reply = workspace.node.opinion_of(&us, &flag.about)?;
     if reply.is_none_or(|reply| reply.time < flag.time) {
-        let (about, since) = (names::row(workspace, &flag.about)?, Some(flag.time.to_string()));
+        let about = names::row(workspace, &flag.about)?;
+        let since = Some(flag.time.to_string());
         let buyer = names::party_name(workspace, &derivation.subject.owner().unwrap_or(us))?;
         derivation.add_news(Now, entry_with_party("flag-unanswered", &about, since, buyer));
     }
@@ -101,7 +103,8 @@ pub(crate) fn opinion(derivation: &Derivation<'_>, flag: &OpinionState) -> Resul
 /// The task of a tender that is not closed: ours, or a group order of our goods.
 pub(crate) fn tender(derivation: &Derivation<'_>, tender: &TenderState) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
-    let (is_running, until) = (!derivation.is_past(tender.until), Some(tender.until.to_string()));
+    let is_running = !derivation.is_past(tender.until);
+    let until = Some(tender.until.to_string());
     if tender.seller() == Some(workspace.party()) {
         let totals = PledgeTotals::new(subject, tender, &workspace.node.pledges(subject)?);
         let count = [("count", totals.buyers.to_string())];

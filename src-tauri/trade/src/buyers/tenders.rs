@@ -49,7 +49,8 @@ fn group_of(workspace: &Workspace, tender: &Subject) -> Result<Option<(Party, Su
 /// is sealed, so not even validators know which it answers.
 pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderOrder>> {
     let (tender, view) = load(workspace, subject)?;
-    let (us, group) = (workspace.party(), group_of(workspace, &tender)?);
+    let us = workspace.party();
+    let group = group_of(workspace, &tender)?;
     let subjects: Vec<Subject> = match &group {
         Some((seller, _)) if *seller == us => {
             let pledges = workspace.node.pledges(&tender)?;
@@ -202,8 +203,9 @@ fn quotations(
         };
         changes.extend(order_changes(workspace, input)?);
     }
-    match changes.is_empty() {
-        true => Err(ErrorCode::TenderNoPledges.into()),
-        false => Ok(changes),
+    if changes.is_empty() {
+        Err(ErrorCode::TenderNoPledges.into())
+    } else {
+        Ok(changes)
     }
 }

@@ -40,9 +40,10 @@ fn check(sale: &ShopSale) -> Result<()> {
         return Err(out_of_bounds("shared.range", "quantity", 0, MAX_QUANTITY));
     }
     let amounts = [sale.amounts.total, sale.refunded_in_shop, sale.refunded_here];
-    match amounts.iter().all(|amount| (0..=MAX_AMOUNT).contains(amount)) {
-        true => Ok(()),
-        false => Err(ErrorCode::SalesAmount.at("total")),
+    if amounts.iter().all(|amount| (0..=MAX_AMOUNT).contains(amount)) {
+        Ok(())
+    } else {
+        Err(ErrorCode::SalesAmount.at("total"))
     }
 }
 
@@ -221,7 +222,8 @@ pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: 
     if known.shipment.is_some() {
         return Ok(());
     }
-    let (view, mut changes) = (load_order(workspace, order)?, Vec::new());
+    let view = load_order(workspace, order)?;
+    let mut changes = Vec::new();
     let was_cancelled = view.stage == OrderStage::Cancelled;
     if known.stage == ParcelStage::Cancelled {
         changes.extend((!was_cancelled).then_some(OrderChange::Cancel {}));
@@ -250,7 +252,8 @@ pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: 
 
 /// Signs each order's changes together with those that cancel, reopen or change it on the ledger as its sale then says.
 pub fn sign_aligned(workspace: &Workspace, orders: Vec<(Subject, Vec<Change>)>) -> Result<()> {
-    let (mut records, mut salted) = (Vec::new(), Vec::new());
+    let mut records = Vec::new();
+    let mut salted = Vec::new();
     for (order, changes) in orders {
         let mut correction = Correction::begin(None)?;
         correction.add(workspace, changes)?;

@@ -52,7 +52,8 @@ fn part_of(member: &str) -> (&str, Vec<&str>) {
 
 /// The stored form of an edit.
 pub(super) fn version<T: Serialize>(old: &T, new: &T, settles: bool) -> Value {
-    let (old, mut new) = (json!(old), json!(new));
+    let old = json!(old);
+    let mut new = json!(new);
     let members = [&old, &new]
         .into_iter()
         .filter_map(Value::as_object)
@@ -122,7 +123,8 @@ pub(super) fn merged<T: DeserializeOwned>(
     versions: impl Iterator<Item = Result<Option<Value>>>,
     conflicts: &mut Vec<ParcelConflict>,
 ) -> Result<Option<T>> {
-    let (mut edits, mut open) = (Vec::new(), Vec::new());
+    let mut edits = Vec::new();
+    let mut open = Vec::new();
     for version in versions.map_while(Result::transpose) {
         edits.push(version?);
         if edits.last().is_some_and(|edit| edit[BEFORE].is_null()) {

@@ -56,7 +56,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
         relate(PARCEL_STAGE, UNREADABLE, 0);
     });
     let Some(order) = read? else { return Ok(()) };
-    let (sale, numbers) = (&order.sale, &order.numbers);
+    let sale = &order.sale;
+    let numbers = &order.numbers;
     let day: NaiveDate = days::parse_day(&sale.ordered_on, "ordered")?;
     let rank = i64::from(day.num_days_from_ce());
     relate(PARCEL_STAGE, "all", rank);

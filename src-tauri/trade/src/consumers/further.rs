@@ -83,10 +83,8 @@ impl ConsumerOrder {
             Some(_) if is_free => i128::from(line.quantity),
             Some(_) => i128::from(line.net.max(0)),
         };
-        let (paid, total) = (
-            i128::from(whole.amounts.shipping),
-            whole.lines.iter().map(weight).sum::<i128>(),
-        );
+        let paid = i128::from(whole.amounts.shipping);
+        let total = whole.lines.iter().map(weight).sum::<i128>();
         let share = |line: &ShopLine| paid * weight(line) / total.max(1);
         let own = (self.sale.follows.as_ref()).map_or(paid, |follows| follows.lines.iter().map(share).sum());
         let left = own - self.taken(false).map(share).sum::<i128>();
@@ -173,9 +171,10 @@ pub(super) fn join(pending: &PendingView<'_>, order: &mut ConsumerOrder) -> Resu
             _ => {}
         }
     }
-    match first == order.order {
-        true => order.sale = whole,
-        false => (order.sale.refunded_here, order.first_sale) = (0, Some(Box::new(whole))),
+    if first == order.order {
+        order.sale = whole;
+    } else {
+        (order.sale.refunded_here, order.first_sale) = (0, Some(Box::new(whole)));
     }
     Ok(())
 }

@@ -134,7 +134,8 @@ pub(super) struct Versions<'a> {
 
 impl<'a> Versions<'a> {
     pub(super) fn read(pending: &PendingView<'a>, order: &Subject, found: &'a PendingSubject) -> Result<Option<Self>> {
-        let (workspace, us) = (pending.workspace, pending.workspace.party());
+        let workspace = pending.workspace;
+        let us = pending.workspace.party();
         let Some(entered) = entry_of(found).filter(|_| order.owner() == Some(us)) else {
             return Ok(None);
         };

@@ -73,7 +73,8 @@ pub fn free_code(workspace: &Workspace, name: &str) -> Result<String> {
     } else {
         letters.to_uppercase()
     };
-    let (mut code, mut counter) = (stem.clone(), 1);
+    let mut code = stem.clone();
+    let mut counter = 1;
     while shop(workspace, &partner_of(workspace, &code)?)?.is_some() {
         counter += 1;
         code = format!("{stem}{counter}");
@@ -92,10 +93,8 @@ pub fn new_shop(workspace: &Workspace, new: &Shop) -> Result<(Subject, Vec<Chang
 /// The partner of the shop with this code, and the records that give it these settings.
 pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Change>)> {
     check(shop)?;
-    let (partner, name) = (
-        partner_of(workspace, &shop.code)?,
-        LocalText::in_all_languages(&shop.name),
-    );
+    let partner = partner_of(workspace, &shop.code)?;
+    let name = LocalText::in_all_languages(&shop.name);
     let named = match PendingView::new(workspace).find_with_outbox(&partner)? {
         None => Some(Payload::PartnerNamed(PartnerNamed {
             number: format!("{SHOP_PREFIX}{}", shop.code),

@@ -17,9 +17,10 @@ pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Ve
     let bound = sides.contains(&&PartyRef::Party(*us)) && sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
     let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
     let in_time = is_open && (has_set_2 || view.shipments.is_empty());
-    match bound && in_time && view.contract.is_none() {
-        true => vec![(KindId::ContractOffered, None)],
-        false => Vec::new(),
+    if bound && in_time && view.contract.is_none() {
+        vec![(KindId::ContractOffered, None)]
+    } else {
+        Vec::new()
     }
 }
 
@@ -99,7 +100,8 @@ fn open_deadline(clause: &ClauseView) -> Option<String> {
 }
 
 fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
-    let (owes, open) = (clause.debtor == us, open_claim(clause));
+    let owes = clause.debtor == us;
+    let open = open_claim(clause);
     let mut actions = Vec::new();
     if let Some(offer) = open.and_then(|claim| claim.offer.as_ref()) {
         let own = (offer.by == us).then_some("contracts.own-offer");
@@ -170,9 +172,10 @@ pub(super) fn due_part_note(clause: &ClauseView, owes: bool) -> Option<ClauseNot
 }
 
 const fn due_note(outstanding: Bps, owes: bool) -> ClauseNote {
-    match owes {
-        true => ("claim-due", HomeColumn::Now, outstanding, None),
-        false => ("claim-unmet", HomeColumn::Waiting, outstanding, None),
+    if owes {
+        ("claim-due", HomeColumn::Now, outstanding, None)
+    } else {
+        ("claim-unmet", HomeColumn::Waiting, outstanding, None)
     }
 }
 
@@ -197,9 +200,10 @@ pub(super) fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote>
     }
     match (&clause.clause.owes, open_deadline(clause), more) {
         (ClauseAmount::Once { share }, Some(by), _) if matches!(clause.clause.when, Condition::Due { .. }) => {
-            Some(match owes {
-                true => ("claim-due", HomeColumn::Now, *share, Some(by)),
-                false => ("claim-unmet", HomeColumn::Waiting, *share, Some(by)),
+            Some(if owes {
+                ("claim-due", HomeColumn::Now, *share, Some(by))
+            } else {
+                ("claim-unmet", HomeColumn::Waiting, *share, Some(by))
             })
         }
         (.., Some(outcome)) if outcome.grows => Some(("claim-growing", HomeColumn::Watch, outcome.share, None)),

@@ -38,7 +38,8 @@ fn third_party_effect(workspace: &Workspace, third: &ThirdParty) -> Result<Signi
 }
 
 fn amendment_effects(signing: &SigningContext<'_>, amendment: &AmendmentOffered) -> Result<Vec<SigningEffect>> {
-    let (workspace, now) = (signing.workspace, signing.workspace.clock.now());
+    let workspace = signing.workspace;
+    let now = signing.workspace.clock.now();
     let state = workspace.pending_state(&amendment.contract)?;
     let Some(State::Contract(contract)) = state.as_deref() else {
         return Ok(Vec::new());

@@ -45,7 +45,8 @@ pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -
     Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
         with_order(workspace, order, |order| {
-            let (by, place) = (order.deadline, order.place);
+            let by = order.deadline;
+            let place = order.place;
             wording::clause_text(clause, &Delivery { by, place }, &lookup)
         })
     })?

@@ -58,7 +58,9 @@ fn unchanged_until(contract: &ContractState, term: &Term, start: Time) -> Option
         let outcome = clause_outcome(term, contract, start.plus_millis(millis));
         (outcome.share, outcome.grows)
     };
-    let (current, mut same, mut changed) = (amount_after(0), 0_i64, HORIZON_MILLIS);
+    let current = amount_after(0);
+    let mut same = 0_i64;
+    let mut changed = HORIZON_MILLIS;
     if amount_after(changed) == current {
         return None;
     }

@@ -66,7 +66,8 @@ pub(super) fn forwarded_fields(workspace: &Workspace, payload: &Payload) -> Resu
         Payload::EntryContested(record) => (record.contract.as_ref(), record.against),
         _ => return Ok(PrivateValues::new()),
     };
-    let (mut openings, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut openings = Vec::new();
+    let mut seen = BTreeSet::new();
     let order = contract.map_or(Ok(None), |contract| contract_order(workspace, contract))?;
     for subject in order.iter().chain(contract) {
         for one in timeline::history(workspace, subject)?.iter().rev() {
@@ -104,7 +105,8 @@ pub(super) fn order_value(workspace: &Workspace, dispute: &Subject, order: &Orde
 /// Adds the order's value and our answers, and fetches the shipments, which name no third party and so do not reach
 /// its desktop by themselves.
 pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Result<()> {
-    let (subject, us) = (parse_subject(&view.subject)?, workspace.party());
+    let subject = parse_subject(&view.subject)?;
+    let us = workspace.party();
     let is_third = view.referral.is_some_and(|referral| referral.party == us);
     if let Some(State::Dispute(dispute)) = workspace.pending_state(&subject)?.as_deref()
         && view.is_open()
@@ -152,7 +154,8 @@ pub(super) fn actions(view: &DisputeView, us: &Party) -> Vec<AvailableAction> {
 pub(super) fn home_note(view: &DisputeView, us: &Party) -> Option<HomeNote> {
     use workspace::hooks::system::HomeColumn::{Now, Waiting};
     let own = us.to_string();
-    let (by, against) = (parse_party(&view.by)?, parse_party(&view.against)?);
+    let by = parse_party(&view.by)?;
+    let against = parse_party(&view.against)?;
     let referral = view.referral.filter(|_| view.is_referred);
     let third = referral.map(|referral| PartyRef::Party(referral.party));
     let must_reply = own == view.against && !view.replied;

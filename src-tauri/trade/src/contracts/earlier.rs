@@ -127,9 +127,10 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     };
     let perspective = ContractPerspective::new(workspace, signing.us, &offer.order, [&offer.buyer, &offer.seller])?;
     let mut effects = perspective.accrued(&contract, &contract.terms, workspace.clock.now());
-    let code = match effects.is_empty() {
-        true => "consequence.accrued-nothing",
-        false => "consequence.shipping-begun",
+    let code = if effects.is_empty() {
+        "consequence.accrued-nothing"
+    } else {
+        "consequence.shipping-begun"
     };
     effects.insert(0, effect_message(code, []));
     Ok(effects)

@@ -99,7 +99,8 @@ fn fold_records(
 }
 
 fn replayed_record(decoded: &DecodedRecord, before: Option<&State>, after: &State) -> ReplayedRecord {
-    let (stored, mut changed) = (&decoded.stored, BTreeMap::new());
+    let stored = &decoded.stored;
+    let mut changed = BTreeMap::new();
     let json = |state: &State| {
         let mut members = serde_json::to_value(state).unwrap_or_default();
         if let State::Contract(contract) = state {

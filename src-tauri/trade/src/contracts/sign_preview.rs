@@ -132,10 +132,8 @@ fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec
             _ => None,
         },
         _ => {
-            let (mut lines, priced) = (
-                perspective.obligations(clauses(), contract.by),
-                weights::order_prices(workspace, order)?,
-            );
+            let mut lines = perspective.obligations(clauses(), contract.by);
+            let priced = weights::order_prices(workspace, order)?;
             let counts = weights::contract_weights(workspace, contract)?;
             lines.extend(weights::weight_effect(clauses(), &counts, priced));
             return Ok(lines);
@@ -186,9 +184,10 @@ impl ContractPerspective {
         subject: &Subject,
         [buyer, seller]: [&Party; 2],
     ) -> Result<Self> {
-        let (us, other) = match us == buyer {
-            true => (Side::Buyer, seller),
-            false => (Side::Seller, buyer),
+        let (us, other) = if us == buyer {
+            (Side::Buyer, seller)
+        } else {
+            (Side::Seller, buyer)
         };
         Ok(Self {
             own_side: us,
@@ -273,10 +272,8 @@ impl ContractPerspective {
 
     fn claim_effect(&self, contract: &ContractState, record: &ContractClaimed, now: Time) -> Option<SigningEffect> {
         let term = contract.terms.get(usize::from(record.clause))?;
-        let (party, amount) = (
-            ("party", self.counterparty.clone()),
-            ("amount", self.amount_of(record.share)),
-        );
+        let party = ("party", self.counterparty.clone());
+        let amount = ("amount", self.amount_of(record.share));
         // A claim is disputed from the start if it exceeds the amount by the debtor's own assertions.
         if clause_outcome(term, contract, record.as_of).share < record.share {
             return Some(effect_message("consequence.claim-disputed", [party, amount]));

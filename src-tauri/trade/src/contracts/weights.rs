@@ -44,9 +44,10 @@ pub(super) fn weight_effect<'a>(
     if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, ClauseAmount::InProportion { .. })) {
         return None;
     }
-    Some(match prices.is_some_and(|prices| match_prices(weights, &prices)) {
-        true => effect_message("consequence.lines-weighed", []),
-        false => effect_message("consequence.lines-misweighed", []),
+    Some(if prices.is_some_and(|prices| match_prices(weights, &prices)) {
+        effect_message("consequence.lines-weighed", [])
+    } else {
+        effect_message("consequence.lines-misweighed", [])
     })
 }
 
@@ -75,7 +76,8 @@ mod tests {
             (vec![9_999, 1], vec![500, 0], true),
             (vec![9_999, 1], vec![500], false),
         ] {
-            let (currency, freight) = ("EUR".to_owned(), 38_640);
+            let currency = "EUR".to_owned();
+            let freight = 38_640;
             let prices = Prices {
                 currency,
                 freight,

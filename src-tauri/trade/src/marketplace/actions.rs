@@ -128,7 +128,8 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
 
 /// The actions available to `us` on an invoice.
 pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
-    let (text, we) = (us.to_string(), PartyRef::Party(*us));
+    let text = us.to_string();
+    let we = PartyRef::Party(*us);
     let settled = view.standing == InvoiceStatus::Settled;
     let mut actions = Vec::new();
     if view.buyer == we && !settled {
@@ -196,7 +197,9 @@ fn pending_action(kind: KindId, by: &PartyRef, to: &PartyRef, until: Option<&Str
 
 /// The pending actions on an order.
 pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
-    let (buyer, seller, until) = (&view.buyer, &view.seller, view.until.as_ref());
+    let buyer = &view.buyer;
+    let seller = &view.seller;
+    let until = view.until.as_ref();
     match view.stage {
         // The task of a pledge depends on its group order; see `buyers::derive`.
         OrderStage::Enquired if view.answered_with.is_none() => {
@@ -217,7 +220,8 @@ pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
 }
 
 fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
-    let (buyer, seller) = (&view.buyer, &view.seller);
+    let buyer = &view.buyer;
+    let seller = &view.seller;
     let mut pending = Vec::new();
     let agreed = view.stage == OrderStage::Agreed;
     if let Some(change) = open_change(view) {
@@ -265,12 +269,10 @@ pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> 
     let (Ok(seller), Ok(payee)) = (view.seller.parse::<Party>(), payee.parse::<Party>()) else {
         return Vec::new();
     };
-    let (buyer, seller, payee, due) = (
-        &view.buyer,
-        PartyRef::Party(seller),
-        PartyRef::Party(payee),
-        Some(&view.due),
-    );
+    let buyer = &view.buyer;
+    let seller = PartyRef::Party(seller);
+    let payee = PartyRef::Party(payee);
+    let due = Some(&view.due);
     match view.standing {
         // A partner owes no answer and reports no payment, and the seller must not do so for it.
         InvoiceStatus::Open | InvoiceStatus::Owed if matches!(buyer, PartyRef::Partner(_)) => Vec::new(),
@@ -310,21 +312,23 @@ pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<Av
 /// The actions available to `us` on a certificate.
 pub(crate) fn certificate_actions(view: &CertificateView, us: &Party) -> Vec<AvailableAction> {
     let revoked = view.revoked.as_ref().map(|_| "marketplace.already-ended");
-    match view.issuer == us.to_string() {
-        true => vec![(KindId::CertificateRevoked, revoked)],
-        false => Vec::new(),
+    if view.issuer == us.to_string() {
+        vec![(KindId::CertificateRevoked, revoked)]
+    } else {
+        Vec::new()
     }
 }
 
 /// The actions available to `us` on a review.
 pub(crate) fn review_actions(view: &ReviewView, us: &Party) -> Vec<AvailableAction> {
     let seller = view.listing.parse::<Subject>().ok().and_then(|listing| listing.owner());
-    match seller == Some(*us) {
-        true => vec![(
+    if seller == Some(*us) {
+        vec![(
             KindId::ReviewAnswered,
             view.reply.as_ref().map(|_| "marketplace.review-reply"),
-        )],
-        false => Vec::new(),
+        )]
+    } else {
+        Vec::new()
     }
 }
 

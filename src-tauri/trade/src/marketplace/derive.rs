@@ -114,7 +114,8 @@ fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()
 }
 
 fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
-    let (holder, end) = (state.links.first().and_then(Subject::owner), state.valid_until);
+    let holder = state.links.first().and_then(Subject::owner);
+    let end = state.valid_until;
     if holder == Some(derivation.workspace.party())
         && !derivation.is_ours()
         && !state.revoked

@@ -104,7 +104,8 @@ pub(super) fn awaits_invoice(
 
 /// Sets [`OrderView::unbilled`] for an order's page, which must open even if an invoice cannot be read.
 pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
-    let (pending, order) = (PendingView::new(workspace), parse_subject(&view.subject)?);
+    let pending = PendingView::new(workspace);
+    let order = parse_subject(&view.subject)?;
     match awaits_invoice(&pending, view, || OrderBook::read(&pending, &order), || false) {
         // Its billing section says so.
         Err(error) if is_unreadable(&error) => {}
@@ -115,7 +116,8 @@ pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
 
 /// Whether more is delivered than is invoiced or has come back.
 fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
-    let (view, mut settled) = (&book.view, unbilled_returns(book));
+    let view = &book.view;
+    let mut settled = unbilled_returns(book);
     for (sign, part) in book.settled_parts() {
         for (product, quantity) in part.goods() {
             let sum = settled.entry(product).or_default();
@@ -147,7 +149,8 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     } else if view.invoices.is_empty() {
         return Ok(true);
     }
-    let (mut named, mut quantities) = (BTreeSet::new(), BTreeMap::<String, i64>::new());
+    let mut named = BTreeSet::new();
+    let mut quantities = BTreeMap::<String, i64>::new();
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };
         let Some(part) = billed.part_of(&view.subject) else {

@@ -94,12 +94,13 @@ fn check_order(target: &Target, row: &PackingRow) -> Result<()> {
         return Ok(());
     };
     let named = target.orders.iter().filter(|order| order.number == number);
-    match named
+    if named
         .flat_map(|order| &order.lines)
         .any(|line| line.product == row.product.as_str())
     {
-        true => Ok(()),
-        false => Err(ErrorCode::PackingOrder.at("order").with("value", number)),
+        Ok(())
+    } else {
+        Err(ErrorCode::PackingOrder.at("order").with("value", number))
     }
 }
 
@@ -171,9 +172,10 @@ pub(super) fn read_packing(pending: &PendingView<'_>, target: &Target, input: &P
     let mut reader = CartonReader::new(&target.catalogue, read_containers(&input.containers, &mut problems));
     let allowed = allowed_products(target);
     for (index, row) in number_through(&input.rows).iter().enumerate() {
-        let added = match allowed.as_ref().is_none_or(|all| all.contains(row.product.as_str())) {
-            true => check_order(target, row).and_then(|()| reader.add(index, row)),
-            false => Err((ErrorCode::PackingProduct.at("product")).with("value", number_of(&row.product))),
+        let added = if allowed.as_ref().is_none_or(|all| all.contains(row.product.as_str())) {
+            check_order(target, row).and_then(|()| reader.add(index, row))
+        } else {
+            Err((ErrorCode::PackingProduct.at("product")).with("value", number_of(&row.product)))
         };
         if let Err(error) = added {
             let field = format!("rows.{index}.{}", error.field.as_deref().unwrap_or("product"));

@@ -37,7 +37,8 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
     };
     let list = build_list(target.packages(), &cartons, &target.catalogue, None);
     let is_numbered = list.ranges.iter().all(|range| range.first.parse::<u32>().is_ok());
-    let (mut rows, mut next) = (Vec::new(), 1);
+    let mut rows = Vec::new();
+    let mut next = 1;
     for range in &list.ranges {
         let from = range.first.parse().ok().filter(|_| is_numbered).unwrap_or(next);
         next = range.totals.packages.saturating_add(from);
@@ -124,7 +125,8 @@ fn propose_route(
 
 /// The customer's references of orders, or else their numbers; then their numbers.
 fn order_references(workspace: &Workspace, orders: &[Subject]) -> Result<[String; 2]> {
-    let (mut references, mut numbers) = (Vec::new(), Vec::new());
+    let mut references = Vec::new();
+    let mut numbers = Vec::new();
     for order in orders {
         let sheet = if_here(sales::query::order_sheet(workspace, order))?;
         references.push(
@@ -153,7 +155,8 @@ fn with_references(workspace: &Workspace, mut marks: String, earlier: &[Subject]
 /// Replaces a word or words, but not a part of a longer one: order `7` is not in `C/NO. 1-70`.
 fn replace_word(text: &str, old: &str, new: &str) -> String {
     let is_edge = |next: Option<char>| next.is_none_or(|next| !next.is_ascii_alphanumeric() && next != '-');
-    let (mut replaced, mut done) = (String::new(), 0);
+    let mut replaced = String::new();
+    let mut done = 0;
     for (at, _) in text.match_indices(old).filter(|_| !old.is_empty()) {
         let end = at + old.len();
         if is_edge(text[..at].chars().next_back()) && is_edge(text[end..].chars().next()) {
@@ -216,7 +219,8 @@ fn fill_from_shipment(
     existing: &Existing,
     draft: &mut PackingDraft,
 ) -> Result<()> {
-    let (plan, input) = (&existing.amendment.details, &mut draft.input);
+    let plan = &existing.amendment.details;
+    let input = &mut draft.input;
     let details = read_packing(workspace, &target.subject, &existing.view)?;
     input.number.clone_from(&plan.number);
     input.legs.clone_from(&plan.legs);

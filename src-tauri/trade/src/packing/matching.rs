@@ -40,7 +40,8 @@ fn is_same(package: &Package, range: &Cartons, catalogue: &Catalogue) -> bool {
 
 pub(super) fn match_cartons(packages: &[Package], catalogue: &Catalogue, cartons: &[Cartons]) -> Matched {
     let signed: BTreeMap<u32, &Package> = first_numbers(packages).into_iter().zip(packages).collect();
-    let (mut kept, mut added) = (BTreeMap::new(), Vec::new());
+    let mut kept = BTreeMap::new();
+    let mut added = Vec::new();
     for range in cartons {
         let mut add = |from: u32, to: u32| {
             let mut part = range.clone();
@@ -50,7 +51,8 @@ pub(super) fn match_cartons(packages: &[Package], catalogue: &Catalogue, cartons
         let mut next = range.details.from;
         let start = signed.range(..=next).next_back().map_or(0, |(first, _)| *first);
         for (first, package) in signed.range(start..=range.details.to) {
-            let (from, to) = (next.max(*first), range.details.to.min(first + package.count() - 1));
+            let from = next.max(*first);
+            let to = range.details.to.min(first + package.count() - 1);
             if from <= to && is_same(package, range, catalogue) {
                 add(next, from - 1);
                 let mark = package.marks().nth((from - first) as usize).unwrap_or_default();

@@ -63,10 +63,8 @@ pub(crate) fn shipped(workspace: &Workspace, order: &str) -> Result<Shipped> {
 }
 
 fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
-    let (mut target, pending) = (
-        Target::load(workspace, &input.subject, input.orders.as_deref())?,
-        PendingView::new(workspace),
-    );
+    let mut target = Target::load(workspace, &input.subject, input.orders.as_deref())?;
+    let pending = PendingView::new(workspace);
     if target.orders.is_empty() {
         for row in input.rows.iter().take(checks::MAX_ROWS) {
             target.catalogue.add_product(&pending, &row.product)?;

@@ -21,7 +21,8 @@ fn span(row: &PackingRow) -> Option<(u32, u32)> {
         )
         .ok()
     };
-    let (from, count) = (row.from?, row.cartons.or_else(needed).unwrap_or(1));
+    let from = row.from?;
+    let count = row.cartons.or_else(needed).unwrap_or(1);
     Some((from, row.to.unwrap_or(from.saturating_add(count.saturating_sub(1)))))
 }
 
@@ -49,7 +50,8 @@ fn series_of(rows: &[PackingRow]) -> Vec<Series<'_>> {
 
 /// The rows with each series after the one before, if series overlap.
 pub(super) fn number_through(rows: &[PackingRow]) -> Vec<PackingRow> {
-    let (series, mut numbered) = (series_of(rows), rows.to_vec());
+    let series = series_of(rows);
+    let mut numbered = rows.to_vec();
     let spans = rows.iter().zip(&series);
     let mut spans: Vec<_> = spans.filter_map(|(row, series)| Some((span(row)?, series))).collect();
     spans.sort();
@@ -64,7 +66,8 @@ pub(super) fn number_through(rows: &[PackingRow]) -> Vec<PackingRow> {
         let extent = extents.entry(series).or_insert((from, to));
         extent.1 = to.max(extent.1);
     }
-    let (mut shifts, mut next) = (BTreeMap::new(), 0_u32);
+    let mut shifts = BTreeMap::new();
+    let mut next = 0_u32;
     for (row, series) in numbered.iter_mut().zip(&series) {
         let (Some(from), Some((first, last))) = (row.from, extents.get(series)) else {
             continue;

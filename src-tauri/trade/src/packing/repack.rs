@@ -28,9 +28,12 @@ pub(super) fn is_needed(
         return Ok(false);
     };
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
-    let is_repacked = existing.last_packing().is_some_and(|last| match added.is_empty() {
-        true => input.at.as_ref().is_some_and(|at| at.time != last.at.time),
-        false => existing.has_departed(),
+    let is_repacked = existing.last_packing().is_some_and(|last| {
+        if added.is_empty() {
+            input.at.as_ref().is_some_and(|at| at.time != last.at.time)
+        } else {
+            existing.has_departed()
+        }
     });
     // Only a correction takes the invoice along.
     let outdates_invoice = !added.is_empty()

@@ -75,10 +75,8 @@ fn divide(row: &PackingRow, count: Option<u32>, unit: Unit) -> Result<Division> 
         Some(Ok(0)) => Err(ErrorCode::PackingQuantity.at(field).with("value", 0)),
         other => other.transpose(),
     };
-    let (quantity, each) = (
-        positive(row.quantity, "quantity")?,
-        positive(row.per_carton, "per_carton")?,
-    );
+    let quantity = positive(row.quantity, "quantity")?;
+    let each = positive(row.per_carton, "per_carton")?;
     // One carton number alone names one carton.
     let is_single = row.from.is_some() && (quantity.is_none() || each.is_none());
     let count = count.or(is_single.then_some(1)).map(i64::from);
@@ -90,7 +88,8 @@ fn divide(row: &PackingRow, count: Option<u32>, unit: Unit) -> Result<Division> 
         (None, None, Some(_)) => return Err(ErrorCode::PackingMissing.at("quantity")),
     };
     amount(Decimal::from_minor(quantity, 6), unit, "quantity")?;
-    let (full, remainder) = (quantity / each, quantity % each);
+    let full = quantity / each;
+    let remainder = quantity % each;
     let needed = full + i64::from(remainder > 0);
     if let Some(count) = count.filter(|count| *count != needed) {
         let error = ErrorCode::PackingMismatch.at("quantity");
@@ -127,7 +126,8 @@ fn pro_rata(grams: i64, part: i64, whole: i64) -> i64 {
 
 /// Gives the full cartons of a row and its part-filled one the masses that add up to the row's totals.
 fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -> Result<()> {
-    let (full, is_split) = (i64::from(division.full), ranges.len() > 1);
+    let full = i64::from(division.full);
+    let is_split = ranges.len() > 1;
     for (field, total, each) in [
         ("net_grams", row.net_total_grams, row.net_grams),
         ("gross_grams", row.gross_total_grams, row.gross_grams),
@@ -148,7 +148,8 @@ fn apply_totals(row: &PackingRow, division: &Division, ranges: &mut [Cartons]) -
             [total, 0]
         };
         for (range, grams) in ranges.iter_mut().zip(parts) {
-            let (count, details) = (i64::from(range.count()), &mut range.details);
+            let count = i64::from(range.count());
+            let details = &mut range.details;
             let each = pro_rata(grams, 1, count);
             check_mass(Some(each.min(grams)), field)?;
             let exact = Some(grams).filter(|grams| *grams != each * count);
@@ -242,7 +243,8 @@ impl<'a> CartonReader<'a> {
 
     /// The part-filled carton after a range: it weighs as much less as the goods that it lacks.
     fn remainder_of(&self, full: &Cartons, division: &Division) -> Cartons {
-        let (part, whole) = (division.remainder, division.each);
+        let part = division.remainder;
+        let whole = division.each;
         let mut rest = full.clone();
         (rest.details.from, rest.details.to, rest.is_remainder) = (full.details.to + 1, full.details.to + 1, true);
         for (_, quantity) in &mut rest.contents {
@@ -288,7 +290,8 @@ impl<'a> CartonReader<'a> {
         }
         last.contents.extend(more.contents);
         last.lots.extend(more.lots);
-        let (details, more) = (&mut last.details, more.details);
+        let details = &mut last.details;
+        let more = more.details;
         details.orders.extend(more.orders);
         details.net_grams.extend(more.net_grams);
         details.net_total_grams.extend(more.net_total_grams);

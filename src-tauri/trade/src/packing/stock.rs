@@ -115,10 +115,8 @@ fn product_in(pending: &PendingView<'_>, catalogue: &Catalogue, found: &Candidat
 /// Whether a lot bears the number of one that was made because the stock did not cover this shipment.
 #[must_use]
 pub fn is_made_for(lot: &Subject, shipment: &Subject) -> bool {
-    let (number, prefix): (_, String) = (
-        number_of(lot),
-        number_of(shipment).chars().take(NUMBER_PREFIX).collect(),
-    );
+    let number = number_of(lot);
+    let prefix: String = number_of(shipment).chars().take(NUMBER_PREFIX).collect();
     number
         .rsplit_once('-')
         .is_some_and(|(start, serial)| start == prefix && serial.parse::<u32>().is_ok())
@@ -131,7 +129,8 @@ pub(super) fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quanti
 
 /// The quantity of each product in these cartons for which no lot is named, in the order of first mention.
 pub(super) fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
-    let (mut sums, mut positions): (Vec<(&Subject, Quantity)>, _) = (Vec::new(), BTreeMap::new());
+    let mut sums: Vec<(&Subject, Quantity)> = Vec::new();
+    let mut positions = BTreeMap::new();
     for range in cartons {
         for (product, each) in unnamed(range) {
             let all = each.millionths_in(each.unit).saturating_mul(range.count().into());
@@ -300,10 +299,8 @@ impl Stock {
                 let Some(article) = catalogue.article(product) else {
                     continue;
                 };
-                let (amount, is_loaded) = (
-                    quantity.millionths_in(article.unit),
-                    received_in.is_none() && loaded.contains(&lot),
-                );
+                let amount = quantity.millionths_in(article.unit);
+                let is_loaded = received_in.is_none() && loaded.contains(&lot);
                 if is_freed && received_in.is_none() {
                     self.deduct_recalled(product, &lot, amount);
                 }
@@ -424,12 +421,16 @@ impl Stock {
         demand: Vec<(&Subject, Quantity)>,
         (shipment, origin, time): (&str, &impl Fn(&Subject) -> String, Time),
     ) -> Result<Vec<(Subject, LotToMake)>> {
-        let (us, prefix): (_, String) = (workspace.party(), shipment.chars().take(NUMBER_PREFIX).collect());
-        let (mut made, mut serial, pending) = (Vec::new(), 0, workspace.node.pending_entries()?);
+        let us = workspace.party();
+        let prefix: String = shipment.chars().take(NUMBER_PREFIX).collect();
+        let mut made = Vec::new();
+        let mut serial = 0;
+        let pending = workspace.node.pending_entries()?;
         for (product, needed) in demand {
             let held = self.held(product);
             let lots = self.free.entry(product.clone()).or_default();
-            let (short, unit) = (needed.millionths_in(needed.unit) - held, needed.unit);
+            let short = needed.millionths_in(needed.unit) - held;
+            let unit = needed.unit;
             if short <= 0 {
                 continue;
             }
@@ -466,7 +467,8 @@ impl Stock {
 
     /// The packages of a range by number. It is split where a lot runs out, and the carton there holds both lots.
     pub(super) fn pack(&mut self, range: &Cartons) -> Vec<(u32, Package)> {
-        let (mut packages, mut from) = (Vec::new(), range.details.from);
+        let mut packages = Vec::new();
+        let mut from = range.details.from;
         let number = |product: &Subject| range.lots.get(product).map(|named| named.number.as_str());
         while from <= range.details.to {
             let fills = range.contents.iter().map(|(product, each)| {
@@ -499,8 +501,10 @@ impl Stock {
     }
 
     fn take_from(&mut self, product: &Subject, number: Option<&str>, each: &Quantity, count: u32) -> Vec<Content> {
-        let (mut contents, mut needed) = (Vec::new(), each.millionths_in(each.unit));
-        let (mut youngest, lots) = (self.youngest, self.queue(product, number));
+        let mut contents = Vec::new();
+        let mut needed = each.millionths_in(each.unit);
+        let mut youngest = self.youngest;
+        let lots = self.queue(product, number);
         while needed > 0
             && let Some(oldest) = lots.front_mut()
         {

@@ -71,7 +71,8 @@ impl Target {
         if workspace.node.rule_status().current < RuleSet::Two {
             return Err(UserError::relayed("shared.rule-set"));
         }
-        let (pending, us) = (PendingView::new(workspace), workspace.party());
+        let pending = PendingView::new(workspace);
+        let us = workspace.party();
         let mut target = match pending.view(subject)? {
             Some(View::Order(order)) if order.seller == PartyRef::Party(us) => Self {
                 subject: subject.clone(),
@@ -148,7 +149,8 @@ impl Target {
     }
 
     fn of_shipment(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
-        let (view, us) = (shipment_view(pending, subject)?, pending.workspace.party());
+        let view = shipment_view(pending, subject)?;
+        let us = pending.workspace.party();
         let found = pending.find_with_outbox(subject)?;
         let mut records = found.iter().flat_map(|found| &found.records);
         let plan = records.next().ok_or(ErrorCode::BadRecord)?.stored.record.id();
@@ -200,7 +202,8 @@ impl Target {
 
     /// The products of the orders with what is open apart from this shipment; without an order, all our products.
     pub(super) fn goods(&mut self, workspace: &Workspace) -> Result<Vec<GoodsToShip>> {
-        let (mut products, mut open) = (Vec::new(), BTreeMap::<Subject, Quantity>::new());
+        let mut products = Vec::new();
+        let mut open = BTreeMap::<Subject, Quantity>::new();
         for order in &self.orders {
             for line in self.open_lines(workspace, order)? {
                 products.push(line.product.clone());
@@ -214,7 +217,8 @@ impl Target {
         if self.orders.is_empty() {
             products.extend(own_products(workspace)?);
         }
-        let (pending, mut seen) = (PendingView::new(workspace), BTreeSet::new());
+        let pending = PendingView::new(workspace);
+        let mut seen = BTreeSet::new();
         let mut goods = Vec::new();
         for product in products.into_iter().filter(|product| seen.insert(product.clone())) {
             self.catalogue.add_product(&pending, &product)?;

@@ -56,7 +56,9 @@ pub(super) fn remember(
     corrected: Option<&PackingList>,
 ) -> Result<Vec<Change>> {
     let pending = PendingView::new(workspace);
-    let (reader, mut seen, mut changes) = (DetailsReader::new(workspace)?, BTreeSet::new(), Vec::new());
+    let reader = DetailsReader::new(workspace)?;
+    let mut seen = BTreeSet::new();
+    let mut changes = Vec::new();
     for range in packing.cartons.iter().filter(|range| !range.is_remainder) {
         let [(product, each)] = range.contents.as_slice() else {
             continue;

@@ -22,19 +22,23 @@ fn quantities(list: &Consignment, invoices: &[&TradeDocument], language: Languag
     }
     let billed = invoices.iter().flat_map(|invoice| &invoice.consignment.lines);
     let billed = sum_by_product(billed.map(|line| (&line.product, &line.quantity)));
-    let (packed, mut found) = (list.quantities(), Vec::new());
+    let packed = list.quantities();
+    let mut found = Vec::new();
     let text = |quantity: Option<&Quantity>| {
         quantity.map_or("0".to_owned(), |quantity| {
             Languages::only(language).quantity_text(quantity)
         })
     };
     for product in billed.keys().chain(packed.keys()).collect::<BTreeSet<_>>() {
-        let (billed, packed) = (billed.get(product), packed.get(product));
+        let billed = billed.get(product);
+        let packed = packed.get(product);
         if !billed
             .zip(packed)
             .is_some_and(|(billed, packed)| is_same_quantity(billed, packed))
         {
-            let (article, billed, packed) = (Row::from_subject(product).number, text(billed), text(packed));
+            let article = Row::from_subject(product).number;
+            let billed = text(billed);
+            let packed = text(packed);
             let values = [("article", article.as_str()), ("billed", &billed), ("packed", &packed)];
             found.push(translate(language, "papers.disagree.quantity", &values));
         }
@@ -52,7 +56,8 @@ fn boxes(list: &Consignment, invoices: &[&TradeDocument]) -> BTreeSet<&'static s
         if !invoice.more_transports.is_empty() {
             continue;
         }
-        let (billed, packed) = (invoice.packing.with_pallets, list.packing.with_pallets);
+        let billed = invoice.packing.with_pallets;
+        let packed = list.packing.with_pallets;
         let carriage = |trade: &Consignment| trade.transport.clone().map(|by| (by.document, by.conveyance));
         let containers = |trade: &Consignment| {
             Vec::from_iter(

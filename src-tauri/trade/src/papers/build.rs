@@ -78,7 +78,9 @@ impl<'a> Builder<'a> {
     /// The subject and choice that a document is stored under, whichever page it is asked for on.
     pub(super) fn home(&self, choice: &PaperChoice, subject: &Subject) -> Result<(Subject, PaperChoice)> {
         require_known(&self.pending, subject)?;
-        let (mut home, mut paper, mut number) = (subject.clone(), choice.paper, None);
+        let mut home = subject.clone();
+        let mut paper = choice.paper;
+        let mut number = None;
         match (type_of(subject), paper) {
             ("shipment", PdfKind::Invoice) => home = self.invoice_of(subject, choice.number.as_deref())?,
             ("invoice", PdfKind::CreditNote) => {
@@ -106,7 +108,9 @@ impl<'a> Builder<'a> {
 
     pub(super) fn content(&self, choice: &PaperChoice, subject: &Subject) -> Result<Content> {
         use super::types::PdfKind as Kind;
-        let (pending, workspace, number) = (&self.pending, self.pending.workspace, choice.number.as_deref());
+        let pending = &self.pending;
+        let workspace = self.pending.workspace;
+        let number = choice.number.as_deref();
         require_known(pending, subject)?;
         let mut content = match (type_of(subject), choice.paper) {
             (
@@ -159,15 +163,13 @@ impl<'a> Builder<'a> {
 
     /// The document as our firm prints it, without marks.
     pub(super) fn document(&self, content: Content) -> Result<TradeDocument> {
-        let (
-            workspace,
-            Content {
-                kind,
-                number,
-                date,
-                consignment,
-            },
-        ) = (self.pending.workspace, content);
+        let workspace = self.pending.workspace;
+        let Content {
+            kind,
+            number,
+            date,
+            consignment,
+        } = content;
         let stationery = match self.stationery(consignment.letterhead)? {
             Some(whole) => whole,
             None => letterhead_copy::stationery(workspace, consignment.letterhead)?,
@@ -246,10 +248,8 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
     if kind == PdfKind::Quotation {
         order = order.into_quoted(pending)?;
     }
-    let (issued, until) = (
-        order.issued(),
-        order.view.until.as_ref().and_then(|until| until.parse().ok()),
-    );
+    let issued = order.issued();
+    let until = order.view.until.as_ref().and_then(|until| until.parse().ok());
     let (kind, is_record) = match kind {
         PdfKind::Quotation => (TradeKind::Quotation { until }, true),
         PdfKind::OrderConfirmation => (TradeKind::OrderConfirmation, true),

@@ -30,7 +30,8 @@ pub(super) fn is_needed(workspace: &Workspace) -> Result<bool> {
 
 /// Copies the version in a record, once it is here.
 pub(super) fn write(workspace: &Workspace, record: &Hash) -> Result<()> {
-    let (store, key) = (&workspace.local_store, record.to_string());
+    let store = &workspace.local_store;
+    let key = record.to_string();
     if store.get(LETTERHEAD_COPIES, &key)?.is_none()
         && let Some(LetterheadSettings { logo, contact, .. }) =
             read_private_field::<LetterheadSettings>(workspace, record, LetterheadSettings::NAME)?

@@ -86,7 +86,8 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
 
 /// The documents of a subject.
 pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
-    let (pending, subject) = (PendingView::new(workspace), parse_subject(subject)?);
+    let pending = PendingView::new(workspace);
+    let subject = parse_subject(subject)?;
     require_known(&pending, &subject)?;
     let mut shipment = None;
     let mut e_invoice = None;
@@ -174,7 +175,8 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
         Some(order) => billing::query::bank_of_order(workspace, order)?.is_none(),
         None => false,
     };
-    let (totals, has_goods) = (trade.packing.totals, !trade.lines.is_empty());
+    let totals = trade.packing.totals;
+    let has_goods = !trade.lines.is_empty();
     let checks = [
         (Gap::Invoice, trade.invoices.is_empty() && !trade.orders.is_empty()),
         (Gap::InvoiceDiffers, trade.differs_from_invoices),

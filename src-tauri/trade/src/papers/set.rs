@@ -32,7 +32,8 @@ pub(crate) fn whole_set(
             .with("value", label)
             .with("expected", "next, draft, issued"));
     }
-    let (pending, shipment) = (PendingView::new(workspace), parse_subject(shipment)?);
+    let pending = PendingView::new(workspace);
+    let shipment = parse_subject(shipment)?;
     require_known(&pending, &shipment)?;
     if type_of(&shipment) != "shipment" {
         return Err(ErrorCode::PaperOfAnother.at("shipment"));
@@ -92,10 +93,12 @@ pub(crate) fn whole_set(
 
 /// The files are compressed already. Equal names are numbered.
 pub fn zip_files(files: Vec<(String, Vec<u8>)>) -> zip::result::ZipResult<Vec<u8>> {
-    let (mut archive, mut taken) = (ZipWriter::new(Cursor::new(Vec::new())), BTreeSet::new());
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    let mut taken = BTreeSet::new();
     for (name, content) in files {
         let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));
-        let (mut unique, mut count) = (name.clone(), 1);
+        let mut unique = name.clone();
+        let mut count = 1;
         while !taken.insert(unique.to_lowercase()) {
             count += 1;
             unique = format!("{stem} ({count}){extension}");

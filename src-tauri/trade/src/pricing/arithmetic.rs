@@ -10,7 +10,8 @@ pub(super) fn sum(amounts: impl IntoIterator<Item = i64>) -> i64 {
 
 /// `amount × part / whole`, rounded half up; 0 if there is no whole.
 pub(super) fn fraction(amount: i64, part: i64, whole: i64) -> i64 {
-    let (product, whole) = (i128::from(amount) * i128::from(part), i128::from(whole));
+    let product = i128::from(amount) * i128::from(part);
+    let whole = i128::from(whole);
     i64::try_from((product + whole / 2).checked_div(whole).unwrap_or_default()).unwrap_or(i64::MAX)
 }
 

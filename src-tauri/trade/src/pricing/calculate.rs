@@ -65,7 +65,8 @@ impl Pricing {
                 return Err(out_of_bounds("shared.list-length", field, 0, most));
             }
         }
-        let (mut counts, mut lines) = (BTreeMap::new(), Vec::new());
+        let mut counts = BTreeMap::new();
+        let mut lines = Vec::new();
         for (index, line) in self.lines.iter().enumerate() {
             lines.push(self.priced_line(index, next_ordinal(&mut counts, (&line.product, line.free)))?);
         }
@@ -107,7 +108,8 @@ impl Pricing {
 
     /// Quantity times price of a line, with that price.
     fn line_value(&self, index: usize) -> Result<(UnitPrice, i64)> {
-        let (line, field) = (&self.lines[index], format!("lines.{index}.price"));
+        let line = &self.lines[index];
+        let field = format!("lines.{index}.price");
         let is_charged = |other: &&CommercialLine| {
             !other.free && other.product == line.product && other.quantity.unit == line.quantity.unit
         };
@@ -139,7 +141,8 @@ impl Pricing {
     }
 
     fn priced_line(&self, index: usize, ordinal: u32) -> Result<PricedLine> {
-        let (line, field) = (&self.lines[index], |member: &str| format!("lines.{index}.{member}"));
+        let line = &self.lines[index];
+        let field = |member: &str| format!("lines.{index}.{member}");
         check_text(line.text.as_deref(), MAX_TEXT, &field("text"))?;
         line.check_details(index)?;
         let (price, value) = self.line_value(index)?;
@@ -165,7 +168,8 @@ impl Pricing {
     }
 
     fn priced_fees(&self) -> Result<Vec<PricedFee>> {
-        let (mut counts, mut fees) = (BTreeMap::new(), Vec::new());
+        let mut counts = BTreeMap::new();
+        let mut fees = Vec::new();
         for (index, fee) in self.fees.iter().enumerate() {
             check_text(fee.text.as_deref(), MAX_TEXT, &format!("fees.{index}.text"))?;
             if !is_amount(&fee.amount) {
@@ -207,7 +211,8 @@ impl Calculation {
                 .map(|fee| (fee.vat_rate, &mut fee.net, &mut fee.tax));
             let taxed: Vec<_> = lines.chain(fees).filter(|charge| charge.0 == Some(rate)).collect();
             let weights: Vec<i64> = taxed.iter().map(|charge| *charge.1).collect();
-            let (base, points) = (sum(weights.iter().copied()), i64::from(rate.0));
+            let base = sum(weights.iter().copied());
+            let points = i64::from(rate.0);
             let whole = i64::from(Bps::WHOLE.0) + if self.vat_included { points } else { 0 };
             let group_tax = rounded(rate, fraction(base, points, whole)).min(base).max(0);
             for ((_, net, tax), share) in taxed.into_iter().zip(apportion(group_tax, &weights)) {

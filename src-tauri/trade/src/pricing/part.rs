@@ -42,9 +42,10 @@ fn millionths(line: &PricedLine) -> i64 {
 
 /// `rest` if it differs from `exact` only by rounding.
 fn rest_or(exact: i64, rest: i64, tolerance: i64) -> i64 {
-    match rest >= 0 && rest.abs_diff(exact) <= tolerance.unsigned_abs() {
-        true => rest,
-        false => exact,
+    if rest >= 0 && rest.abs_diff(exact) <= tolerance.unsigned_abs() {
+        rest
+    } else {
+        exact
     }
 }
 
@@ -68,7 +69,8 @@ impl Calculation {
 
     /// An earlier line that a change has removed counts for the first of its product.
     fn taken(&self, earlier: &Earlier<'_>) -> Vec<Taken> {
-        let (positions, mut taken) = (self.positions(), vec![Taken::default(); self.lines.len()]);
+        let positions = self.positions();
+        let mut taken = vec![Taken::default(); self.lines.len()];
         for (sign, part) in earlier {
             for line in &part.lines {
                 let Some(own) = positions.get(&line.product) else {
@@ -77,7 +79,8 @@ impl Calculation {
                 let key = |line: &PricedLine| (line.free, line.ordinal);
                 let same = own.iter().find(|index| key(&self.lines[**index]) == key(line));
                 let index = same.copied().unwrap_or(own[0]);
-                let (known, unit) = (&mut taken[index], self.lines[index].quantity.unit);
+                let known = &mut taken[index];
+                let unit = self.lines[index].quantity.unit;
                 known.quantity = sum([known.quantity, sign * line.quantity.millionths_in(unit)]);
                 known.value = sum([known.value, sign * line.value]);
                 known.discount = sum([known.discount, sign * line.discount]);
@@ -97,7 +100,8 @@ impl Calculation {
     /// ones. An excess goes to its first line.
     #[must_use]
     pub fn spread(&self, quantity_of: impl Fn(&Subject) -> i64, earlier: &Earlier<'_>) -> Vec<i64> {
-        let (covered, mut quantities) = (self.covered(earlier), vec![0; self.lines.len()]);
+        let covered = self.covered(earlier);
+        let mut quantities = vec![0; self.lines.len()];
         for (product, own) in self.positions() {
             let mut left = quantity_of(product).max(0);
             for &index in &own {
@@ -113,7 +117,9 @@ impl Calculation {
 
     /// The amounts of a part, without the lines and fees of which it has nothing.
     pub fn part(&self, part: Part<'_>) -> Result<Self> {
-        let (mut lines, mut is_complete, mut covered) = (Vec::new(), true, 0);
+        let mut lines = Vec::new();
+        let mut is_complete = true;
+        let mut covered = 0;
         for (index, (line, taken)) in self.lines.iter().zip(self.taken(part.earlier)).enumerate() {
             let quantity = part.quantities.get(index).copied().unwrap_or_default();
             // At the agreed price, so that an earlier part at another price shifts no share.
@@ -130,9 +136,12 @@ impl Calculation {
         }
         let subtotal = sum(lines.iter().map(|line| line.amount));
         let so_far = sum([covered, subtotal]);
-        let due = |amount: i64| match is_complete {
-            true => amount,
-            false => fraction(amount, so_far, self.subtotal).min(amount),
+        let due = |amount: i64| {
+            if is_complete {
+                amount
+            } else {
+                fraction(amount, so_far, self.subtotal).min(amount)
+            }
         };
         let roundings = i64::try_from(part.earlier.len()).unwrap_or_default() * i64::from(is_complete);
         let granted = part.sum_earlier(|earlier| earlier.discount);
@@ -172,14 +181,18 @@ impl Calculation {
     fn part_of_line(&self, line: &PricedLine, quantity: i64, taken: Taken) -> Option<PricedLine> {
         let part = Quantity::from_millionths(quantity, line.quantity.unit);
         part.millionths()?;
-        let exact = match line.value_of(&line.quantity, &self.currency) == Some(line.value) {
-            true => line.value_of(&part, &self.currency)?,
-            false => Some(fraction(line.value, quantity, millionths(line))).filter(is_amount)?,
+        let exact = if line.value_of(&line.quantity, &self.currency) == Some(line.value) {
+            line.value_of(&part, &self.currency)?
+        } else {
+            Some(fraction(line.value, quantity, millionths(line))).filter(is_amount)?
         };
         let beyond = sum([taken.quantity, quantity]) - millionths(line);
-        let rounded = |exact: i64, rest: i64| match beyond == 0 || (beyond < 0 && exact > rest) {
-            true => rest_or(exact, rest, taken.parts),
-            false => exact,
+        let rounded = |exact: i64, rest: i64| {
+            if beyond == 0 || (beyond < 0 && exact > rest) {
+                rest_or(exact, rest, taken.parts)
+            } else {
+                exact
+            }
         };
         let value = rounded(exact, line.value - taken.value);
         let charged = if line.free { 0 } else { value };

@@ -36,7 +36,8 @@ impl Calculation {
     /// Each product once, in the order of its first line.
     #[must_use]
     pub fn by_product(&self) -> Vec<ProductValue> {
-        let (mut positions, mut products) = (BTreeMap::new(), Vec::<ProductValue>::new());
+        let mut positions = BTreeMap::new();
+        let mut products = Vec::<ProductValue>::new();
         for line in &self.lines {
             let position = *positions.entry(&line.product).or_insert(products.len());
             if position == products.len() {

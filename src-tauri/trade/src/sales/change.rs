@@ -183,7 +183,8 @@ pub(super) fn review_correction(
     refuse_consumer_order(workspace, &sheet.view)?;
     let view = &sheet.view;
     input.delivery = input.delivery.or(view.delivery.clone());
-    let (is_agreed, known) = (view.stage == OrderStage::Agreed, other_side(workspace, view));
+    let is_agreed = view.stage == OrderStage::Agreed;
+    let known = other_side(workspace, view);
     let other = input.party.clone().filter(|party| *party != known);
     if other.is_none() && input.purpose != OrderPurpose::Change {
         return super::review_order(workspace, input, chosen);

@@ -136,14 +136,16 @@ fn take_back_change(workspace: &Workspace, correction: &mut Correction, order: &
         Some(Change::Close {}) => view.closed,
         _ => return Err(ErrorCode::SharedVoidKind.into()),
     };
-    match holds {
-        true => add_step(workspace, correction, &view, OrderStep::Reopen),
-        false => Ok(()),
+    if holds {
+        add_step(workspace, correction, &view, OrderStep::Reopen)
+    } else {
+        Ok(())
     }
 }
 
 fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step: &Step) -> Result<Vec<SigningEffect>> {
-    let (other, mut effects) = (other_side(workspace, view), Vec::new());
+    let other = other_side(workspace, view);
+    let mut effects = Vec::new();
     if !has_keyless_side(view) {
         effects.push(party_effect(workspace, "consequence.order-proposed", &other)?);
     }
@@ -207,10 +209,8 @@ fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result
     };
     let mut exceeded = Vec::new();
     for packed in Correction::before(|| shipped_of(workspace, &load_order(workspace, &order)?))?.lines {
-        let (unit, line) = (
-            packed.shipped.unit,
-            lines.iter().find(|line| line.product == packed.product),
-        );
+        let unit = packed.shipped.unit;
+        let line = lines.iter().find(|line| line.product == packed.product);
         if packed.shipped.millionths_in(unit) > line.map_or(0, |line| line.quantity.millionths_in(unit)) {
             exceeded.push(names::row(workspace, &packed.product)?.number);
         }

@@ -141,7 +141,8 @@ fn remembered_terms(workspace: &Workspace, input: &OrderInput) -> Result<Option<
         return Ok(None);
     };
     let known = customer_terms(workspace, &party)?.unwrap_or_default();
-    let (old, new) = (known.clone(), input.terms.clone().unwrap_or_default());
+    let old = known.clone();
+    let new = input.terms.clone().unwrap_or_default();
     let delivery = input.delivery.clone().filter(|_| old.incoterm.is_none());
     let is_priced = input.lines.iter().any(|line| {
         let selling_price = line.selling_unit.as_ref().and_then(|unit| unit.price);
@@ -239,7 +240,7 @@ fn renamed_in_terms(workspace: &Workspace, old: &str, new: &str) -> Result<Vec<C
     let mut changes = Vec::new();
     for row in workspace.node.page(&firms)?.rows {
         let customer = parse_subject(&row.subject)?;
-        let known: Option<CustomerTerms> = if_here(details::read(workspace, &customer))?.flatten();
+        let known: Option<CustomerTerms> = details::read(workspace, &customer)?;
         if let Some(mut terms) = known.filter(|terms| terms.price_list.as_deref() == Some(old)) {
             terms.price_list = Some(new.to_owned());
             changes.push(details::change(workspace, &customer, &terms)?);

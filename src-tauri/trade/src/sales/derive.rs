@@ -23,7 +23,8 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         return Ok(None);
     };
     let us = workspace.party();
-    let (sells, buys) = (seller == PartyRef::Party(us), buyer == PartyRef::Party(us));
+    let sells = seller == PartyRef::Party(us);
+    let buys = buyer == PartyRef::Party(us);
     if sells {
         derivation.relate(SOLD_TO, subject_of(&buyer).as_str());
     }
@@ -52,7 +53,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         derivation.relate(OWN_SALE, "");
     }
     let reference = facts.reference.clone();
-    derivation.set_facts(facts, deadline::derive(derivation, view)?);
+    derivation.set_facts(facts, derivation.or_mark(deadline::derive(derivation, view))?.flatten());
     Ok(reference)
 }
 

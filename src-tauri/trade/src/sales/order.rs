@@ -58,9 +58,10 @@ pub(crate) fn load_order(workspace: &Workspace, order: &Subject) -> Result<Order
 
 /// The side of an order that is not ours.
 pub(super) fn other_side(workspace: &Workspace, order: &OrderView) -> PartyRef {
-    match order.seller == PartyRef::Party(workspace.party()) {
-        true => order.buyer.clone(),
-        false => order.seller.clone(),
+    if order.seller == PartyRef::Party(workspace.party()) {
+        order.buyer.clone()
+    } else {
+        order.seller.clone()
     }
 }
 
@@ -140,7 +141,8 @@ pub(super) fn preview(workspace: &Workspace, input: &OrderInput) -> Result<Optio
 
 /// One line for each product, with the sum of its quantities.
 fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
-    let (mut lines, mut seen) = (Vec::<Line>::new(), BTreeMap::new());
+    let mut lines = Vec::<Line>::new();
+    let mut seen = BTreeMap::new();
     for (index, line) in commercial.iter().enumerate() {
         let (position, first) = *seen.entry(&line.product).or_insert((lines.len(), index));
         let Some(known) = lines.get_mut(position) else {
@@ -167,10 +169,8 @@ fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
 
 /// The amounts of an input; `None` if it says nothing about prices.
 fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
-    let (freight, fees) = (
-        input.freight.unwrap_or_default(),
-        input.fees.clone().unwrap_or_default(),
-    );
+    let freight = input.freight.unwrap_or_default();
+    let fees = input.fees.clone().unwrap_or_default();
     let is_priced = |line: &CommercialLine| {
         line.price.or(line.agreed_price()).is_some()
             || line.amount.is_some()
@@ -275,7 +275,8 @@ fn document(workspace: &Workspace, input: &OrderInput, order: Option<&OrderView>
         Some(order) => (order.number.clone(), Some(other_side(workspace, order))),
         None => (new_number(workspace, input)?, input.party.clone()),
     };
-    let (party, periods) = (party.ok_or_else(|| missing("party"))?, periods_of(input));
+    let party = party.ok_or_else(|| missing("party"))?;
+    let periods = periods_of(input);
     let us = PartyRef::Party(workspace.party());
     let until = || input.until.ok_or_else(|| missing("until"));
     Ok(match (input.purpose, party, input.order.clone()) {

@@ -205,7 +205,8 @@ pub fn calculation_of(view: &OrderView, prices: &Prices, terms: &OrderTerms) -> 
     for (index, (line, amount)) in view.lines.iter().zip(&prices.lines).enumerate() {
         let price = terms.unit_prices.as_ref().and_then(|stated| stated.get(index).copied());
         let price = price.filter(|price| price.0 <= MAX_AMOUNT);
-        let (product, quantity) = (parse_subject(&line.product)?, line.ordered.clone());
+        let product = parse_subject(&line.product)?;
+        let quantity = line.ordered.clone();
         lines.push(CommercialLine::plain(
             product,
             quantity,

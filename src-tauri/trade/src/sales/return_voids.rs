@@ -37,7 +37,8 @@ pub(super) fn take_back(
             correction.take_back(workspace, &later.id())?;
         }
     }
-    let (view, mut void) = (load_order(workspace, order)?, Void::of(&original.record)?);
+    let view = load_order(workspace, order)?;
+    let mut void = Void::of(&original.record)?;
     let known = view.returns.iter().find(|known| known.record == request.to_string());
     let known = known.ok_or(ErrorCode::SharedVoidAgain)?;
     if let Payload::ReturnAsked(ReturnAsked { parts: Some(_), .. }) = *void.original {
@@ -58,9 +59,10 @@ pub(super) fn take_back(
         let in_time =
             request.reason == ReturnReason::Withdrawal && Some(&known.asked) <= view.withdrawal_until.as_ref();
         let approves = |payload: &Payload| matches!(payload, Payload::ReturnAnswered(answer) if answer.agreed);
-        let agreed = match has_keyless_side(&view) {
-            true => in_time || steps.iter().any(|step| approves(&step.payload)),
-            false => !releases_return(&void.original),
+        let agreed = if has_keyless_side(&view) {
+            in_time || steps.iter().any(|step| approves(&step.payload))
+        } else {
+            !releases_return(&void.original)
         };
         void.reopens = Some(Box::new(ReopenedReturn { agreed, request }));
     }

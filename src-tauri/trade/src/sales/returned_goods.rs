@@ -34,12 +34,16 @@ use workspace::signing::types::Review;
 /// The lots of an order's products that were packed for a customer without a key and have not come back. A shipment
 /// may have left without a record of its departure.
 pub(super) fn returnable(workspace: &Workspace, order: &Subject, with_packed: bool) -> Result<Vec<ReturnableLot>> {
-    let (view, us) = (load_order(workspace, order)?, workspace.party());
+    let view = load_order(workspace, order)?;
+    let us = workspace.party();
     if view.seller != PartyRef::Party(us) {
         return Err(ErrorCode::BillingNotSeller.with("value", &view.number));
     }
-    let (pending, mut catalogue, mut found) = (PendingView::new(workspace), Catalogue::default(), Vec::new());
-    let (back, shipped) = (OrderBook::read(&pending, order)?.back, shipped_of(workspace, &view)?);
+    let pending = PendingView::new(workspace);
+    let mut catalogue = Catalogue::default();
+    let mut found = Vec::new();
+    let back = OrderBook::read(&pending, order)?.back;
+    let shipped = shipped_of(workspace, &view)?;
     for tracked in &view.shipments {
         let shipment = parse_subject(&tracked.subject)?;
         let sent = shipment_view(&pending, &shipment)?;

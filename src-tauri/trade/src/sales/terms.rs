@@ -49,9 +49,10 @@ pub(super) fn check_order_terms(terms: &OrderTerms) -> Result<()> {
 }
 
 pub(crate) fn check_currency(currency: &str) -> Result<()> {
-    match is_currency(currency) {
-        true => Ok(()),
-        false => Err(ErrorCode::SalesCurrency.at("currency").with("value", currency)),
+    if is_currency(currency) {
+        Ok(())
+    } else {
+        Err(ErrorCode::SalesCurrency.at("currency").with("value", currency))
     }
 }
 

@@ -66,7 +66,8 @@ impl UnitPrice {
     /// Its digits and decimal places, without zeros beyond the currency's decimals.
     #[must_use]
     pub fn digits(self, currency: &str) -> (i64, u8) {
-        let (mut digits, mut scale) = (self.0, Self::SCALE);
+        let mut digits = self.0;
+        let mut scale = Self::SCALE;
         while scale > minor_digits(currency) && digits % 10 == 0 {
             (digits, scale) = (digits / 10, scale - 1);
         }
@@ -281,7 +282,9 @@ impl OrderSheetLine {
     /// The price of a part of the line in minor units: by the unit price if that gives the line's amount, else pro rata.
     #[must_use]
     pub fn amount_of(&self, part: &Quantity, currency: &str) -> Option<i64> {
-        let (price, amount, unit) = (self.price?, self.amount?, self.quantity.unit);
+        let price = self.price?;
+        let amount = self.amount?;
+        let unit = self.quantity.unit;
         let part = part.millionths_in(unit);
         if price.times(&self.quantity, currency) == Some(amount) {
             return price.times(&Quantity::from_millionths(part, unit), currency);

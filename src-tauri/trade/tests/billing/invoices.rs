@@ -124,7 +124,8 @@ fn one_invoice_covers_two_orders_and_shipments_and_credit_notes_follow_discount_
     );
 
     // 100 × 10.00, less 3%, plus 13%.
-    let (invoice, mut returned) = (firm.subject("invoice", "N1"), line(&firm, "A", 100, None));
+    let invoice = firm.subject("invoice", "N1");
+    let mut returned = line(&firm, "A", 100, None);
     returned["order"] = json!(second);
     sign(&firm, bill(json!({ "about": invoice, "lines": [returned] })));
     assert_eq!(

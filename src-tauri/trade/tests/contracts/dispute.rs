@@ -50,12 +50,14 @@ impl Case {
         let buyer = network.join("Rhine Home", "DE", "buyer");
         let seller = network.join("Jilin Textiles", "CN", "manufacturer");
         let arbitrator = network.join("Chamber", "HK", "inspector");
-        let (order, contract) = (buyer.subject("order", "PO-1"), buyer.subject("contract", "V-1"));
+        let order = buyer.subject("order", "PO-1");
+        let contract = buyer.subject("contract", "V-1");
         let mug = json!({ "number": "MUG", "name": { "en": "Mug" }, "unit": "H87" });
         seller.sign("supply-chain.product-defined.1", mug, json!({}));
         seller.wait_until_sent();
         let now = buyer.app().workspace().unwrap().clock.now();
-        let (by, to) = (now.plus_millis(-40 * DAY_MILLIS), place("Duisburg", "DEDUI"));
+        let by = now.plus_millis(-40 * DAY_MILLIS);
+        let to = place("Duisburg", "DEDUI");
         let lines = json!([{ "product": seller.subject("product", "MUG"), "quantity": pieces(100) }]);
         let delivery = json!({ "incoterm": "DAP", "place": to, "by": by });
         let ordered = json!({ "number": "PO-1", "seller": seller.party, "lines": lines, "delivery": delivery });
@@ -145,7 +147,8 @@ impl Case {
     }
 
     fn arbitrate(&self, claim: &str) {
-        let (dispute, contract) = (self.buyer.subject("dispute", "D-1"), &self.contract);
+        let dispute = self.buyer.subject("dispute", "D-1");
+        let contract = &self.contract;
         let file = json!({ "call": "document-attach", "name": "letter.txt", "media_type": "text/plain", "file": encode_base64(b"Please") });
         let attached = json!([self.buyer.call(file)["id"]]);
         let referred = json!({ "number": "D-1", "contract": contract, "claim": claim, "against": self.seller.party, "third_party": self.third_party() });
@@ -192,10 +195,8 @@ impl Case {
     }
 
     fn contest(&self) {
-        let (entries, dispute) = (
-            json!({ "call": "credit-entries" }),
-            self.seller.subject("dispute", "W-1"),
-        );
+        let entries = json!({ "call": "credit-entries" });
+        let dispute = self.seller.subject("dispute", "W-1");
         let is_only_entry = |lines: &Value| {
             lines[0]["entry"]["records"]
                 .as_array()

@@ -31,7 +31,8 @@ impl ContractFixture {
     fn new() -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
-        let (buyer, seller) = (party_with_role(&app, "buyer"), party_with_role(&app, "manufacturer"));
+        let buyer = party_with_role(&app, "buyer");
+        let seller = party_with_role(&app, "manufacturer");
         let deal = Self {
             app,
             buyer,
@@ -162,7 +163,9 @@ impl ContractFixture {
 #[test]
 fn contract_runs_from_offer_to_settled_claim() {
     let deal = ContractFixture::new();
-    let (buyer, seller, none) = (deal.buyer.as_str(), deal.seller.as_str(), json!({}));
+    let buyer = deal.buyer.as_str();
+    let seller = deal.seller.as_str();
+    let none = json!({});
     let order = deal.open(buyer, &deal.order_subject());
     let offers = |detail: &Value| detail["actions"].to_string().contains("contracts.offered");
     assert!(offers(&order));

@@ -53,11 +53,14 @@ fn listing(trade: &TradeFixture, product: &str, claims: &[Value]) -> Value {
 }
 
 fn deliver(trade: &TradeFixture, order: &str, consignee: &Value, number: &str) -> String {
-    let (seller, from, to) = (&trade.seller, place("Ningbo", "CNNBO"), place("Duisburg", "DEDUI"));
+    let seller = &trade.seller;
+    let from = place("Ningbo", "CNNBO");
+    let to = place("Duisburg", "DEDUI");
     let plan = json!({ "number": number, "consignor": { "party": seller }, "consignee": consignee, "orders": [order],
         "legs": [{ "from": from, "to": to, "mode": "rail" }] });
     sign_each(trade, seller, "logistics.shipment-planned", [plan]);
-    let (shipment, lot) = (subject("shipment", seller, number), subject("lot", seller, "TL-1"));
+    let shipment = subject("shipment", seller, number);
+    let lot = subject("lot", seller, "TL-1");
     let package = json!({ "mark": "1", "kind": "CT", "contents": [{ "subject": lot, "quantity": pieces(5) }] });
     let packed = json!({ "shipment": shipment, "packages": [package], "place": from, "at": trade.now() });
     sign_each(trade, seller, "logistics.packed", [packed]);
@@ -70,7 +73,9 @@ fn deliver(trade: &TradeFixture, order: &str, consignee: &Value, number: &str) -
 
 /// A received order with a flag, a delivery to a customer without a key, and an unshipped order.
 fn plant_orders(trade: &TradeFixture, product: &str, number: &str) {
-    let (seller, buyer, bought) = (&trade.seller, &trade.buyer, subject("order", &trade.buyer, number));
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
+    let bought = subject("order", &trade.buyer, number);
     let offer = trade.submit(buyer, "marketplace.ordered", order(trade, number), json!({}));
     sign_each(
         trade,
@@ -92,7 +97,8 @@ fn plant_orders(trade: &TradeFixture, product: &str, number: &str) {
 }
 
 fn plant_tenders(trade: &TradeFixture, product: &str) {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let request = json!({ "number": "RFQ-T", "lines": [{ "name": { "en": "Covers" }, "quantity": pieces(5) }],
         "delivery": delivery(trade), "until": trade.days_from_now(1) });
     sign_each(
@@ -115,7 +121,8 @@ fn plant_tenders(trade: &TradeFixture, product: &str) {
 }
 
 fn add_crowd(trade: &TradeFixture, certifier: &Value) {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let numbers = |count: u32| (0..count).map(|index| format!("X-{index}"));
     let products = numbers(201).map(|number| json!({ "number": number, "name": { "en": "Thing" }, "unit": "H87" }));
     sign_each(trade, seller, "supply-chain.product-defined", products);
@@ -160,16 +167,12 @@ fn next_in_old_series(trade: &TradeFixture) -> Value {
 #[test]
 fn old_orders_tenders_and_listings_are_found() {
     let trade = &TradeFixture::new();
-    let (seller, buyer, certifier) = (
-        &trade.seller,
-        &trade.buyer,
-        &json!(party_with_role(&trade.app, "carrier")),
-    );
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
+    let certifier = &json!(party_with_role(&trade.app, "carrier"));
     let (product, _) = create_goods(trade);
-    let (evidence, offer) = (
-        subject("certificate", certifier, "T-C"),
-        subject("listing", seller, "T-1"),
-    );
+    let evidence = subject("certificate", certifier, "T-C");
+    let offer = subject("listing", seller, "T-1");
     sign_each(
         trade,
         certifier,

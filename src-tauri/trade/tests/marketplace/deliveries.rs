@@ -229,7 +229,9 @@ fn home_names_the_complete_order_of_a_short_shipment() {
 #[test]
 fn returned_goods_leave_the_customer_and_are_shipped_again() {
     let factory = &Factory::solo(1);
-    let (firm, lot, order) = (&factory.firm, &factory.lots[0], sell(factory, "A", 6));
+    let firm = &factory.firm;
+    let lot = &factory.lots[0];
+    let order = sell(factory, "A", 6);
     let shipment = ship(factory, &[&order], |_| ())["shipment"].take();
     let take_back = |count| {
         let goods = json!([{ "subject": lot, "quantity": pieces(count), "received_in": shipment }]);
@@ -278,7 +280,8 @@ fn a_return_adds_the_delivery_that_the_customers_receipt_implies() {
 #[test]
 fn returned_goods_are_left_off_the_invoice_or_credited() {
     let factory = &Factory::solo(2);
-    let (firm, order) = (&factory.firm, sell(factory, "A", 20));
+    let firm = &factory.firm;
+    let order = sell(factory, "A", 20);
     let shipments = [0, 1].map(|lot| {
         let (shipment, _) = deliver(factory, lot, &[&order]);
         let delivery =

@@ -34,7 +34,8 @@ impl MarketFixture {
                 identities.filter(|identity| identity["profile"]["roles"].as_array().unwrap().contains(&json!(role)));
             identities.next().unwrap()["party"].as_str().unwrap().to_owned()
         };
-        let (maker, certifier) = (with("manufacturer"), with("carrier"));
+        let maker = with("manufacturer");
+        let certifier = with("carrier");
         let market = Self {
             app,
             maker,
@@ -200,7 +201,8 @@ fn the_review_names_a_claim_that_its_evidence_does_not_cover() {
 #[test]
 fn listing_actions_depend_on_role() {
     let market = MarketFixture::open(YEAR_MS);
-    let (product, listing) = (market.mug_subject("product"), market.mug_subject("listing"));
+    let product = market.mug_subject("product");
+    let listing = market.mug_subject("listing");
     assert_eq!(market.actions(&market.maker, &product), [""; 0]);
     assert_eq!(market.actions(&market.certifier, &product), ["certified"]);
     assert_eq!(
@@ -226,7 +228,8 @@ fn listing_actions_depend_on_role() {
 #[test]
 fn home_warns_of_expiring_certificate_and_unsupported_claims() {
     let market = MarketFixture::open(YEAR_MS / 12);
-    let (certificate, listing) = (market.certificate_subject(), market.mug_subject("listing"));
+    let certificate = market.certificate_subject();
+    let listing = market.mug_subject("listing");
     let watched = || {
         (
             market.has_watch_entry("cover-ending", &certificate),

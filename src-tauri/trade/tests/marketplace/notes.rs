@@ -39,7 +39,8 @@ fn notes_in_evidence(trade: &TradeFixture, record: &Value) -> [bool; 2] {
 #[test]
 fn keyless_customer_gets_only_the_partner_note() {
     let trade = TradeFixture::new();
-    let (seller, mut body) = (&trade.seller, entered_order_body(&trade, &create_goods(&trade).0));
+    let seller = &trade.seller;
+    let mut body = entered_order_body(&trade, &create_goods(&trade).0);
     // Earlier versions stored and reviewed a `note` without another reader as internal.
     for (number, internal_field) in [("E-1", "internal_note"), ("E-2", "note")] {
         body["number"] = json!(number);
@@ -63,7 +64,8 @@ fn keyless_customer_gets_only_the_partner_note() {
 #[test]
 fn partner_with_key_cannot_read_the_internal_note() {
     let trade = TradeFixture::new();
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let entered = entered_order_body(&trade, &create_goods(&trade).0);
     let body = json!({ "number": "O-1", "seller": seller, "lines": entered["lines"], "delivery": entered["delivery"] });
     let private = json!({ "internal_note": INTERNAL_NOTE, "note": PARTNER_NOTE });

@@ -26,7 +26,8 @@ fn home_codes(trade: &TradeFixture, column: &str, order: &str) -> Vec<Value> {
 #[test]
 fn quotation_without_enquiry_becomes_an_order_of_a_firm_or_a_partner() {
     let trade = TradeFixture::new();
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let (product, _) = create_goods(&trade);
     let mut terms = entered_order_body(&trade, &product);
 

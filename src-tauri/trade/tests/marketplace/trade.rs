@@ -15,7 +15,8 @@ fn available_and_awaited(page: &Value, kind: &str) -> (bool, bool) {
 
 /// Goes from the enquiry to an accepted order and returns the order.
 fn agree_order(trade: &TradeFixture, product: &str) -> String {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let order = TradeFixture::subject("order", buyer, "T-PO");
     let lines = json!([{ "product": product, "quantity": pieces(20) }]);
     let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
@@ -59,13 +60,15 @@ fn agree_order(trade: &TradeFixture, product: &str) -> String {
 
 /// Ships the goods to the buyer, who records the goods receipt.
 fn ship_and_receive(trade: &TradeFixture, order: &str, product: &str, lot: &str) -> String {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let shipment = TradeFixture::subject("shipment", seller, "T-S");
     assert_eq!(
         available_and_awaited(&trade.open(seller, order), "logistics.shipment-planned"),
         (true, true)
     );
-    let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
+    let from = place("Changchun", "CNCGC");
+    let to = place("Duisburg", "DEDUI");
     let plan = json!({ "number": "T-S", "consignor": { "party": seller }, "consignee": { "party": buyer },
         "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [order] });
     trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
@@ -94,7 +97,8 @@ fn ship_and_receive(trade: &TradeFixture, order: &str, product: &str, lot: &str)
 
 /// Asserts that each party sees the counterparty's name on the invoice page and in the list sorted by that name.
 fn assert_shows_counterparty(trade: &TradeFixture, invoice: &str) {
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     for (who, other) in [(seller, buyer), (buyer, seller)] {
         let party_page = trade.open(who, &format!("party:{}:self", other.as_str().unwrap()));
         let list = json!({ "call": "list", "table": "invoices", "text": "T-INV", "chip": "all", "sort": "other",
@@ -113,7 +117,8 @@ fn assert_shows_counterparty(trade: &TradeFixture, invoice: &str) {
 #[test]
 fn trade_runs_from_enquiry_to_refund() {
     let trade = TradeFixture::new();
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let (product, lot) = create_goods(&trade);
     let order = agree_order(&trade, &product);
     assert!(trade.pdf_size("order-confirmation", &order) > 10_000);
@@ -187,7 +192,8 @@ fn trade_runs_from_enquiry_to_refund() {
 #[test]
 fn linked_partner_confirms_order_entered_for_it() {
     let trade = TradeFixture::new();
-    let (seller, buyer) = (&trade.seller, &trade.buyer);
+    let seller = &trade.seller;
+    let buyer = &trade.buyer;
     let (product, _) = create_goods(&trade);
     let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"],
         "address": "Ruhrorter Straße 187, 47119 Duisburg" });

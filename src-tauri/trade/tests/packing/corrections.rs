@@ -107,7 +107,8 @@ fn short_load_is_corrected_before_departure_on_the_way_and_after_delivery() {
     let review = factory.repack(|input| input["rows"][0]["from"] = json!(11));
     assert_eq!(customers(), json!([0]));
     assert!(effects(&review["review"]).contains("unpacked-recalled"));
-    let (view, row) = (factory.view("shipment", "S"), factory.listed("shipment", "S"));
+    let view = factory.view("shipment", "S");
+    let row = factory.listed("shipment", "S");
     assert_eq!(column(&view["movements"], "/at"), json!([1, 2, 20, 21].map(day)));
     assert_eq!(
         json!([row["status"], row["recalled"], row["discrepancy"]]),
@@ -134,9 +135,8 @@ fn journey_and_counts_are_corrected_and_move_to_the_right_order() {
     let factory = Factory::new(1);
     factory.ship_as("S", factory.order("SO-1", &[100]));
     factory.sail();
-    let (shipment, newest) = (factory.own("shipment", "S"), |kind| {
-        factory.newest("shipment", "S", kind)
-    });
+    let shipment = factory.own("shipment", "S");
+    let newest = |kind| factory.newest("shipment", "S", kind);
     factory.sign(
         json!([factory.event("delivered", 21, ("packages", json!(10)))]),
         json!([]),
@@ -282,7 +282,8 @@ fn a_split_takes_cartons_and_seals_along_and_leaves_stock_and_order() {
     let split = json!({ "call": "review-split", "shipment": factory.own("shipment", "S"), "input": { "containers": [CONTAINER] } });
     factory.sign_review(&factory.call(split));
     for (number, seal, grams) in [("S", "B", 20_000), ("S-2", "A", 30_000)] {
-        let (containers, row) = (list(number)["containers"].take(), factory.listed("shipment", number));
+        let containers = list(number)["containers"].take();
+        let row = factory.listed("shipment", number);
         assert_eq!(
             json!([
                 column(&containers, "/seal"),

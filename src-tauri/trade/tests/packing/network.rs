@@ -16,10 +16,8 @@ fn ship(seller: &Machine, input: &Value) -> Value {
 #[test]
 fn consignee_reads_the_same_packing_list() {
     let network = TestNetwork::new(1);
-    let (seller, buyer) = (
-        network.join("Lamps", "CN", "exporter"),
-        network.join("Hansa", "DE", "buyer"),
-    );
+    let seller = network.join("Lamps", "CN", "exporter");
+    let buyer = network.join("Hansa", "DE", "buyer");
     let product = json!({ "number": "P1", "name": { "en": "Lamp" }, "unit": "H87", "net_grams": 450 });
     seller.sign("supply-chain.product-defined.1", product, json!({}));
     let order = seller.subject("order", "Q-1");

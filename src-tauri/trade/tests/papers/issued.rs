@@ -68,7 +68,8 @@ impl Export {
 
     /// The firm on another computer, from a backup; it is locked.
     fn restored(self) -> Self {
-        let (backup, folder) = (self.firm.call(json!({ "call": "backup" })), TestFolder::new());
+        let backup = self.firm.call(json!({ "call": "backup" }));
+        let folder = TestFolder::new();
         let app = folder.open();
         call_ok(&app, json!({ "call": "restore", "folder": backup["path"] }));
         Self {
@@ -119,7 +120,8 @@ fn change_master_data(export: &Export) {
 #[test]
 fn a_set_reprints_the_same_until_it_is_revised() {
     let export = invoiced();
-    let (invoice, shipment) = (export.subject("invoice"), export.subject("shipment"));
+    let invoice = export.subject("invoice");
+    let shipment = export.subject("shipment");
     let texts = |export: &Export| {
         let papers = [
             ("invoice", "shipment"),
@@ -187,7 +189,8 @@ fn a_set_reprints_the_same_until_it_is_revised() {
 #[test]
 fn a_locked_device_keeps_what_it_prints_and_an_erasure_reaches_it() {
     let export = invoiced().restored();
-    let (invoice, shipment) = (export.subject("invoice"), export.subject("shipment"));
+    let invoice = export.subject("invoice");
+    let shipment = export.subject("shipment");
     let first = export.reprint("invoice", &invoice, None);
     assert_eq!(codes(&first), ["only-here"]);
     export.reprint("packing-list", &shipment, None);
@@ -238,7 +241,8 @@ fn a_set_warns_of_an_invoice_for_other_quantities() {
 #[test]
 fn a_first_set_is_up_to_date_and_repacking_outdates_its_invoice() {
     let export = invoiced();
-    let (firm, shipment) = (&export.firm, export.subject("shipment"));
+    let firm = &export.firm;
+    let shipment = export.subject("shipment");
     export.edit(&firm.subject("partner", "K1"), |partner| {
         partner["profile"]["address"] = json!("Kai 17, Bremen")
     });
@@ -260,7 +264,8 @@ fn declare(export: &Export, amends: Option<&str>) -> String {
     let firm = &export.firm;
     let mut draft =
         firm.call(json!({ "call": "filing-draft", "shipment": export.subject("shipment"), "regime": "eu-h1" }));
-    let (mut body, private) = (draft["body"].take(), draft["private"].take());
+    let mut body = draft["body"].take();
+    let private = draft["private"].take();
     body["declaration"]["transport_document"] = json!("COSU1");
     let subject = firm.subject("filing", body["number"].as_str().unwrap());
     let amendment = json!({ "filing": amends, "declaration": body["declaration"], "reason": "Short-loaded" });
@@ -274,7 +279,9 @@ fn declare(export: &Export, amends: Option<&str>) -> String {
 #[test]
 fn a_short_load_names_and_flags_documents_and_filings() {
     let export = invoiced();
-    let (firm, invoice, shipment) = (&export.firm, export.subject("invoice"), export.subject("shipment"));
+    let firm = &export.firm;
+    let invoice = export.subject("invoice");
+    let shipment = export.subject("shipment");
     let [amended, settled] = [declare(&export, None), declare(&export, None)];
     export.reprint("invoice", &invoice, None);
     export.reprint("packing-list", &shipment, None);
@@ -341,7 +348,9 @@ fn a_short_load_names_and_flags_documents_and_filings() {
 fn a_corrected_origin_outdates_its_statement_and_filing() {
     let export = Export::ordered(1);
     export.ship(None);
-    let (firm, shipment, filing) = (&export.firm, export.subject("shipment"), declare(&export, None));
+    let firm = &export.firm;
+    let shipment = export.subject("shipment");
+    let filing = declare(&export, None);
     export.reprint("origin-statement", &shipment, None);
     let is_on_home = || {
         firm.call(json!({ "call": "home" }))["now"]

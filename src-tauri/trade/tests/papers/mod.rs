@@ -335,7 +335,8 @@ impl Cells {
 }
 
 fn assert_priced_documents(export: &Export) {
-    let (goods, quantity) = (export.sum(Line::cents), export.sum(Line::quantity));
+    let goods = export.sum(Line::cents);
+    let quantity = export.sum(Line::quantity);
     let total = goods + FREIGHT;
     for (paper, of, language) in [
         ("quotation", "order", "en"),
@@ -385,17 +386,13 @@ fn assert_priced_documents(export: &Export) {
 
 fn assert_shipping_documents(export: &Export) {
     let measures = |net, gross, volume| [(net, 3), (gross, 3), (litres(volume), 3)];
-    let (net, gross, quantity) = (
-        export.sum(Line::net),
-        export.sum(Line::gross),
-        export.sum(Line::quantity),
-    );
+    let net = export.sum(Line::net);
+    let gross = export.sum(Line::gross);
+    let quantity = export.sum(Line::quantity);
     let totals = measures(net, gross, export.sum(Line::volume));
     let cartons = (export.sum(|line| line.cartons), 0);
-    let (list, instruction) = (
-        export.print("packing-list", "shipment", "en+zh"),
-        export.print("shipping-instruction", "shipment", "en"),
-    );
+    let list = export.print("packing-list", "shipment", "en+zh");
+    let instruction = export.print("shipping-instruction", "shipment", "en");
     for line in &export.lines {
         let of_line = measures(line.net(), line.gross(), line.volume());
         let counts = [(line.cartons, 0), (line.per_carton, 0), (line.quantity(), 0)];
@@ -439,7 +436,8 @@ fn documents_of_one_line_match_the_calculation() {
 #[test]
 fn documents_of_twelve_lines_match_the_calculation() {
     let export = assert_documents(12);
-    let (goods, quantity) = (export.sum(Line::cents), export.sum(Line::quantity));
+    let goods = export.sum(Line::cents);
+    let quantity = export.sum(Line::quantity);
     for (language, label, words) in [("zh", "货值", "美元"), ("de", "Warenwert", "US-Dollar")] {
         let cells = export.print("invoice", "shipment", language);
         cells.assert_row(label, &[(quantity, 0), (goods, 2)]);
@@ -487,7 +485,8 @@ fn filings_are_drafted_with_the_value_after_the_discount() {
 #[test]
 fn set_holds_what_exists_and_gaps_name_the_rest() {
     let export = Export::ordered(2);
-    let (firm, shipment) = (&export.firm, export.subject("shipment"));
+    let firm = &export.firm;
+    let shipment = export.subject("shipment");
     assert_eq!(export.gaps("order"), ["bank"]);
     export.ship(None);
     assert_eq!(export.gaps("shipment"), ["invoice", "bank", "transport-document"]);
@@ -612,7 +611,8 @@ fn an_invoiced_discount_is_no_difference_from_the_order() {
 #[test]
 fn an_invoice_says_that_an_amount_is_missing() {
     let export = discounted();
-    let (firm, invoice) = (&export.firm, export.subject("invoice"));
+    let firm = &export.firm;
+    let invoice = export.subject("invoice");
     export.sign(json!({ "call": "payment-review", "input": { "about": invoice, "amount": 100 } }));
     let workspace = firm.app().workspace().unwrap();
     let pending = PendingView::new(&workspace);

@@ -32,7 +32,8 @@ fn line(position: usize) -> TradeLine {
 }
 
 fn invoice(lines: usize) -> TradeDocument {
-    let (total, date) = (1_234_567 * lines as i64, "2026-12-01".parse().unwrap());
+    let total = 1_234_567 * lines as i64;
+    let date = "2026-12-01".parse().unwrap();
     TradeDocument {
         kind: TradeKind::Invoice { due: date },
         number: "JL-2026-117".to_owned(),
@@ -102,7 +103,8 @@ fn unknown_values_omit_their_labels_and_columns() {
 
 #[test]
 fn pledged_invoice_names_payee_instead_of_seller() {
-    let (mut document, at_the_seller) = (invoice(2), "agreed on with the seller");
+    let mut document = invoice(2);
+    let at_the_seller = "agreed on with the seller";
     assert!(text_of(&document).contains(at_the_seller));
     let mut lender = seller();
     lender.name = local_text("Duisburg Trade Bank", "杜伊斯堡贸易银行", "Duisburger Handelsbank");

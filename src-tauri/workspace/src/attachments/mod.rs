@@ -67,7 +67,8 @@ fn document_lines(
     if all.peek().is_none() {
         return Ok(Vec::new());
     }
-    let (us, cards) = (workspace.party(), contacts::contact_cards(workspace)?);
+    let us = workspace.party();
+    let cards = contacts::contact_cards(workspace)?;
     all.map(|attachment| document_line(workspace, attachments, (&us, &cards), &attachment))
         .collect()
 }

@@ -44,7 +44,8 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
     let path = folder.join(format!("{kind}-{stamp}{EXTENSION}"));
-    let (store, kit) = (&workspace.local_store, protection::follow_kit(workspace)?);
+    let store = &workspace.local_store;
+    let kit = protection::follow_kit(workspace)?;
     let lacking = run_logged("backup", || Ok(workspace.node.protected_backup(&path, store, kit)?))?;
     Ok(WrittenBackup {
         file: GeneratedFile::saved(&path, stored_bytes(&path)?),

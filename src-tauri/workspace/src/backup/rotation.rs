@@ -97,7 +97,8 @@ impl<'a> Rotation<'a> {
 
     /// Deletes what the backup `newest` makes unnecessary.
     pub(super) fn prune(&self, newest: &Path, losses: &[Loss]) -> Result<()> {
-        let (all, mut days) = (self.list(&[DAY_FORM, CLOSING_FORM], "")?, self.list(&[DAY_FORM], "")?);
+        let all = self.list(&[DAY_FORM, CLOSING_FORM], "")?;
+        let mut days = self.list(&[DAY_FORM], "")?;
         // Names from a time when the clock was ahead must not push out the recent ones.
         days.order_by_key(|path| path.as_path() > newest);
         let mut kept = BackupSources::open(&all).needed_for(losses);
@@ -152,10 +153,8 @@ fn has_room(backup: &Path, bytes: u64) -> Result<bool> {
     let mut draft = backup.to_path_buf();
     draft.as_mut_os_string().push(DRAFT_SUFFIX);
     let written = std::fs::create_dir(&draft).and_then(|()| {
-        let (mut file, block) = (
-            std::fs::File::create(draft.join("probe"))?,
-            vec![0xa5; PROBE_BLOCK_BYTES],
-        );
+        let mut file = std::fs::File::create(draft.join("probe"))?;
+        let block = vec![0xa5; PROBE_BLOCK_BYTES];
         (0..bytes)
             .step_by(PROBE_BLOCK_BYTES)
             .try_for_each(|_| file.write_all(&block))?;

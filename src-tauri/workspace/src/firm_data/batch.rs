@@ -75,10 +75,12 @@ pub struct Part {
 }
 
 pub fn to_parts(batch: &Batch) -> Result<Vec<Part>> {
-    let (json, mut packed) = (serde_json::to_vec(batch).map_err(UserError::bad_reply)?, Vec::new());
+    let json = serde_json::to_vec(batch).map_err(UserError::bad_reply)?;
+    let mut packed = Vec::new();
     let read = ZlibEncoder::new(json.as_slice(), Compression::fast()).read_to_end(&mut packed);
     read.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
-    let (batch, count) = (Hash(node::random()?), packed.len().div_ceil(PART_BYTES));
+    let batch = Hash(node::random()?);
+    let count = packed.len().div_ceil(PART_BYTES);
     let parts = packed.chunks(PART_BYTES).enumerate().map(|(index, data)| Part {
         batch,
         index,
@@ -94,7 +96,8 @@ pub fn from_parts(mut parts: Vec<Part>) -> Option<Batch> {
         return None;
     }
     parts.order_by_key(|part| part.index);
-    let (mut packed, mut json) = (Vec::new(), Vec::new());
+    let mut packed = Vec::new();
+    let mut json = Vec::new();
     for part in parts {
         packed.extend(decode_base64(&part.data, "data").ok()?);
     }

@@ -116,7 +116,8 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
             .as_ref()
             .is_none_or(|all| all.contains(&Input::namespace(space)))
     };
-    let (round, mut outcome) = (progress.round, Ok(()));
+    let round = progress.round;
+    let mut outcome = Ok(());
     let of_systems = workspace.systems.iter().flat_map(|system| system.shared_namespaces());
     for shared in namespaces::GENERAL.iter().copied().chain(of_systems) {
         if was_written(shared.namespace) || was_written(&node::topic_space(&shared.topic())) {

@@ -125,7 +125,8 @@ impl Replica {
 
     /// Returns false if the namespace was written meanwhile, which brings another round.
     fn save(&self, store: &LocalStore, shared: &Shared, position: JournalPosition) -> Result<bool> {
-        let (space, mut writes) = (versions_space(shared), Vec::new());
+        let space = versions_space(shared);
+        let mut writes = Vec::new();
         for key in &self.changed {
             writes.push((space.as_str(), key.clone(), Some(json!(self.versions.get(key)))));
         }
@@ -160,7 +161,9 @@ impl Replica {
 
     /// The units other than those in `sent`, in batches that fit one mail unless a single unit is larger.
     fn into_batches(mut self, sent: &BTreeSet<String>) -> Vec<Batch> {
-        let (mut batches, mut batch, mut bytes) = (Vec::new(), Batch::new(), 0);
+        let mut batches = Vec::new();
+        let mut batch = Batch::new();
+        let mut bytes = 0;
         for (key, version) in self.versions.into_iter().filter(|(key, _)| !sent.contains(key)) {
             let value = self.units.remove(&key).map(|(value, _)| value).unwrap_or_default();
             let size = key.len() + VERSION_BYTES + value.to_string().len();
@@ -179,7 +182,8 @@ impl Replica {
 
 /// The parts of each batch. Any member can send us mail of this topic, so only our own counts.
 fn held_parts(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Hash, Vec<Part>>> {
-    let (us, mut parts) = (workspace.party(), BTreeMap::<Hash, Vec<Part>>::new());
+    let us = workspace.party();
+    let mut parts = BTreeMap::<Hash, Vec<Part>>::new();
     for (_, mail) in workspace
         .local_store
         .list_with_damaged::<Mail>(&node::topic_space(topic))?
@@ -195,7 +199,8 @@ fn held_parts(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Hash, Vec<P
 
 /// `position` is from before anything was read.
 pub(super) fn run(workspace: &Workspace, network: &Network, shared: &Shared, position: JournalPosition) -> Result<()> {
-    let (store, topic) = (&workspace.local_store, shared.topic());
+    let store = &workspace.local_store;
+    let topic = shared.topic();
     let author = workspace.public_key(&workspace.identity().key);
     let mut replica = Replica::load(store, shared, author.filter(|_| shared.is_entered))?;
     replica.find_own_changes();
@@ -210,7 +215,8 @@ pub(super) fn run(workspace: &Workspace, network: &Network, shared: &Shared, pos
         workspace.listeners.emit_session_changed();
     }
     // A batch goes as soon as one of its units is replaced, so that no mail keeps a value that was erased.
-    let (mut sent, mut outdated) = (BTreeSet::new(), BTreeSet::new());
+    let mut sent = BTreeSet::new();
+    let mut outdated = BTreeSet::new();
     for (id, listed) in held {
         if listed
             .iter()

@@ -62,10 +62,8 @@ pub(crate) fn note_signing(workspace: &Workspace, id: &str, record: Hash) -> Res
 }
 
 fn load(workspace: &Workspace, are_signed: bool) -> Result<Vec<Draft>> {
-    let (all, mut drafts) = (
-        workspace.local_store.list_with_damaged::<StoredDraft>(NAMESPACE)?,
-        Vec::new(),
-    );
+    let all = workspace.local_store.list_with_damaged::<StoredDraft>(NAMESPACE)?;
+    let mut drafts = Vec::new();
     // Home counts the damaged ones.
     for stored in all.into_iter().filter_map(|(_, stored)| stored) {
         if stored.is_signed(workspace)? == are_signed {

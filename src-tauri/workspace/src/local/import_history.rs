@@ -157,7 +157,8 @@ pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
 
 /// The records that an import submitted, oldest first. Some may have been refused.
 pub fn records_of(workspace: &Workspace, number: u32) -> Result<Vec<Hash>> {
-    let (mut all, mut batch) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut batch = 0;
     while let Some(ids) = workspace
         .local_store
         .get_as::<Vec<Hash>>(BATCHES_NAMESPACE, &format!("{number}/{batch}"))?

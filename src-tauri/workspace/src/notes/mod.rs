@@ -127,7 +127,8 @@ pub(crate) fn add(
 
 /// One author's notes that it has not taken back, oldest first.
 pub fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_shared: bool) -> Result<Vec<Record>> {
-    let (workspace, subject) = (pending.workspace, notes_subject(author, about, is_shared));
+    let workspace = pending.workspace;
+    let subject = notes_subject(author, about, is_shared);
     let mut notes = Vec::<Record>::new();
     for decoded in pending.history(&subject)? {
         let record = decoded.stored.record;
@@ -171,7 +172,9 @@ pub fn unreached(workspace: &Workspace, note: &Record, parties: &[Party]) -> Res
 
 /// Our notes on a subject, and those that its other parties have shared with us.
 pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
-    let (about, us, pending) = (parse_subject(subject)?, workspace.party(), PendingView::new(workspace));
+    let about = parse_subject(subject)?;
+    let us = workspace.party();
+    let pending = PendingView::new(workspace);
     let others = details::other_parties(workspace, &about)?;
     let mut authors = BTreeSet::from([us]);
     authors.extend(others.iter().copied());

@@ -27,7 +27,8 @@ fn corrected_on(decoded: &DecodedRecord) -> impl Iterator<Item = &Subject> {
 
 /// These records with their confirmed corrections applied, without those that did not occur.
 pub fn apply(workspace: &Workspace, mut records: Vec<DecodedRecord>) -> Result<Vec<DecodedRecord>> {
-    let (kinds, mut found) = ([KindId::GoodsCorrected, KindId::ShipmentCorrected], Vec::new());
+    let kinds = [KindId::GoodsCorrected, KindId::ShipmentCorrected];
+    let mut found = Vec::new();
     for subject in records.iter().flat_map(corrected_on).collect::<BTreeSet<_>>() {
         found.extend(timeline::history_of_kinds(workspace, subject, &kinds)?);
     }

@@ -28,7 +28,8 @@ pub fn fetch(workspace: &Workspace, subject: &Subject, audience: &Audience) -> R
     let file = Disclosure::parse(&bytes).map_err(|_| NodeError::NotAttested)?;
     // A solo ledger attests by itself.
     if workspace.is_alliance() {
-        let (store, (space, key)) = (&workspace.local_store, store_key(workspace, subject, audience));
+        let store = &workspace.local_store;
+        let (space, key) = store_key(workspace, subject, audience);
         store.put(space, &key, &json!(String::from_utf8_lossy(&bytes)))?;
         if space == OTHERS {
             let keys = store.newest_keys(space, u32::MAX)?.into_iter();

@@ -27,7 +27,8 @@ pub fn build(node: &Node, subject: &Subject, mut openings: Vec<Opening>) -> Resu
 
 /// Like [`build`], and opens the names of our own firm and partners. Other unlisted firms decide who learns theirs.
 pub fn build_named(workspace: &Workspace, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
-    let (file, us) = (build(&workspace.node, subject, openings)?, workspace.party());
+    let file = build(&workspace.node, subject, openings)?;
+    let us = workspace.party();
     with_names(workspace, file, |record| *record.party() == us)
 }
 

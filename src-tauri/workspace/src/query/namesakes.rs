@@ -93,7 +93,8 @@ impl<'a> Namesakes<'a> {
         {
             return Ok(marks);
         }
-        let (workspace, subject) = (self.pending.workspace, parse_subject(&row.subject)?);
+        let workspace = self.pending.workspace;
+        let subject = parse_subject(&row.subject)?;
         let Some(other) = &row.other else {
             marks.name = self.mark(&row.name, &[subject])?;
             return Ok(marks);
@@ -111,10 +112,8 @@ impl<'a> Namesakes<'a> {
             marks.consignee = self.mark(&transport.consignee, std::slice::from_ref(consignee))?;
             marks.consignor = self.mark(&transport.consignor, std::slice::from_ref(consignor))?;
         }
-        let (us, owner) = (
-            Subject::party(&workspace.party()),
-            subject.owner().map(|owner| Subject::party(&owner)),
-        );
+        let us = Subject::party(&workspace.party());
+        let owner = subject.owner().map(|owner| Subject::party(&owner));
         let counterparties: Vec<Subject> = owner.into_iter().chain(sides).filter(|firm| *firm != us).collect();
         marks.other = self.mark(other, &counterparties)?;
         Ok(marks)

@@ -88,10 +88,8 @@ pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
 
 /// The letters of the firm's other computers.
 pub fn other_letters(workspace: &Workspace) -> Result<Vec<String>> {
-    let (own, state) = (
-        granted_letter(workspace)?,
-        keys::party_state(workspace, &workspace.party())?,
-    );
+    let own = granted_letter(workspace)?;
+    let state = keys::party_state(workspace, &workspace.party())?;
     let all = state.iter().flat_map(letters).map(|(_, letter)| letter);
     Ok(all.filter(|letter| Some(letter) != own.as_ref()).collect())
 }
@@ -149,7 +147,8 @@ pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Resu
 /// The numbers that our rejected and pending records give to subjects of this type. They may be on printed documents.
 pub fn unconfirmed_numbers(workspace: &Workspace, subject_type: &str) -> Result<Vec<String>> {
     // The outbox first, or a record that is rejected in between would be in neither.
-    let (us, outbox) = (workspace.party(), workspace.node.outbox()?);
+    let us = workspace.party();
+    let outbox = workspace.node.outbox()?;
     let rejected = workspace.node.rejected_records()?;
     let is_of_type = |subject: &Subject| subject.type_name() == subject_type;
     let records = rejected.iter().map(|rejected| &rejected.record).chain(&outbox);

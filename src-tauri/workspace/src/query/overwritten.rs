@@ -15,7 +15,8 @@ pub fn void_with_figures(workspace: &Workspace, record: &Record) -> Result<Void>
     if !matches!(record.kind().system(), "contracts" | "credit") {
         return Ok(void);
     }
-    let (subject, mut before) = (main_subject(record)?, None::<State>);
+    let subject = main_subject(record)?;
+    let mut before = None::<State>;
     for decoded in PendingView::new(workspace).signed_history(&subject)? {
         let after = decoded.state_after(workspace, &subject, before.as_ref())?;
         if decoded.stored.record.id() == record.id() {

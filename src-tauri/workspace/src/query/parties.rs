@@ -55,7 +55,9 @@ pub fn all(workspace: &Workspace, only_members: bool) -> Result<Vec<PartyView>> 
 /// The firms that match a text. A did:key or subject finds just its firm, even if that is archived.
 pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Result<PartyChoices> {
     let text = text.trim();
-    let (mut rows, mut more, mut seen) = (Vec::new(), false, BTreeSet::new());
+    let mut rows = Vec::new();
+    let mut more = false;
+    let mut seen = BTreeSet::new();
     for query in choice_queries(workspace, text, with_key)? {
         let page = read_model::rows(workspace, &query)?;
         more |= page.total > query.limit;
@@ -69,7 +71,8 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
     if let (true, Ok(member)) = (rows.is_empty(), text.parse::<Party>()) {
         rows.push(names::row(workspace, &Subject::party(&member))?);
     }
-    let (key, us) = (spelling_key(text), workspace.party());
+    let key = spelling_key(text);
+    let us = workspace.party();
     rows.sort_by_cached_key(|row| !spellings(row).any(|name| spelling_key(name) == key));
     let mut choices: Vec<PartyChoice> = Vec::new();
     for row in rows {

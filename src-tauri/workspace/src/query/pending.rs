@@ -125,9 +125,10 @@ impl<'a> PendingView<'a> {
 
     /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
     pub fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
-        match is_bilateral(subject) {
-            true => self.find_with_outbox(subject),
-            false => self.find_with_pending(subject, Vec::new()),
+        if is_bilateral(subject) {
+            self.find_with_outbox(subject)
+        } else {
+            self.find_with_pending(subject, Vec::new())
         }
     }
 
@@ -143,7 +144,8 @@ impl<'a> PendingView<'a> {
         let subjects: Vec<Subject> = subjects.iter().filter(is_shipment).cloned().collect();
         // The outbox first, or a record that is confirmed in between would be in neither.
         self.outbox()?;
-        let (mut histories, mut found) = (self.workspace.node.histories(&subjects)?, BTreeMap::new());
+        let mut histories = self.workspace.node.histories(&subjects)?;
+        let mut found = BTreeMap::new();
         for subject in subjects {
             let (entry, stored) = histories.remove(&subject).unzip();
             let records = stored.into_iter().flatten().map(timeline::decode);
@@ -173,9 +175,10 @@ impl<'a> PendingView<'a> {
         subject: &Subject,
         pending_records: Vec<DecodedRecord>,
     ) -> Result<Option<PendingSubject>> {
-        let entry = match pending_records.is_empty() {
-            true => self.workspace.node.entry(subject)?,
-            false => self.entry(subject)?,
+        let entry = if pending_records.is_empty() {
+            self.workspace.node.entry(subject)?
+        } else {
+            self.entry(subject)?
         };
         let Some(entry) = entry else { return Ok(None) };
         let mut records = views::view_records(self.workspace, subject, &entry)?;

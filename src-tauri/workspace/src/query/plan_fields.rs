@@ -109,7 +109,9 @@ impl PlanFields {
 
     /// Gives containers the types and seals that they lack. Returns the seals that none is known to carry.
     pub fn complete_containers(&self, containers: &mut [PackedContainer]) -> Vec<String> {
-        let (kinds, mut seals, count) = (self.list("container_type"), self.list("seal"), containers.len());
+        let kinds = self.list("container_type");
+        let mut seals = self.list("seal");
+        let count = containers.len();
         if seals.is_empty() && count == 1 {
             seals.clone_from(&self.departure_seals);
         }

@@ -56,9 +56,10 @@ fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(Str
 
 /// Tells recalls apart. A hidden one has no record.
 pub fn identity(recall: &RecallView) -> String {
-    match recall.record.is_empty() {
-        true => serde_json::json!(recall).to_string(),
-        false => recall.record.clone(),
+    if recall.record.is_empty() {
+        serde_json::json!(recall).to_string()
+    } else {
+        recall.record.clone()
     }
 }
 

@@ -83,10 +83,8 @@ pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     }
     query.documents.sealed = Some(SEALED);
     read_model::without_collecting(|| {
-        let (mut page, recalled) = (
-            read_model::rows(workspace, &query)?,
-            FLAGGED.subjects(workspace, RECALLED)?,
-        );
+        let mut page = read_model::rows(workspace, &query)?;
+        let recalled = FLAGGED.subjects(workspace, RECALLED)?;
         for row in &mut page.rows {
             row.recalled |= recalled.iter().any(|shipment| shipment.as_str() == row.subject);
         }

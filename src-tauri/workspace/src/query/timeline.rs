@@ -92,9 +92,10 @@ pub fn signed_history(workspace: &Workspace, subject: &Subject) -> Result<Vec<De
             records.push(decode_whole(workspace, stored)?);
         }
         if last {
-            return match is_reservation(subject) {
-                true => Ok(records),
-                false => fold_reservations(workspace, records),
+            return if is_reservation(subject) {
+                Ok(records)
+            } else {
+                fold_reservations(workspace, records)
             };
         }
     }

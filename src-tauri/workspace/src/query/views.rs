@@ -139,9 +139,10 @@ fn listing_history(
 ) -> Result<Vec<DecodedRecord>> {
     let first = entry.count.saturating_sub(u64::from(MAX_LISTING_RECORDS));
     let newest = workspace.node.history(subject, first, MAX_LISTING_RECORDS)?;
-    let page = match newest.iter().any(|stored| stored.record.id() == listing.page) {
-        true => None,
-        false => workspace.node.record(&listing.page)?,
+    let page = if newest.iter().any(|stored| stored.record.id() == listing.page) {
+        None
+    } else {
+        workspace.node.record(&listing.page)?
     };
     page.into_iter().chain(newest).map(timeline::decode).collect()
 }

@@ -71,7 +71,8 @@ impl Collected {
     fn collect(&mut self, workspace: &Workspace) -> Result<()> {
         let _without_plan = node::PlannedRecords::begin();
         // The outbox first, or a record that is confirmed in between would be in neither.
-        let (us, snapshot) = (workspace.party(), Arc::new(OutboxSnapshot::default()));
+        let us = workspace.party();
+        let snapshot = Arc::new(OutboxSnapshot::default());
         let outbox = snapshot.records(&workspace.node)?;
         workspace.node.wait_for_views();
         let code: String = workspace.systems.iter().map(|system| system.code_version()).collect();
@@ -97,7 +98,8 @@ impl Collected {
     /// Derives some stale subjects of these types; false if there are none.
     fn derive_batch(&mut self, workspace: &Workspace, types: &[&str]) -> Result<bool> {
         let _without_plan = node::PlannedRecords::begin();
-        let (node, us) = (&workspace.node, workspace.party());
+        let node = &workspace.node;
+        let us = workspace.party();
         let batch = node.read_model().stale(types, BATCH_SUBJECTS)?;
         if batch.is_empty() {
             return Ok(false);
@@ -109,7 +111,8 @@ impl Collected {
         let confirmed =
             node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
         let _pinned = self.outbox.pin();
-        let (pending, mut derived) = (PendingView::new(workspace), Vec::new());
+        let pending = PendingView::new(workspace);
+        let mut derived = Vec::new();
         let reads = Rc::new(SharedReads::default());
         for stale in batch {
             let row = self
@@ -203,7 +206,8 @@ pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
 
 /// Makes the whole read model current and returns 0, or returns how many subjects a background thread has yet to derive.
 pub fn current_or_backlog(workspace: &Arc<Workspace>) -> Result<u64> {
-    let (refresher, types) = (workspace.extension::<Refresher>(), derived_types(workspace));
+    let refresher = workspace.extension::<Refresher>();
+    let types = derived_types(workspace);
     refresher.collected.lock().collect(workspace)?;
     refresher.failure.lock().take().map_or(Ok(()), Err)?;
     let backlog = workspace.node.read_model().backlog()?;
@@ -219,7 +223,8 @@ pub fn current_or_backlog(workspace: &Arc<Workspace>) -> Result<u64> {
 }
 
 fn start_background(workspace: &Arc<Workspace>, types: Vec<&'static str>) -> Result<BackgroundTask> {
-    let (refresher, listeners) = (workspace.extension::<Refresher>(), workspace.listeners.clone());
+    let refresher = workspace.extension::<Refresher>();
+    let listeners = workspace.listeners.clone();
     let workspace = Arc::downgrade(workspace);
     BackgroundTask::spawn("read-model", move |shutdown| {
         for batch in 1_u32.. {

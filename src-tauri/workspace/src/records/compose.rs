@@ -90,7 +90,8 @@ impl<'a> Composer<'a> {
 
     /// Reads in one go the states that the drafts of these payloads would ask for one by one.
     pub fn preload<'p>(&self, party: &Party, payloads: impl Iterator<Item = &'p Payload>) -> Result<()> {
-        let (mut states, mut absent) = (self.states.borrow_mut(), self.absent.borrow_mut());
+        let mut states = self.states.borrow_mut();
+        let mut absent = self.absent.borrow_mut();
         let mut wanted = HashSet::new();
         for access_set in payloads.filter_map(|payload| payload.access_set(party).ok()) {
             wanted.extend(
@@ -216,11 +217,10 @@ impl<'a> Composer<'a> {
         };
         let (payload, private) = split.as_ref().map_or((payload, private), |(sealed, all)| (sealed, all));
         // The readers depend on the states before this record.
-        let readers = match private.is_empty() {
-            true => BTreeSet::new(),
-            false => {
-                Lookups::run(|lookups| payload.readers(party, &|subject: &Subject| lookups.value(self.state(subject))))?
-            }
+        let readers = if private.is_empty() {
+            BTreeSet::new()
+        } else {
+            Lookups::run(|lookups| payload.readers(party, &|subject: &Subject| lookups.value(self.state(subject))))?
         };
         let mut draft = self.draft_at(party, payload, claimed)?;
         let salted = private::commit_for_readers(&mut draft, &readers, private)?;
@@ -277,12 +277,11 @@ impl<'a> Composer<'a> {
 
     pub(super) fn valid_until(&self, claimed: Time) -> Result<Time> {
         let allows_self_dating = dating::allows_self_dating(&self.alliance, self.has_validators.clone()?);
-        Ok(
-            claimed.plus_millis(match self.is_block_time_ahead && allows_self_dating {
-                true => dating::SELF_DATED_MILLIS,
-                false => VALIDITY_MILLIS,
-            }),
-        )
+        Ok(claimed.plus_millis(if self.is_block_time_ahead && allows_self_dating {
+            dating::SELF_DATED_MILLIS
+        } else {
+            VALIDITY_MILLIS
+        }))
     }
 
     fn next_turn(&self, subject: &Subject) -> Result<u64> {

@@ -162,7 +162,8 @@ impl<'a> DetailsReader<'a> {
 
     /// A reader of the outbox that a view has read.
     pub fn sharing(pending: &PendingView<'a>) -> Result<Self> {
-        let (workspace, pending) = (pending.workspace, pending.clone());
+        let workspace = pending.workspace;
+        let pending = pending.clone();
         // Before the ledger, or a record that is confirmed in between would be in neither.
         pending.outbox()?;
         Ok(Self { workspace, pending })
@@ -200,10 +201,8 @@ impl<'a> DetailsReader<'a> {
 
     /// The records of all versions of our details about a subject.
     pub fn versions<T: Details>(&self, about: &Subject) -> Result<Vec<Hash>> {
-        let (notes, node) = (
-            notes_subject(&self.workspace.party(), about, T::IS_SHARED),
-            &self.workspace.node,
-        );
+        let notes = notes_subject(&self.workspace.party(), about, T::IS_SHARED);
+        let node = &self.workspace.node;
         let mut records = self.pending.outbox_of(&notes)?.to_vec();
         let count = node.entry(&notes)?.map_or(0, |entry| entry.count);
         for start in (0..count).step_by(PAGE_SIZE as usize) {

@@ -105,7 +105,8 @@ pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
     if new.is_empty() || !workspace.is_alliance() {
         return Ok(());
     }
-    let (reader, signed) = (DetailsReader::new(workspace)?, workspace.clock.now());
+    let reader = DetailsReader::new(workspace)?;
+    let signed = workspace.clock.now();
     let mut newest = BTreeMap::new();
     newest.extend(reader.pending.outbox()?.iter().filter_map(with_target));
     let mut edits = Vec::new();
@@ -143,7 +144,8 @@ pub fn note_replacements(workspace: &Workspace, replaced: &[(&Record, &Record)])
         Ok(noted.or(store.get_as::<Edit>(REJECTED_NAMESPACE, &id.to_string())?))
     };
     let copies: BTreeMap<Hash, Hash> = replaced.iter().map(|(old, new)| (old.id(), new.id())).collect();
-    let (mut inherited, mut others) = (Vec::new(), Vec::new());
+    let mut inherited = Vec::new();
+    let mut others = Vec::new();
     for (old, new) in replaced {
         let Some(target) = Target::of(workspace, new) else {
             continue;

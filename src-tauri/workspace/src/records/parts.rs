@@ -28,7 +28,8 @@ fn join_with(workspace: &Workspace, lookups: &Lookups, payload: Payload, signed:
     if !bound_by(&payload).is_empty() {
         return reservations::join(workspace, lookups, &payload, signed).unwrap_or(payload);
     }
-    let (unsubmitted, pending) = (OnceCell::new(), OnceCell::new());
+    let unsubmitted = OnceCell::new();
+    let pending = OnceCell::new();
     let confirmed = |part: &Subject| Some(lookups.value(workspace.node.entry(part).map_err(Into::into))?.state);
     let in_outbox = |part: &Subject| {
         let entries = pending.get_or_init(|| match workspace.node.pending_entries() {

@@ -44,7 +44,9 @@ pub fn split(fields: &PrivateValues) -> Result<PrivateValues> {
 }
 
 fn cut(text: &str) -> Vec<&str> {
-    let (mut pieces, mut start, mut bytes) = (Vec::new(), 0, 0);
+    let mut pieces = Vec::new();
+    let mut start = 0;
+    let mut bytes = 0;
     for (at, character) in text.char_indices() {
         if bytes >= PIECE_BYTES {
             pieces.push(&text[start..at]);

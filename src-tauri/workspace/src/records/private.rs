@@ -56,9 +56,10 @@ pub(crate) fn commit_for_readers(
     }
     let with_readers = |(name, value): (String, Value)| {
         let private_value = PrivateValue {
-            readers: match name == INTERNAL_NOTE {
-                true => vec![draft.party],
-                false => readers.iter().copied().collect(),
+            readers: if name == INTERNAL_NOTE {
+                vec![draft.party]
+            } else {
+                readers.iter().copied().collect()
             },
             value,
         };
@@ -181,7 +182,8 @@ fn forwarded_opening(value: &Value) -> Option<Opening> {
 /// The forwarded value, provided it is the field of the same name in the record that created a subject which this
 /// record reads.
 fn forwarded_value(by: &Opening, forwarded: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
-    let (referrer, origin) = (find(&by.record)?, find(&forwarded.record)?);
+    let referrer = find(&by.record)?;
+    let origin = find(&forwarded.record)?;
     let payload = parse_payload(&origin)?;
     let created = created_subjects(&payload, origin.party());
     let about = created.iter().any(|subject| referrer.reads().contains(subject));

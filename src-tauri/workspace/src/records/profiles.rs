@@ -45,7 +45,8 @@ pub fn set_copy(workspace: &Workspace, record: &Hash, name: &str, opening: Optio
     let mut held = copies(workspace, record)?;
     held.retain(|known| known.name != name);
     held.extend(opening);
-    let (store, key) = (&workspace.local_store, record.to_string());
+    let store = &workspace.local_store;
+    let key = record.to_string();
     Ok(match held.is_empty() {
         true => store.delete(PROFILE_COPIES_SPACE, &key),
         false => store.put(PROFILE_COPIES_SPACE, &key, &json!(held)),
@@ -167,7 +168,8 @@ pub fn refresh_names(workspace: &Workspace, subjects: &BTreeSet<Subject>, signed
     let awaited = workspace.extension::<AwaitedProfiles>();
     let mut awaited = awaited.0.lock();
     let pending = PendingVersions::load(workspace, signed)?;
-    let (mut names, mut marks) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut marks = Vec::new();
     for subject in subjects {
         let mut versions = pending.versions(workspace, subject)?;
         let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
@@ -186,9 +188,10 @@ pub fn refresh_names(workspace: &Workspace, subjects: &BTreeSet<Subject>, signed
             _ => false,
         };
         names.push((subject.clone(), opened_name(&versions)));
-        let was_awaited = match is_awaited {
-            true => !awaited.insert(subject.clone()),
-            false => awaited.remove(subject),
+        let was_awaited = if is_awaited {
+            !awaited.insert(subject.clone())
+        } else {
+            awaited.remove(subject)
         };
         if !(is_awaited && was_awaited) {
             marks.push((

@@ -31,11 +31,12 @@ pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Resu
     let before = STORED_RECORDS.get();
     use_case().map_err(|error| {
         let stored = STORED_RECORDS.get() - before;
-        match stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
-            true => ErrorCode::PartlySigned
+        if stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
+            ErrorCode::PartlySigned
                 .with("records", stored)
-                .with("cause", error.code),
-            false => error,
+                .with("cause", error.code)
+        } else {
+            error
         }
     })
 }
@@ -54,9 +55,10 @@ pub fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Rece
             Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
         }
     }
-    match is_cut_short {
-        true => Err(NodeError::DiskFull.into()),
-        false => Ok(receipts),
+    if is_cut_short {
+        Err(NodeError::DiskFull.into())
+    } else {
+        Ok(receipts)
     }
 }
 

@@ -105,7 +105,8 @@ impl Batch {
 
     /// Describes the records as the review shows them, and returns their problems.
     pub(super) fn check(&mut self, workspace: &Workspace) -> Result<Vec<UserError>> {
-        let (problems, mut end) = (find_problems(workspace, &self.records)?, 0);
+        let problems = find_problems(workspace, &self.records)?;
+        let mut end = 0;
         for document in parts::documents(&self.records) {
             end += document.len();
             let attachments = self.attachments.as_ref().filter(|(at, _)| at + 1 == end);
@@ -369,7 +370,8 @@ fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[Salted
     {
         return Ok(vec![violation.into()]);
     }
-    let (mut plan, mut salted) = (node::PlannedRecords::begin(), salted.iter().cloned());
+    let mut plan = node::PlannedRecords::begin();
+    let mut salted = salted.iter().cloned();
     for document in parts::documents(records) {
         let (closing, its_parts) = document.split_last().ok_or(ErrorCode::BadRecord)?;
         if let Some(problem) = hooks::check(workspace, closing, its_parts)? {
@@ -384,9 +386,10 @@ fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[Salted
 
 fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Option<&str>) -> Result<SignResult> {
     let records = sign_drafts(workspace, &prepared.identity, prepared.kit.as_ref(), &prepared.drafts)?;
-    let problems = match prepared.is_sequence {
-        true => sequence_problems(workspace, &records, &prepared.salted)?,
-        false => find_problems(workspace, &records)?,
+    let problems = if prepared.is_sequence {
+        sequence_problems(workspace, &records, &prepared.salted)?
+    } else {
+        find_problems(workspace, &records)?
     };
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
@@ -441,7 +444,8 @@ fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) 
     let internal = openings.iter().filter(|opening| is_internal(opening));
     let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
     let cards = contacts::contact_cards(workspace)?;
-    let (mut readers, mut unknown) = (Vec::new(), Vec::new());
+    let mut readers = Vec::new();
+    let mut unknown = Vec::new();
     for party in shared.iter().filter(|party| *party != record.party()) {
         let name = names::contact_name(workspace, &cards, party)?;
         if is_out_of_reach(workspace, party, record)? && cards.iter().all(|card| card.party != *party) {

@@ -30,7 +30,9 @@ pub fn compose_all(
     if private.len() > payloads.len() {
         return Err(ErrorCode::BadCall.with("what", "private fields without a payload"));
     }
-    let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
+    let mut composer = Composer::new(workspace);
+    let none = PrivateValues::new();
+    let now = workspace.clock.now();
     let private = private.iter().chain(std::iter::repeat(&none));
     let composed = payloads.iter().zip(private).map(|(payload, private)| {
         let mut private = private.clone();
@@ -48,10 +50,13 @@ pub fn compose_all(
 pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
     let checked = check_guarded(workspace, records)?;
     let many = parts::documents(records).count() > 1;
-    let (mut problems, mut checked, mut end) = (Vec::new(), checked.into_iter(), 0);
+    let mut problems = Vec::new();
+    let mut checked = checked.into_iter();
+    let mut end = 0;
     for (i, document) in parts::documents(records).enumerate() {
         end += document.len();
-        let (closing, earlier) = (&records[end - 1], &records[..end - 1]);
+        let closing = &records[end - 1];
+        let earlier = &records[..end - 1];
         let outcomes: Vec<_> = checked.by_ref().take(document.len()).collect();
         let mut numbered = outcomes.into_iter().enumerate();
         let problem = match numbered.find_map(|(at, outcome)| Some((at, outcome.err()?))) {

@@ -90,7 +90,8 @@ pub fn restore(
         });
     }
     // A private field is removed by an empty text, since a version holds only those that it changes.
-    let (old, new) = (&current["private"], take(&mut fields, "private"));
+    let old = &current["private"];
+    let new = take(&mut fields, "private");
     let names = [old, &new]
         .into_iter()
         .filter_map(Value::as_object)
@@ -112,7 +113,8 @@ pub fn restore(
 
 /// The amendment that archives a product or partner, or cancels a shipment.
 pub fn retire(found: &PendingSubject, reason: Option<&str>) -> Result<Payload> {
-    let (mut payload, reason) = (next_amendment(found)?, reason.map(str::to_owned));
+    let mut payload = next_amendment(found)?;
+    let reason = reason.map(str::to_owned);
     match &mut payload {
         Payload::ProductAmended(next) => (next.lifecycle, next.reason) = (Lifecycle::Archived, reason),
         Payload::PartnerAmended(next) => (next.lifecycle, next.reason) = (Lifecycle::Archived, reason),

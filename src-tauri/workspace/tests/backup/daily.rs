@@ -10,7 +10,9 @@ use workspace::backup::rotation::KEPT;
 
 #[test]
 fn closing_backs_up_only_after_a_change_and_keeps_one_such_backup() {
-    let (data, target, restored) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+    let data = TestFolder::new();
+    let target = TestFolder::new();
+    let restored = TestFolder::new();
     let app = app_with_firm(&data);
     let workspace = app.workspace().unwrap();
     let chosen = call_ok(
@@ -40,7 +42,9 @@ fn closing_backs_up_only_after_a_change_and_keeps_one_such_backup() {
 
 #[test]
 fn keeps_one_backup_a_day_for_two_weeks_and_reports_a_missing_folder() {
-    let (data, target, restored) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+    let data = TestFolder::new();
+    let target = TestFolder::new();
+    let restored = TestFolder::new();
     let app = app_with_firm(&data);
     let workspace = app.workspace().unwrap();
     let choose = |folder: &Path| json!({ "call": "set-daily-backup", "folder": folder });

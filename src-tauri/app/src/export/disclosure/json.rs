@@ -46,9 +46,10 @@ impl DisclosureScan {
             // It counts as the firm that it names.
             Some(Value::String(field)) if field == PROFILE_FIELD => {}
             Some(Value::String(field)) if members.contains_key("salt") => {
-                match MONEY_FIELDS.contains(&field.as_str()) {
-                    true => self.prices = true,
-                    false => self.confidential = true,
+                if MONEY_FIELDS.contains(&field.as_str()) {
+                    self.prices = true;
+                } else {
+                    self.confidential = true;
                 }
             }
             // A profile, sealed or not, or a firm in a statement.

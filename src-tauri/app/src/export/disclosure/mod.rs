@@ -168,7 +168,8 @@ impl DisclosureScan {
             .numbered
             .into_iter()
             .map(|(r#type, found)| disclosed_group(workspace, r#type, found));
-        let (quantity_count, place_count) = (self.quantities.len() as u64, self.places.len() as u64);
+        let quantity_count = self.quantities.len() as u64;
+        let place_count = self.places.len() as u64;
         let quantities = self.quantities.into_iter().take(MAX_LISTED);
         let disclosure = Disclosure {
             quantities: quantities

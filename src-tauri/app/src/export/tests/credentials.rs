@@ -47,7 +47,8 @@ fn sign(app: &App, payload: &Value) -> Value {
 
 /// The issuer's mandate, as the credential's own evidence proves it against the anchor.
 fn issuer_mandate(app: &App, credential: &Value) -> Value {
-    let (evidence, firm) = (&credential["evidence"][0], app.workspace().unwrap());
+    let evidence = &credential["evidence"][0];
+    let firm = app.workspace().unwrap();
     let (_, encoded) = evidence["id"].as_str().unwrap().split_once(',').unwrap();
     let file = STANDARD.decode(encoded).unwrap();
     let report = ledger::verify(&file, &ledger::Trust::Expect(firm.node.anchor()), None);

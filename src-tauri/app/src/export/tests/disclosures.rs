@@ -38,7 +38,8 @@ fn pdf_disclosure(trade: &TradeFixture, kind: &str, subject: &str, evidence: boo
 
 /// Packs ten pieces of a lot for a customer.
 fn ship(trade: &TradeFixture, lot: &str, number: &str, consignee: &Value) -> String {
-    let (seller, from) = (&trade.seller, place("Changchun", "CNCGC"));
+    let seller = &trade.seller;
+    let from = place("Changchun", "CNCGC");
     let plan = json!({ "number": number, "consignor": { "party": seller }, "consignee": consignee,
         "legs": [{ "from": from, "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
     trade.submit(seller, "logistics.shipment-planned", plan, json!({}));

@@ -36,10 +36,8 @@ fn export_call(subject: &str, form: &str) -> Value {
 /// A certified lot of lamps with a GTIN and serial numbers, made of recalled brass, and a lot without HS code.
 fn make_goods(app: &App) -> impl Fn(&str, &str) -> String {
     let workspace = app.workspace().unwrap();
-    let (party, at) = (
-        workspace.party(),
-        json!({ "time": workspace.clock.now(), "zone": "+08:00" }),
-    );
+    let party = workspace.party();
+    let at = json!({ "time": workspace.clock.now(), "zone": "+08:00" });
     let own = move |of: &str, number: &str| ledger::Subject::owned(of, &party, number).unwrap().to_string();
     let put = |kind: &str, body: Value| sign(app, json!({ "kind": format!("supply-chain.{kind}.1"), "body": body }));
     let define = |number: &str, hs: Value, gtin: Value| {
@@ -49,7 +47,8 @@ fn make_goods(app: &App) -> impl Fn(&str, &str) -> String {
     define("Lamp", json!("940521"), json!("4006381333931"));
     define("Brass", json!("740721"), Value::Null);
     define("Thing", Value::Null, Value::Null);
-    let (ningbo, lot) = (place("Ningbo", "CNNBO"), own("lot", "L1"));
+    let ningbo = place("Ningbo", "CNNBO");
+    let lot = own("lot", "L1");
     for (number, product) in [("批次/7", "Brass"), ("T1", "Thing")] {
         let body = json!({ "number": number, "product": own("product", product), "quantity": pieces(777),
             "place": ningbo, "at": at, "origin": "CN" });
@@ -124,7 +123,8 @@ fn outside_validators_accept_passports_and_refuse_altered_ones() {
     assert!(!product.to_string().contains("批次"), "{product}");
     assert_eq!(brass["credentialSubject"]["batchNumber"], "批次/7");
 
-    let (mut cleared, mut incomplete) = (lot.clone(), lot.clone());
+    let mut cleared = lot.clone();
+    let mut incomplete = lot.clone();
     cleared["credentialSubject"]["characteristics"]["recalls"] = json!([]);
     incomplete["credentialSubject"]
         .as_object_mut()

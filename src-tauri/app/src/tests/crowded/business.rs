@@ -173,7 +173,8 @@ impl<'a> Business<'a> {
     }
 
     fn ask_for_finance(&self, number: &str) -> String {
-        let (record, invoice) = (self.invoice(number), self.subject("invoice", Seller, number));
+        let record = self.invoice(number);
+        let invoice = self.subject("invoice", Seller, number);
         let amount =
             TradeFixture::readable_commitment(&self.trade.open(self.party(Buyer), &invoice), &record, "amount");
         let owed = json!({ "invoice": invoice, "owed": true, "amount": amount });

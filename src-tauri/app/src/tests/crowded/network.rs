@@ -33,7 +33,8 @@ fn plan(number: &str, from: &Machine, to: &Machine) -> Value {
 #[test]
 fn all_messages_and_decisions_are_on_home() {
     let network = TestNetwork::new(3);
-    let (sender, reader) = (&network.validators[0], &network.validators[1]);
+    let sender = &network.validators[0];
+    let reader = &network.validators[1];
     let home = json!({ "call": "home" });
     assert_eq!(count(&reader.call(home.clone()), "message-unread"), 0);
     let numbers = Vec::from_iter((0..CONVERSATIONS).map(|index| format!("S{index}")));

@@ -48,7 +48,8 @@ impl Ballast {
 #[ignore = "needs mount namespaces"]
 fn payments_retried_as_told_are_booked_once() {
     run_in_child(SMALL_DISK, |disk| {
-        let (firm, mut ballast) = (firm_in(disk), Ballast::new(disk));
+        let firm = firm_in(disk);
+        let mut ballast = Ballast::new(disk);
         let payment = json!({ "call": "payment-review", "input": { "about": invoice_a_sale(&firm), "amount": 100 } });
         let booked = || invoice_sheet(&firm)["payments"].as_array().unwrap().len() as u64;
         let mut outcomes = BTreeSet::new();
@@ -75,9 +76,11 @@ fn payments_retried_as_told_are_booked_once() {
 
 /// Imports two new rows at a time; `file` has `#` where they differ from the earlier ones.
 fn import_on_a_filling_disk(disk: &Path, sheet: &str, file: &str) {
-    let (firm, mut ballast) = (firm_in(disk), Ballast::new(disk));
+    let firm = firm_in(disk);
+    let mut ballast = Ballast::new(disk);
     for pages in 0.. {
-        let (before, file) = (row_count(&firm, sheet, "all"), file.replace('#', &pages.to_string()));
+        let before = row_count(&firm, sheet, "all");
+        let file = file.replace('#', &pages.to_string());
         let import = preview(&firm, sheet, &file);
         let (progress, halt) = ballast.squeeze(&firm, pages, || run_import(&firm, &import));
         let stored = row_count(&firm, sheet, "all") - before;
@@ -113,7 +116,8 @@ fn an_import_of_documents_reports_what_counts() {
 #[ignore = "needs mount namespaces"]
 fn an_interrupted_import_says_how_much_counts_and_is_completed() {
     run_in_child(SMALL_DISK, |disk| {
-        let (firm, mut ballast) = (firm_in(disk), Ballast::new(disk));
+        let firm = firm_in(disk);
+        let mut ballast = Ballast::new(disk);
         let rows: Vec<String> = (0..600).map(|row| format!("P-{row},Lamp,pcs")).collect();
         let file = format!("SKU,Name,Unit\n{}", rows.join("\n"));
         let import = preview(&firm, "products", &file);
@@ -134,7 +138,8 @@ fn an_interrupted_import_says_how_much_counts_and_is_completed() {
 #[ignore = "needs mount namespaces"]
 fn a_bulk_action_fails_only_if_nothing_counts() {
     run_in_child(SMALL_DISK, |disk| {
-        let (firm, mut ballast) = (firm_in(disk), Ballast::new(disk));
+        let firm = firm_in(disk);
+        let mut ballast = Ballast::new(disk);
         for pages in 0.. {
             let number = format!("S-{pages}");
             let plan = json!({ "number": number, "consignor": { "party": firm.party },
@@ -157,7 +162,8 @@ fn a_bulk_action_fails_only_if_nothing_counts() {
 #[ignore = "needs mount namespaces"]
 fn derived_answers_refuse_until_indexing_resumes() {
     run_in_child(SMALL_DISK, |disk| {
-        let (firm, mut ballast) = (firm_in(disk), Ballast::new(disk));
+        let firm = firm_in(disk);
+        let mut ballast = Ballast::new(disk);
         let node = std::sync::Arc::clone(&firm.app().workspace().unwrap().node);
         let height = session(&firm)["height"].take();
         // Stops with just enough room for the block, and none for its vote or its rows.

@@ -65,13 +65,15 @@ fn add_note(firm: &Machine, subject: &str, text: &str, attached: Value) -> Value
 
 /// A quotation for a week and its order, net 30, with a deposit, an invoice and a part payment; and a second order.
 fn sell(firm: &Machine, customer: &Value) {
-    let (workspace, order) = (firm.app().workspace().unwrap(), firm.subject("order", "SO-1"));
+    let workspace = firm.app().workspace().unwrap();
+    let order = firm.subject("order", "SO-1");
     let product = firm.subject("product", "P-0");
     let delivery = json!({ "incoterm": "DAP", "place": place("Wien", "ATVIE"), "by": in_days(firm, 60) });
     let terms = json!({ "number": "SO-1", "buyer": customer, "lines": [{ "product": product, "quantity": pieces(10) }],
         "delivery": delivery, "periods": { "payment": 30, "withdrawal": 0 } });
     let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [100_000] } });
-    let (mut quoted, mut entered) = (terms.clone(), terms);
+    let mut quoted = terms.clone();
+    let mut entered = terms;
     quoted["until"] = json!(in_days(firm, 7));
     entered["quotation"] = json!(firm.sign("marketplace.quotation-issued.1", quoted, prices.clone()));
     entered["seller"] = json!({ "party": firm.party });
@@ -106,7 +108,8 @@ fn labels(firm: &Machine) -> Value {
 
 fn do_routine_work(firm: Machine, lots: usize) -> Machine {
     let factory = Factory::new(firm, 1, lots);
-    let (firm, lot) = (&factory.firm, &factory.lots[0]);
+    let firm = &factory.firm;
+    let lot = &factory.lots[0];
     firm.sign(
         "parties.partner-named.1",
         json!({ "number": "C-1", "profile": test_profile() }),
@@ -283,7 +286,9 @@ fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
         let page = firm.call(json!({ "call": "billing", "subject": invoice(firm) }));
         days::parse_day(page["invoices"][0]["due"].as_str().unwrap(), "due").unwrap()
     };
-    let (printed, first_due, signed) = (assert_work_is_whole(&firm), due(&firm), outbox(&firm));
+    let printed = assert_work_is_whole(&firm);
+    let first_due = due(&firm);
+    let signed = outbox(&firm);
     assert!(printed.is_string());
     let dated = order_days(&firm);
     start_on_day(&mut firm, days);

@@ -136,7 +136,8 @@ pub(super) fn prepare(firm: &Machine, supplier: &Machine) -> String {
     }
     let id = supplier.sign("contracts.offered.1", contract("PO-1", firm, supplier), json!({}));
     wait_for_record(firm, &supplier.subject("contract", "PO-1"), &id);
-    let (mut inbound, shipment) = (plan("IN", supplier, firm), supplier.subject("shipment", "IN"));
+    let mut inbound = plan("IN", supplier, firm);
+    let shipment = supplier.subject("shipment", "IN");
     inbound["orders"] = json!([firm.subject("order", "PO-3")]);
     sign(supplier, "logistics.shipment-planned", inbound);
     let offer = offer_custody(supplier, firm, &shipment);
@@ -159,7 +160,8 @@ pub(super) fn work(firm: &Machine, supplier: &Machine, custody_offer: &str) {
     let grant = json!({ "subject": firm.subject("order", "SO-2"), "reader": supplier.party });
     sign(firm, "grants.given", grant.clone());
     sign(firm, "grants.ended", grant);
-    let (product, kit) = (firm.subject("product", "P-0"), firm.subject("lot", "KIT"));
+    let product = firm.subject("product", "P-0");
+    let kit = firm.subject("lot", "KIT");
     let processed = json!({ "inputs": [{ "lot": firm.subject("lot", "L-000"), "quantity": pieces(1) }],
         "outputs": [{ "number": "KIT", "product": product, "quantity": pieces(1) }],
         "place": place("Changchun", "CNCGC"), "at": now(firm) });
@@ -175,7 +177,8 @@ pub(super) fn work(firm: &Machine, supplier: &Machine, custody_offer: &str) {
 }
 
 fn buy(firm: &Machine, supplier: &Machine, custody_offer: &str) {
-    let (offered, inbound) = (supplier.subject("contract", "PO-1"), supplier.subject("shipment", "IN"));
+    let offered = supplier.subject("contract", "PO-1");
+    let inbound = supplier.subject("shipment", "IN");
     sign(
         firm,
         "contracts.accepted",
@@ -190,7 +193,8 @@ fn buy(firm: &Machine, supplier: &Machine, custody_offer: &str) {
     sign(firm, "marketplace.change-offered", change);
     let accepted = json!({ "shipment": inbound, "offer": custody_offer, "at": now(firm), "packages": 1 });
     sign(firm, "logistics.handover-accepted", accepted);
-    let (order, yarn) = (firm.subject("order", "PO-3"), supplier.subject("product", "YARN"));
+    let order = firm.subject("order", "PO-3");
+    let yarn = supplier.subject("product", "YARN");
     let received = json!({ "order": order, "shipment": inbound, "at": now(firm),
         "lines": [{ "product": yarn, "received": pieces(10), "rejected": pieces(4) }] });
     sign(firm, "marketplace.received", received);
@@ -199,7 +203,8 @@ fn buy(firm: &Machine, supplier: &Machine, custody_offer: &str) {
 }
 
 fn forward(firm: &Machine, consignee: &Machine) {
-    let (shipment, wien) = (firm.subject("shipment", "OUT"), place("Wien", "ATVIE"));
+    let shipment = firm.subject("shipment", "OUT");
+    let wien = place("Wien", "ATVIE");
     sign(firm, "logistics.shipment-planned", plan("OUT", firm, consignee));
     let offer = offer_custody(firm, consignee, &shipment);
     sign(

@@ -85,8 +85,10 @@ fn balances_name_their_rejected_invoices_and_payments() {
 /// Puts products into the outbox, each with a private note.
 fn fill_outbox(firm: &Machine, count: usize) {
     let workspace = firm.app().workspace().unwrap();
-    let (mut composer, identity) = (Composer::new(&workspace), workspace.identity());
-    let (mut records, mut fields) = (Vec::new(), Vec::new());
+    let mut composer = Composer::new(&workspace);
+    let identity = workspace.identity();
+    let mut records = Vec::new();
+    let mut fields = Vec::new();
     for number in (0..count / 2).map(|index| format!("P-{index}")) {
         let body = json!({ "about": firm.subject("product", &number), "shared_with": [] });
         let note = json!({ "kind": "supply-chain.annotated.1", "body": body });
@@ -111,7 +113,8 @@ fn list_and_sign_again(count: usize) {
     fill_outbox(&firm, count);
     let ids: Vec<Value> = outbox(&firm).iter().map(|record| json!(record.id())).collect();
     let timed = |firm: &Machine, call: Value| {
-        let (started, reply) = (std::time::Instant::now(), firm.call(call.clone()));
+        let started = std::time::Instant::now();
+        let reply = firm.call(call.clone());
         eprintln!("{call}: {:?}", started.elapsed());
         reply
     };

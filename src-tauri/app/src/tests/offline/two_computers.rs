@@ -21,8 +21,10 @@ fn work_apart_as(
     offline: impl FnOnce(&Machine),
 ) -> (Machine, Machine) {
     let mut network = TestNetwork::new(1);
-    let (mut first, folder) = (network.validators.remove(0), TestFolder::new());
-    let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
+    let mut first = network.validators.remove(0);
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let invitation = encode_base64(network.invitation.to_text().as_bytes());
     let join = json!({ "call": "join-firm", "invitation": invitation, "party": first.party, "passphrase": PASSPHRASE });
     let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "B", "holder": "clerk", "kinds": role.kinds() });
     first.sign("parties.mandate-granted.1", mandate, json!({}));
@@ -394,10 +396,8 @@ fn computer_of_an_earlier_version_keeps_its_numbers_until_asked() {
 #[test]
 fn a_partners_file_that_both_import_is_entered_once() {
     let folder = TestFolder::new();
-    let (app, profile) = (
-        folder.open(),
-        crate::testing::network::profile("Keqiao Mill", "CN", "exporter"),
-    );
+    let app = folder.open();
+    let profile = crate::testing::network::profile("Keqiao Mill", "CN", "exporter");
     call_ok(
         &app,
         json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE }),

@@ -123,10 +123,8 @@ fn table_without_a_header_or_with_short_rows_is_tagged_as_a_rectangle() {
 fn days_and_times_are_local() {
     let mut document = document(PdfContent::Penalties(samples::penalties()));
     document.source.utc_offset = |_| 8 * 3600;
-    let (f, time) = (
-        document.locale_format(Language::En),
-        samples::parse_time("2026-12-31T23:30:00.000Z"),
-    );
+    let f = document.locale_format(Language::En);
+    let time = samples::parse_time("2026-12-31T23:30:00.000Z");
     assert_eq!(f.local_date(time), "1 January 2027");
     assert_eq!(f.date_time(time), "1 January 2027, 07:30\u{a0}UTC+08:00");
 }
@@ -199,7 +197,8 @@ fn cell_longer_than_page_continues_on_next() {
 #[test]
 fn values_follow_each_languages_trade_format() {
     let (_, document) = &all_documents()[0];
-    let (time, grams) = (document.source.time, 1_234_567);
+    let time = document.source.time;
+    let grams = 1_234_567;
     let all = LANGUAGES.map(|language| {
         let f = document.locale_format(language);
         [

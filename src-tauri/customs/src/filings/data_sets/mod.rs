@@ -28,7 +28,8 @@ impl CustomsFiles {
     /// # Errors
     /// For the first file that cannot be read at all.
     pub fn read(files: &[(&str, &[u8])]) -> Result<Self> {
-        let (mut declarations, mut plain) = (Vec::new(), Vec::new());
+        let mut declarations = Vec::new();
+        let mut plain = Vec::new();
         for &(name, bytes) in files {
             let declaration = parse_declaration(bytes).map_err(|error| error.with("file", name))?;
             plain.push(match &declaration {

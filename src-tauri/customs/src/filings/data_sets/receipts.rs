@@ -48,9 +48,10 @@ pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
             found.extend(receipts_of(node, status)?);
         }
     }
-    match found.is_empty() {
-        true => Err(ErrorCode::FilingsNoReceipts.into()),
-        false => Ok(found),
+    if found.is_empty() {
+        Err(ErrorCode::FilingsNoReceipts.into())
+    } else {
+        Ok(found)
     }
 }
 

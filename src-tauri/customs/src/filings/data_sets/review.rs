@@ -19,7 +19,8 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
     let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
     let mut found = Vec::new();
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
-        let (value, is_needed) = (header.get(row.0), is_needed(row.0, &header, column));
+        let value = header.get(row.0);
+        let is_needed = is_needed(row.0, &header, column);
         let is_idle = matches!(row.0, "addition_code" | "deduction_code") && !is_needed && value.is_empty();
         let Some(mut element) = assess(row, column, value, is_needed).filter(|_| !is_idle) else {
             continue;

@@ -247,10 +247,8 @@ fn read_declaration(element: &Element, exports: bool) -> DeclarationDocument {
         let currency = code.map(|code| codes::to_standard(CURRENCIES, code));
         currency == document.currency.as_deref() && head.child_text(flag).is_none_or(|flag| flag == "3")
     };
-    let (freight, insurance) = (
-        same(["fCurrency", "currency"], "fFlag"),
-        same(["iCurrency", "currency"], "iFlag"),
-    );
+    let freight = same(["fCurrency", "currency"], "fFlag");
+    let insurance = same(["iCurrency", "currency"], "iFlag");
     document.freight = document.freight.filter(|_| freight);
     document.insurance = document.insurance.filter(|_| insurance);
     document

@@ -132,7 +132,8 @@ pub struct Part {
 impl Part {
     /// The message with this part's name and sender.
     fn enclose(&self, documents: &str) -> Document {
-        let (code, body) = (self.code, format!("{documents}{}", self.sender));
+        let code = self.code;
+        let body = format!("{documents}{}", self.sender);
         let number = self.number.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
         Document {
             name: format!("{code}-{number}-unsigned.xml"),

@@ -76,7 +76,9 @@ fn mutations(message: &[u8]) -> Vec<String> {
 #[ignore = "needs SEALROAD_CORPUS"]
 fn sample_validation_agrees_with_schema() {
     let corpus = corpus_dir();
-    let (mut read, mut valid, mut mistakes) = (0, 0, 0);
+    let mut read = 0;
+    let mut valid = 0;
+    let mut mistakes = 0;
     for (side, name) in [("export", "出口"), ("import", "进口")] {
         let schema = Schema::read(&corpus, name);
         for (number, message) in load_samples(&corpus, side) {
@@ -114,7 +116,8 @@ fn sample_validation_agrees_with_schema() {
 
 /// The contents of all elements of this name, extracted independently of the parser under test.
 fn element_texts<'a>(message: &'a str, name: &str) -> Vec<&'a str> {
-    let (start, end) = (format!("<ceb:{name}>"), format!("</ceb:{name}>"));
+    let start = format!("<ceb:{name}>");
+    let end = format!("</ceb:{name}>");
     let parts = message.split(&start).skip(1);
     parts.map(|part| part.split(&end).next().unwrap()).collect()
 }

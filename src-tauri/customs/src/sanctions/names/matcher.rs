@@ -60,7 +60,8 @@ impl Unit {
 
     /// From 0 for different words to 1 for the same.
     fn similarity(&self, other: &Self) -> f32 {
-        let (ours, theirs) = (&self.word, &other.word);
+        let ours = &self.word;
+        let theirs = &other.word;
         let is_in = |script: Script| ours.script == script || theirs.script == script;
         if ours.text == theirs.text || matches!(ours.class, Class::Term(_)) && ours.class == theirs.class {
             return 1.0;
@@ -167,7 +168,8 @@ fn weight_of(weights: &[f32], places: u32) -> f32 {
 
 impl NameIndex {
     pub fn new<'a>(names: impl Iterator<Item = &'a str>) -> Self {
-        let (mut index, mut known) = (Self::default(), HashMap::<(Word, bool), usize>::new());
+        let mut index = Self::default();
+        let mut known = HashMap::<(Word, bool), usize>::new();
         let names: Vec<Vec<Word>> = names.map(words::split).collect();
         for word in names.iter().flatten() {
             *index.counts.entry(words::sound(&word.text)).or_default() += 1;
@@ -194,7 +196,8 @@ impl NameIndex {
     }
 
     fn add_unit(&mut self, word: Word, is_single: bool) -> usize {
-        let (unit, number) = (Unit::new(word), self.units.len());
+        let unit = Unit::new(word);
+        let number = self.units.len();
         let keys = unit.keys(is_single).into_iter();
         self.keys.extend(keys.map(|key| (key, number)));
         self.units.push(unit);
@@ -283,8 +286,11 @@ impl NameIndex {
     /// The share of both names' weight that is paired. One name may have more words than the other, such as a
     /// patronymic, if what they share could hardly be chance.
     fn score(&self, pairs: &[Pair], weights: &[f32], listed: &Listed) -> f32 {
-        let (mut paired, mut agreed, mut evidence) = (0.0_f32, 0.0_f32, 0.0_f32);
-        let (mut ours, mut theirs) = (0, 0);
+        let mut paired = 0.0_f32;
+        let mut agreed = 0.0_f32;
+        let mut evidence = 0.0_f32;
+        let mut ours = 0;
+        let mut theirs = 0;
         for pair in pairs {
             let word = &self.units[pair.unit].word;
             let weight = weight_of(&listed.weights, pair.theirs).min(1.0);
@@ -341,7 +347,8 @@ fn pair_words(
             .then(by_similarity)
             .then(tie(a).cmp(&tie(b)))
     });
-    let (mut ours, mut theirs) = (0, 0);
+    let mut ours = 0;
+    let mut theirs = 0;
     pairs.retain(|pair| {
         let is_free = ours & pair.ours == 0 && theirs & pair.theirs == 0;
         if is_free {

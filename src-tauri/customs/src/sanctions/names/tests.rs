@@ -52,7 +52,8 @@ fn misspell(name: &str, seed: usize) -> String {
     let Some(word) = long.get_mut(chosen) else {
         return String::new();
     };
-    let (at, letter) = (seed / 8 % (word.len() - 1), char::from(b'A' + (seed % 26) as u8));
+    let at = seed / 8 % (word.len() - 1);
+    let letter = char::from(b'A' + (seed % 26) as u8);
     let removed = word.remove(at);
     match seed % 4 {
         0 => {}

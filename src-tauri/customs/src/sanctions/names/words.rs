@@ -149,7 +149,8 @@ fn push_han(run: &str, words: &mut Vec<Word>) {
 
 /// The runs of letters of one script. Apostrophes and accents do not end a run.
 fn runs(name: &str) -> Vec<(String, Script)> {
-    let (mut runs, mut before) = (Vec::<(String, Script)>::new(), None);
+    let mut runs = Vec::<(String, Script)>::new();
+    let mut before = None;
     let is_silent = |c: char| {
         matches!(
             c,

@@ -66,7 +66,8 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
 
 /// How a firm has paid our invoices, the instalments of our loans and the invoices that we financed.
 fn payment_record(workspace: &Workspace, firm: &PartyRef) -> Result<PaymentRecord> {
-    let (firm, mut record) = (subjects_of_firm(workspace, firm)?, PaymentRecord::default());
+    let firm = subjects_of_firm(workspace, firm)?;
+    let mut record = PaymentRecord::default();
     let mut worst_days = 0;
     for (paid, overdue) in [(PAID_BY, OVERDUE_FROM), (REPAID_BY, ARREARS_OF)] {
         let model = read_model::current(workspace, paid.types)?;

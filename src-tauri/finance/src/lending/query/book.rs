@@ -47,7 +47,8 @@ pub(crate) fn open_offer(
     figures: &figures::Figures,
     row: &Row,
 ) -> Option<(Option<Money>, String)> {
-    let (us, mut amount) = (workspace.party().to_string(), figures.amount.clone());
+    let us = workspace.party().to_string();
+    let mut amount = figures.amount.clone();
     let until = match &figures.view {
         View::Finance(finance) if finance.stage == FinanceStage::Asked => {
             let offer = finance.offers.iter().find(|offer| offer.lender == us)?;
@@ -64,7 +65,9 @@ pub(crate) fn open_offer(
 }
 
 fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPosition>, Vec<LendingOffer>)> {
-    let (workspace, mut found, mut offers) = (pending.workspace, Vec::new(), Vec::new());
+    let workspace = pending.workspace;
+    let mut found = Vec::new();
+    let mut offers = Vec::new();
     let mut rows = Vec::from_iter(IN_BOOK.subjects(workspace, "")?.iter().map(Row::from_subject));
     workspace
         .node
@@ -127,9 +130,10 @@ fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
         });
         let bucket = BUCKET_DAYS.partition_point(|days| *days < position.days_late);
         line.total = line.total.saturating_add(money.amount);
-        let part = match position.awaits_payout {
-            true => &mut line.awaiting_payout,
-            false => &mut line.buckets[bucket],
+        let part = if position.awaits_payout {
+            &mut line.awaiting_payout
+        } else {
+            &mut line.buckets[bucket]
         };
         *part = part.saturating_add(money.amount);
     }

@@ -99,7 +99,9 @@ impl Figures {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
         self.awaits_payout = view.stage == FinanceStage::Pledged;
         self.is_open = is_paid_out || self.awaits_payout;
-        let (mut received, mut repaid_on, mut seen) = (0_i64, None, BTreeSet::new());
+        let mut received = 0_i64;
+        let mut repaid_on = None;
+        let mut seen = BTreeSet::new();
         for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
             match &decoded.payload {
                 Payload::FinanceRepaid(record) => repaid_on = Some(days::day_of_event(&record.at)),
@@ -171,7 +173,8 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     let Some(State::Finance(finance)) = state.as_deref() else {
         return Ok(());
     };
-    let (us, now) = (pending.workspace.party(), pending.workspace.clock.now());
+    let us = pending.workspace.party();
+    let now = pending.workspace.clock.now();
     let is_seller = subject.owner() == Some(us);
     let mut offers = finance.offers.iter();
     let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));

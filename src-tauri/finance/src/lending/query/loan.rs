@@ -77,7 +77,8 @@ fn agreed_schedule(workspace: &Workspace, proposal: &Hash, state: &LoanState) ->
 }
 
 fn next_steps(workspace: &Workspace, subject: &Subject, state: &LoanState) -> Vec<LoanStep> {
-    let (us, now) = (workspace.party(), workspace.clock.now());
+    let us = workspace.party();
+    let now = workspace.clock.now();
     let is_timely = |step: LoanStep| match step {
         LoanStep::Accepted => Some(now) <= state.until,
         LoanStep::Defaulted => state.share_past_grace(now) > state.repaid,
@@ -98,7 +99,8 @@ fn add_repayments(
     records: &[DecodedRecord],
 ) -> Result<()> {
     use LoanStep::{RepaymentConfirmed, RepaymentReported, Settled};
-    let (mut reported, mut seen) = (0, BTreeSet::new());
+    let mut reported = 0;
+    let mut seen = BTreeSet::new();
     for decoded in records {
         let (id, Payload::LoanUpdated(record)) = (decoded.stored.record.id(), &decoded.payload) else {
             continue;

@@ -30,18 +30,17 @@ fn day_number(day: NaiveDate) -> i64 {
 fn interest_days(start: NaiveDate, day: NaiveDate) -> i64 {
     let months = i64::from(day.year() - start.year()) * 12 + i64::from(day.month()) - i64::from(start.month());
     let whole = u32::try_from(months).ok().map(Months::new);
-    match whole.and_then(|whole| start.checked_add_months(whole)) == Some(day) {
-        true => 30 * months,
-        false => day_number(day) - day_number(start),
+    if whole.and_then(|whole| start.checked_add_months(whole)) == Some(day) {
+        30 * months
+    } else {
+        day_number(day) - day_number(start)
     }
 }
 
 /// Each due day with the interest days since the one before.
 fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
-    let (start, maturity) = (
-        parse_day(&terms.start, "start")?,
-        parse_day(&terms.maturity, "maturity")?,
-    );
+    let start = parse_day(&terms.start, "start")?;
+    let maturity = parse_day(&terms.maturity, "maturity")?;
     let after = |months: u32| start.checked_add_months(Months::new(months));
     if maturity <= start || Some(maturity) > after(12 * MAX_TERM_YEARS) {
         return Err(ErrorCode::LendingMaturity.at("maturity").with("most", MAX_TERM_YEARS));
@@ -60,7 +59,8 @@ fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
 
 /// The instalments if each repays the principal that `part` gives for its interest. The last takes the rest.
 fn amortise(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)], part: impl Fn(i64) -> i64) -> Vec<LoanLine> {
-    let (mut balance, mut lines) = (amount, Vec::new());
+    let mut balance = amount;
+    let mut lines = Vec::new();
     for (index, (day, days)) in periods.iter().enumerate() {
         let interest = pro_rata(balance, i64::from(rate.0) * days, WHOLE * 360);
         let is_last = index + 1 == periods.len();
@@ -85,12 +85,14 @@ fn amortise(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)], part: impl Fn(
 fn annuity(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)]) -> Vec<LoanLine> {
     let lines = |payment: i64| amortise(amount, rate, periods, |interest| payment - interest);
     let excess = |payment: i64| lines(payment).last().map_or(0, LoanLine::amount) - payment;
-    let (mut too_low, mut enough) = (0, 3 * amount);
+    let mut too_low = 0;
+    let mut enough = 3 * amount;
     while enough - too_low > 1 {
         let middle = too_low + (enough - too_low) / 2;
-        match excess(middle) > 0 {
-            true => too_low = middle,
-            false => enough = middle,
+        if excess(middle) > 0 {
+            too_low = middle;
+        } else {
+            enough = middle;
         }
     }
     lines(if excess(too_low) < -excess(enough) {
@@ -102,7 +104,8 @@ fn annuity(amount: i64, rate: Bps, periods: &[(NaiveDate, i64)]) -> Vec<LoanLine
 
 /// The schedule of a loan, with nothing paid.
 pub(crate) fn build(amount: Money, terms: LoanTerms) -> Result<LoanSchedule> {
-    let (principal, rate) = (amount.amount, terms.rate);
+    let principal = amount.amount;
+    let rate = terms.rate;
     if !(1..=MAX_BILLED).contains(&principal) {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
@@ -132,7 +135,9 @@ pub(crate) fn build(amount: Money, terms: LoanTerms) -> Result<LoanSchedule> {
 /// Each line's share of the total. They add up, and none is zero.
 fn shares(schedule: &LoanSchedule) -> Vec<i64> {
     let mut later = i64::try_from(schedule.lines.len()).unwrap_or_default();
-    let (mut sum, mut before, mut shares) = (0, 0, Vec::new());
+    let mut sum = 0;
+    let mut before = 0;
+    let mut shares = Vec::new();
     for line in &schedule.lines {
         sum += line.amount();
         later -= 1;
@@ -169,9 +174,10 @@ pub(crate) fn share_paid(schedule: &LoanSchedule, mut sum: i64) -> Bps {
     for (line, share) in schedule.lines.iter().zip(shares(schedule)) {
         let part = sum.clamp(0, line.amount());
         sum -= part;
-        paid += match part == line.amount() {
-            true => share,
-            false => pro_rata(share, part, line.amount()).min(share - 1),
+        paid += if part == line.amount() {
+            share
+        } else {
+            pro_rata(share, part, line.amount()).min(share - 1)
         };
     }
     to_bps(paid)
@@ -245,7 +251,8 @@ mod tests {
             ] {
                 let schedule = schedule(amount, rate, method, "2037-01-15", 1).unwrap();
                 assert_eq!(schedule.lines.iter().map(|line| line.principal).sum::<i64>(), amount);
-                let (mut sum, mut share) = (0, 0);
+                let mut sum = 0;
+                let mut share = 0;
                 for (line, instalment) in schedule.lines.iter().zip(instalments(&schedule)) {
                     sum += line.amount();
                     share += instalment.share.0;

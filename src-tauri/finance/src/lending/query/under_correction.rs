@@ -11,7 +11,9 @@ use workspace::signing::consent::UNDER_CORRECTION;
 
 /// Their numbers, if there are any: of all, or of those that a firm owes. The mistake may have closed a position.
 pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Result<Option<Vec<String>>> {
-    let (workspace, mut positions, mut found) = (pending.workspace, BTreeSet::new(), BTreeSet::new());
+    let workspace = pending.workspace;
+    let mut positions = BTreeSet::new();
+    let mut found = BTreeSet::new();
     for (id, _) in UNDER_CORRECTION.targets(workspace, "")? {
         if let Some(record) = workspace
             .node

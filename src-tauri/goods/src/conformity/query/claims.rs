@@ -153,7 +153,8 @@ struct Node {
 pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<SupplierClaims> {
     let root = Goods::read(workspace, subject)?.subject;
     let mail = node::read_mail(&workspace.local_store, MAIL_TOPIC)?;
-    let (mut nodes, mut queue) = (BTreeMap::new(), VecDeque::from([root.clone()]));
+    let mut nodes = BTreeMap::new();
+    let mut queue = VecDeque::from([root.clone()]);
     let mut all = SupplierClaims::default();
     while let Some(next) = queue.pop_front() {
         if nodes.contains_key(&next) {
@@ -182,7 +183,8 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
         queue.extend(node.inputs.iter().cloned());
         nodes.insert(next, node);
     }
-    let ((rules, choices), today) = (rules::load(workspace)?, day_of(workspace.clock.now()));
+    let (rules, choices) = rules::load(workspace)?;
+    let today = day_of(workspace.clock.now());
     let (product, hs) = Goods::read(workspace, &root).map(|goods| (goods.product, goods.hs))?;
     for rule in &rules.pack.rules {
         let mut exemptions = choices.exemptions.iter();
@@ -220,7 +222,8 @@ fn add_gaps(
         SupplierClaimKind::Emissions => covers(node.goods.hs.as_deref()),
         SupplierClaimKind::Packaging => false,
     };
-    let (mut seen, mut queue) = (BTreeSet::from([root]), VecDeque::from([root]));
+    let mut seen = BTreeSet::from([root]);
+    let mut queue = VecDeque::from([root]);
     while let Some(node) = queue.pop_front().and_then(|next| nodes.get(next)) {
         let has_kind = |line: &&SupplierClaimLine| line.figures.iter().any(|one| one.kind() == kind);
         let lines: Vec<&SupplierClaimLine> = node.claims.lines.iter().filter(has_kind).collect();
@@ -313,7 +316,8 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         hs,
         is_input: true,
     };
-    let (mut published, mut digests) = (Vec::<(ClaimedGoods, SupplierFigures)>::new(), Vec::new());
+    let mut published = Vec::<(ClaimedGoods, SupplierFigures)>::new();
+    let mut digests = Vec::new();
     for one in goods.disclosed.iter().flat_map(|facts| &facts.publications) {
         let about = match one.material.as_ref().filter(|material| material.tier > 0) {
             Some(material) => behind(material.name.clone().unwrap_or_default(), material.hs.clone()),
@@ -341,7 +345,8 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
     let received = received.unwrap_or_default();
     for line in received.lines {
         let Some(set) = line.details else { continue };
-        let (figures, is_input) = (set.figures(), line.goods.is_input);
+        let figures = set.figures();
+        let is_input = line.goods.is_input;
         let is_published = |one: &SupplierFigures| published.iter().any(|(_, known)| known == one);
         if figures.iter().all(is_published) && (is_input || set.has_digest_in(&digests)) {
             node.claims.lines.push(SupplierClaimLine {
@@ -396,7 +401,8 @@ type Parts = (usize, BTreeMap<usize, String>);
 /// The newest claims about a lot from its owner or from a firm that has shipped it to us. Any member can send mail.
 fn received(workspace: &Workspace, lot: &Subject, mail: &[Mail]) -> Result<Option<SupplierClaims>> {
     let us = workspace.party();
-    let (mut senders, mut texts) = (None, BTreeMap::<(Party, Hash), Parts>::new());
+    let mut senders = None;
+    let mut texts = BTreeMap::<(Party, Hash), Parts>::new();
     let about_lot = mail
         .iter()
         .filter(|one| one.to == us && one.body["lot"] == lot.as_str());

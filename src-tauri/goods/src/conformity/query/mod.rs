@@ -64,7 +64,8 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
     }
     let named = query.subjects.iter().map(|text| goods::resolve(workspace, text));
     let named: Vec<Subject> = named.collect::<Result<_>>()?;
-    let (mut day, mut market) = (day_of(workspace.clock.now()), query.market.clone());
+    let mut day = day_of(workspace.clock.now());
+    let mut market = query.market.clone();
     let subjects = match named.as_slice() {
         [] => own_products(workspace)?,
         [shipment] if type_of(shipment) == "shipment" => {
@@ -147,7 +148,8 @@ pub(crate) fn assess_under(
 
 /// The market of this name, or those of this country; a country without rules stands for itself.
 fn markets_named(rules: &ConformityRules, name: &str) -> Result<Vec<String>> {
-    let (all, country) = (&rules.pack.markets, name.to_uppercase());
+    let all = &rules.pack.markets;
+    let country = name.to_uppercase();
     let is_meant = |market: &&String| market.eq_ignore_ascii_case(name) || all[*market].contains(&country);
     let found: Vec<String> = all.keys().filter(is_meant).cloned().collect();
     match (found.is_empty(), country_name(&country)) {

@@ -67,7 +67,9 @@ pub fn load(workspace: &Workspace) -> Result<(ConformityRules, Choices)> {
     let custom = details::read::<CustomPack>(workspace, &us)?.unwrap_or_default().pack;
     let choices: Choices = details::read(workspace, &us)?.unwrap_or_default();
     let bundled = bundled_pack()?.clone();
-    let (edition, is_custom, pack) = (bundled.edition, custom.is_some(), custom.unwrap_or(bundled));
+    let edition = bundled.edition;
+    let is_custom = custom.is_some();
+    let pack = custom.unwrap_or(bundled);
     let mut markets = choices.markets.clone();
     markets.retain(|market| pack.markets.contains_key(market));
     if markets.is_empty() {

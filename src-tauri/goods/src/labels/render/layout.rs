@@ -59,8 +59,10 @@ pub(crate) fn draw(stock: &Stock, label: &ProductLabel<'_>) -> Result<LabelDrawi
 
 /// Draws the barcode on about this share of the label, and returns the area that is left for text.
 fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, share: f32) -> Option<Area> {
-    let ([width, height], margin) = (stock.label, stock.margin);
-    let (modules, quiet) = (symbol.width as f32, symbol.quiet_zone as f32);
+    let [width, height] = stock.label;
+    let margin = stock.margin;
+    let modules = symbol.width as f32;
+    let quiet = symbol.quiet_zone as f32;
     // The margin is blank, so it counts towards the quiet zone.
     let within = |side: f32| (side / (modules + 2.0 * quiet)).min((side - 2.0 * margin) / modules);
     let is_beside = !symbol.is_linear && width > 1.15 * height;
@@ -74,8 +76,10 @@ fn place_symbol(drawing: &mut LabelDrawing, stock: &Stock, symbol: &Symbol, shar
     if module < MIN_MODULE {
         return None;
     }
-    let (side, gap) = (modules * module, quiet * module);
-    let (edge, centred) = (margin.max(gap), (width - side) / 2.0);
+    let side = modules * module;
+    let gap = quiet * module;
+    let edge = margin.max(gap);
+    let centred = (width - side) / 2.0;
     let (corner, row, area) = if symbol.is_linear {
         let bars = (height * (share - 0.15)).clamp(6.0, 32.0);
         let below = margin + bars + 0.5;
@@ -116,7 +120,8 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
         let Some(lines) = text.lines(label, below_bars, detail) else {
             continue;
         };
-        let (em, step) = (text.points / MM, text.points / MM * LEADING);
+        let em = text.points / MM;
+        let step = text.points / MM * LEADING;
         let hidden = label.hidden.as_ref();
         // The frame has a line of its own, below its caption.
         let reserved = hidden.map_or(0.0, |_| step * 2.4);
@@ -137,7 +142,8 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
             write([left, first + row as f32 * step], bold, line);
         }
         if let Some((caption, code)) = hidden {
-            let ([x, y], [wide, high]) = ([left, top + height - 1.3 * step], [CODE_EMS * em, 1.3 * step]);
+            let [x, y] = [left, top + height - 1.3 * step];
+            let [wide, high] = [CODE_EMS * em, 1.3 * step];
             write([x, y - 0.35 * em], false, (*caption).to_owned());
             let inset = (wide - fonts.unshaped_width(code, em)) / 2.0;
             write([x + inset, y + high / 2.0 + 0.36 * em], true, code.clone());

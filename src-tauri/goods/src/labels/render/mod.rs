@@ -27,7 +27,8 @@ pub(crate) fn write_pdf(
     let mut sheet = Sheet::form(title, "", Paper::Portrait);
     let mut pages: Vec<Page> = Vec::new();
     for (at, label) in labels.enumerate() {
-        let (label, position) = (label?, (skipped + at) % stock.positions());
+        let label = label?;
+        let position = (skipped + at) % stock.positions();
         if at == 0 || position == 0 {
             pages.push(Page::default());
         }

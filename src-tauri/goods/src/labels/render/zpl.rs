@@ -107,7 +107,8 @@ impl Bitmap {
                 for pair in crossings.windows(2) {
                     winding += pair[0].1;
                     if winding != 0 {
-                        let (from, to) = ((pair[0].0 - widen).round() as usize, (pair[1].0 + widen).round());
+                        let from = (pair[0].0 - widen).round() as usize;
+                        let to = (pair[1].0 + widen).round();
                         self.fill(row, from, (to as usize).max(from + 1));
                     }
                 }
@@ -129,7 +130,8 @@ impl Outline {
     fn curve(&mut self, controls: &[[f32; 2]]) {
         let all = [&[self.pen][..], controls].concat();
         for step in 1..=CURVE_STEPS {
-            let (t, mut points) = (f32::from(step) / f32::from(CURVE_STEPS), all.clone());
+            let t = f32::from(step) / f32::from(CURVE_STEPS);
+            let mut points = all.clone();
             while points.len() > 1 {
                 let between = |pair: &[[f32; 2]]| [0, 1].map(|axis| pair[0][axis] * (1.0 - t) + pair[1][axis] * t);
                 points = points.windows(2).map(between).collect();

@@ -83,9 +83,10 @@ fn uploaded_state(workspace: &Workspace, website: &Website, goods: &Subject) -> 
 pub fn state(workspace: &Workspace, goods: &Subject) -> Result<PageState> {
     let goods = page_goods(workspace, goods.clone())?;
     if let Some(website) = website::on_labels(workspace)? {
-        return match is_wanted(&PendingView::new(workspace), &goods)? {
-            true => uploaded_state(workspace, &website, &goods),
-            false => Ok(PageState::NotPublished),
+        return if is_wanted(&PendingView::new(workspace), &goods)? {
+            uploaded_state(workspace, &website, &goods)
+        } else {
+            Ok(PageState::NotPublished)
         };
     }
     let written_for = published::entry(workspace, &goods)?.map(|entry| entry.base_url);
@@ -111,9 +112,10 @@ pub(in crate::passport) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     } else if !published::is_published(workspace, subject)? && !is_labelled(workspace, subject)? {
         return Ok(());
     }
-    match is_void(derivation.pending, subject)? {
-        true => Ok(()),
-        false => KIND.relate_origins(derivation),
+    if is_void(derivation.pending, subject)? {
+        Ok(())
+    } else {
+        KIND.relate_origins(derivation)
     }
 }
 

@@ -104,9 +104,10 @@ pub fn status(workspace: &Workspace) -> Result<WebsiteStatus> {
     // Parcels before their lots, which join the queue when a parcel is uploaded.
     for kind in [PageKind::Parcel, PageKind::ParcelLot, PageKind::Passport] {
         for (target, count) in kind.role().targets(workspace, "state ")? {
-            match target == ONLINE {
-                true => status.online += count,
-                false => status.waiting += count,
+            if target == ONLINE {
+                status.online += count;
+            } else {
+                status.waiting += count;
             }
             if target == Queue::Recalls.target() {
                 status.recalls_waiting += count;

@@ -123,9 +123,10 @@ impl PageKind {
             return Ok(PageState::Waiting);
         };
         let state = state_of(version, change)?;
-        Ok(match upload.is_complete && upload.edition == website.edition {
-            true => state,
-            false => state.max(PageState::Outdated),
+        Ok(if upload.is_complete && upload.edition == website.edition {
+            state
+        } else {
+            state.max(PageState::Outdated)
         })
     }
 

@@ -80,9 +80,10 @@ fn endpoint(setting: &StorageSetting, region: &str) -> (String, UrlStyle) {
         StorageProvider::Aws => {
             let country = if region.starts_with("cn-") { ".cn" } else { "" };
             // Amazon's certificate does not cover a bucket name with dots.
-            let style = match setting.bucket.contains('.') {
-                true => UrlStyle::Path,
-                false => UrlStyle::VirtualHost,
+            let style = if setting.bucket.contains('.') {
+                UrlStyle::Path
+            } else {
+                UrlStyle::VirtualHost
             };
             (format!("https://s3.{region}.amazonaws.com{country}"), style)
         }

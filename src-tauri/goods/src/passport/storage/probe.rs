@@ -73,9 +73,10 @@ fn check(storage: &Storage, page: &TestPage) -> Result<bool> {
     let file = site.visit(&page.path(), &never)?;
     if file.status != 200 || file.body != page.content(1).as_bytes() {
         let is_rewritten = file.status == 200 && contains(&file, &format!("<title>{}<", page.name));
-        return Err(match is_rewritten {
-            true => ErrorCode::StorageRewritten.at("base_url"),
-            false => site.not_public(file.status),
+        return Err(if is_rewritten {
+            ErrorCode::StorageRewritten.at("base_url")
+        } else {
+            site.not_public(file.status)
         });
     }
     require_unlisted(storage, page)?;

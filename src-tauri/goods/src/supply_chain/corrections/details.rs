@@ -165,7 +165,8 @@ fn difference(
     details: LotDetails,
     reason: Option<&str>,
 ) -> Result<Option<Corrected>> {
-    let (state, records) = (lot_state(workspace, lot)?, records_of(workspace, lot)?);
+    let state = lot_state(workspace, lot)?;
+    let records = records_of(workspace, lot)?;
     let maker = records.maker.clone().unwrap_or(PartyRef::Party(workspace.party()));
     let mut corrected = Corrected {
         quantity: details
@@ -404,7 +405,8 @@ pub(super) fn take_back(
             .map(drop);
     }
     let empty = blank(&wrong.about, wrong.record, correction.reason());
-    let (mut values, mut is_later) = (stated_values(workspace, empty, corrected.payload), false);
+    let mut values = stated_values(workspace, empty, corrected.payload);
+    let mut is_later = false;
     for decoded in history::standing(&PendingView::new(workspace), &wrong.about, &[KindId::GoodsCorrected])? {
         let is_wrong = decoded.stored.record.id() == original.record.id();
         if let Payload::GoodsCorrected(next) = decoded.payload
@@ -418,9 +420,10 @@ pub(super) fn take_back(
         }
         is_later |= is_wrong;
     }
-    match values.has_values() {
-        true => add_correction(workspace, correction, values),
-        false => Err(ErrorCode::StockSuperseded.into()),
+    if values.has_values() {
+        add_correction(workspace, correction, values)
+    } else {
+        Err(ErrorCode::StockSuperseded.into())
     }
 }
 

@@ -216,7 +216,8 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
 fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
     let is_use = |payload: &Payload| matches!(payload, Payload::Packed(_) | Payload::Processed(_));
     let voided = correction.voided.iter().map(|step| (step, 1));
-    let (mut changes, mut warnings) = (BTreeMap::new(), Vec::new());
+    let mut changes = BTreeMap::new();
+    let mut warnings = Vec::new();
     for (step, sign) in voided
         .chain(correction.added.iter().map(|step| (step, -1)))
         .filter(|(step, _)| is_use(&step.payload))

@@ -134,10 +134,8 @@ pub(super) fn uphold(workspace: &Workspace, correction: &mut Correction, success
             successors.get(&former.lot).unwrap_or(&former.lot),
             former.received_in.as_ref(),
         );
-        let (before, state) = (
-            Correction::before(|| lot_state(workspace, &former.lot))?,
-            lot_state(workspace, &stock.lot)?,
-        );
+        let before = Correction::before(|| lot_state(workspace, &former.lot))?;
+        let state = lot_state(workspace, &stock.lot)?;
         if state.void || state.unit != before.unit {
             continue;
         }

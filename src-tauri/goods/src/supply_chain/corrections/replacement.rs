@@ -158,15 +158,14 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
         .map(goods_of)
         .find(|goods| !goods.is_empty())
         .unwrap_or_default();
-    let (gone, come) = (
-        old.iter().filter(|goods| !new.contains(goods)),
-        new.iter().filter(|goods| !old.contains(goods)),
-    );
+    let gone = old.iter().filter(|goods| !new.contains(goods));
+    let come = new.iter().filter(|goods| !old.contains(goods));
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
     for lot in old.iter().filter(|goods| goods.type_name() == "lot") {
         keep_receipts(workspace, correction, lot, successors.get(lot).unwrap_or(lot))?;
     }
-    let (voided, mut entered) = (correction.voided.clone(), 0_u32);
+    let voided = correction.voided.clone();
+    let mut entered = 0_u32;
     for step in voided.iter().rev() {
         let is_use = match &step.payload {
             Payload::StockAdjusted(entry) => entry.reason == AdjustmentReason::Scrap,
@@ -234,10 +233,8 @@ fn keep_numbers(workspace: &Workspace, correction: &mut Correction, former: &Sub
 
 /// The origin of a processed lot is stated only by a correction.
 fn keep_origin(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
-    let (origin, state) = (
-        Correction::before(|| lot_state(workspace, former))?.origin,
-        lot_state(workspace, lot)?,
-    );
+    let origin = Correction::before(|| lot_state(workspace, former))?.origin;
+    let state = lot_state(workspace, lot)?;
     if origin.is_none() || state.origin.is_some() || state.void {
         return Ok(());
     }

@@ -28,16 +28,19 @@ impl Context<'_> {
         let more = sentences.len().saturating_sub(MAX_NAMED);
         sentences.truncate(MAX_NAMED);
         sentences.extend((more > 0).then(|| format!("… +{more}.")));
-        let (code, text) = ("import.stored-differs", sentences.join(" "));
-        match self.is_repeated {
-            true => row.warn_of_stored("number", number, code, text),
-            false => row.push_error(Remark::new("number", number, code).with_stored(text)),
+        let code = "import.stored-differs";
+        let text = sentences.join(" ");
+        if self.is_repeated {
+            row.warn_of_stored("number", number, code, text)
+        } else {
+            row.push_error(Remark::new("number", number, code).with_stored(text))
         }
     }
 
     /// The sentence for a field of `item`, which is the number of a product, lot or order.
     pub(in crate::files) fn difference(&self, row: u32, item: &str, field: &str, [old, new]: [String; 2]) -> String {
-        let (row, field) = (row.to_string(), field_label(field, self.language));
+        let row = row.to_string();
+        let field = field_label(field, self.language);
         let values: [(&str, &str); 5] = [
             ("row", &row),
             ("item", item),
@@ -50,7 +53,8 @@ impl Context<'_> {
 
     fn quantity_text(&self, quantity: &Quantity) -> String {
         let unit = ["paper", "unit", &format!("{:?}", quantity.unit)].join(".");
-        let (digits, scale) = (quantity.value, quantity.scale);
+        let digits = quantity.value;
+        let scale = quantity.scale;
         format!(
             "{} {}",
             Decimal { digits, scale }.to_text(),
@@ -103,12 +107,11 @@ impl Context<'_> {
     ) -> Vec<String> {
         let mut sentences = Vec::new();
         for line in lines {
-            let (row, number) = (line.row, &line.product.number);
+            let row = line.row;
+            let number = &line.product.number;
             let Some(old) = stored.lines.iter().find(|old| old.product == line.product.subject) else {
-                let (row, item) = (
-                    row.to_string(),
-                    format!("{number} ({})", self.quantity_text(&line.agreed.quantity)),
-                );
+                let row = row.to_string();
+                let item = format!("{number} ({})", self.quantity_text(&line.agreed.quantity));
                 sentences.push(i18n::translate(
                     self.language,
                     "import.line-new",

@@ -66,9 +66,10 @@ fn promise_first_eta(file: &ImportFile, payload: &mut Payload) {
 /// Reports the remarks on a row that is not signed.
 fn report_dropped(row: &ValidRow, language: Language, report: &mut ImportReport) {
     for remark in &row.warnings {
-        let list = match remark.code == COUNTRY_NEEDED {
-            true => &mut report.refused,
-            false => &mut report.doubtful,
+        let list = if remark.code == COUNTRY_NEEDED {
+            &mut report.refused
+        } else {
+            &mut report.doubtful
         };
         list.push(row_problem(row.row, &row.id, remark, language));
     }
@@ -84,7 +85,8 @@ pub(in crate::files) fn reconcile(
     language: Language,
     report: &mut ImportReport,
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>, ReconcileSummary)> {
-    let (party, pending) = (workspace.party(), PendingView::new(workspace));
+    let party = workspace.party();
+    let pending = PendingView::new(workspace);
     let mut reconciler = Reconciler {
         workspace,
         file,
@@ -93,7 +95,8 @@ pub(in crate::files) fn reconcile(
         existing: Vec::new(),
         summary: ReconcileSummary::default(),
     };
-    let (mut remaining, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut remaining = Vec::new();
+    let mut seen = BTreeSet::new();
     let subject_of = |row: &ValidRow| created_subjects(&row.payload, &party).into_iter().next();
     let subjects: Vec<Option<Subject>> = rows.iter().map(subject_of).collect();
     let distinct: BTreeSet<Subject> = subjects.iter().flatten().cloned().collect();
@@ -409,9 +412,10 @@ struct ShortList {
 
 impl ShortList {
     fn push(&mut self, entry: String) {
-        match self.first.len() < MAX_LISTED {
-            true => self.first.push(entry),
-            false => self.more += 1,
+        if self.first.len() < MAX_LISTED {
+            self.first.push(entry)
+        } else {
+            self.more += 1;
         }
     }
 

@@ -84,10 +84,12 @@ pub(in crate::files) fn plan_goods(
     if file.options.events_only == Some(true) || !document.errors.is_empty() {
         return Ok(None);
     }
-    let (us, events) = (workspace.party(), document.valid.iter().zip(&document.whole));
+    let us = workspace.party();
+    let events = document.valid.iter().zip(&document.whole);
     let events =
         events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
-    let (header, options) = (document.header.as_ref(), &file.options);
+    let header = document.header.as_ref();
+    let options = &file.options;
     event_goods::plan(
         workspace,
         events.collect(),
@@ -102,7 +104,8 @@ pub(in crate::files) fn plan_goods(
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has
 /// the same hash as the event it retracts.
 pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>> {
-    let (party, pending) = (workspace.party(), PendingView::new(workspace));
+    let party = workspace.party();
+    let pending = PendingView::new(workspace);
     let is_declaration =
         |payload: &Payload| matches!(payload, Payload::EventCaptured(event) if captured::declares_error(event));
     // Whether each event seen so far is still unretracted.

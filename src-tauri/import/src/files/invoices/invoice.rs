@@ -280,7 +280,8 @@ fn next_due_day(context: &mut Context<'_>, group: &mut RowGroup<'_>, first: Naiv
 }
 
 fn read_dates(context: &mut Context<'_>, row: &mut RowParser<'_>) -> Option<(NaiveDate, NaiveDate)> {
-    let (due, text) = (row.parse_day("due_date"), row.require("date")?);
+    let due = row.parse_day("due_date");
+    let text = row.require("date")?;
     let (day, _) = row.parse_written_day("date")?;
     if day > context.today {
         row.add_error("date", &text, "import.invoice-ahead");

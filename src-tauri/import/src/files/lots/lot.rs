@@ -46,10 +46,8 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
             sum.unit,
         )
     });
-    let (day, place) = (
-        read_day(context, group.stating("made")),
-        group.stating("place").parse_place("place"),
-    );
+    let day = read_day(context, group.stating("made"));
+    let place = group.stating("place").parse_place("place");
     let origin = group.stating("origin").parse_country("origin");
     let (Some(written), Some(product), Some(quantity)) = (written, product, quantity) else {
         return Ok(None);
@@ -154,7 +152,8 @@ fn read_quantities(
         row.text("quantity")
             .is_some_and(|text| text.chars().all(|c| "0.,".contains(c)))
     };
-    let (has_goods, mut seen) = (!group.rows.iter().all(is_empty), BTreeSet::new());
+    let has_goods = !group.rows.iter().all(is_empty);
+    let mut seen = BTreeSet::new();
     if let (ImportContent::Sheet(_, table), 2..) = (&context.file.content, group.rows.len()) {
         for row in &mut group.rows {
             let at = table.rows.binary_search_by_key(&row.line, |(line, _)| *line);
@@ -374,7 +373,8 @@ fn other_values(
     origin: Option<String>,
     maker: Option<Firm>,
 ) -> Vec<(&'static str, String)> {
-    let (mut kept, made) = (Vec::new(), days::day_of_event(&stored.at));
+    let mut kept = Vec::new();
+    let made = days::day_of_event(&stored.at);
     if day.is_some_and(|day| day != made) {
         kept.push(("made", made.to_string()));
     }

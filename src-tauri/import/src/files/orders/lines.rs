@@ -75,7 +75,8 @@ impl Line {
     }
 
     pub(in crate::files) fn values(&self, currency: &str) -> FieldValues {
-        let (line, money) = (&self.agreed, |amount| cell_value::money_value(amount, currency));
+        let line = &self.agreed;
+        let money = |amount| cell_value::money_value(amount, currency);
         let carton = line
             .selling_unit
             .as_ref()
@@ -113,7 +114,8 @@ impl Line {
 
     /// Adds the quantity of another row of its product.
     pub(in crate::files) fn add(&mut self, other: &Self) {
-        let (own, other) = (&mut self.agreed, &other.agreed);
+        let own = &mut self.agreed;
+        let other = &other.agreed;
         let unit = own.quantity.unit;
         let sum = own
             .quantity
@@ -276,7 +278,8 @@ fn adjust(
         let all = cells.iter().copied().flatten().flat_map(|cell| cell.readings(base));
         all.map(Some).chain([None]).collect()
     };
-    let (discounts, surcharges) = (readings(&[&rate, &sum]), readings(&[&surcharge]));
+    let discounts = readings(&[&rate, &sum]);
+    let surcharges = readings(&[&surcharge]);
     let pairs = discounts
         .iter()
         .flat_map(|off| surcharges.iter().map(move |on| (*off, *on)));
@@ -418,14 +421,17 @@ pub(in crate::files) fn read_line(
     product: Product,
     columns: PriceColumns<'_>,
 ) -> Option<Line> {
-    let (currency, includes_tax) = (columns.currency, columns.includes_tax);
+    let currency = columns.currency;
+    let includes_tax = columns.includes_tax;
     row.require(row.quantity_field())?;
     let quantity = row.parse_quantity(row.quantity_field(), product.unit)?;
-    let (priced, amounts) = (read_price(row, &quantity, columns), Amounts::read(row, columns));
+    let priced = read_price(row, &quantity, columns);
+    let amounts = Amounts::read(row, columns);
     let value = priced.as_ref().map(|priced| priced.base.value);
     let proven = implied_tax(row, &amounts, value, currency);
     let tax = row.parse_tax(currency, proven);
-    let (expected, free) = (amounts.expected(tax, includes_tax), is_free(row));
+    let expected = amounts.expected(tax, includes_tax);
+    let free = is_free(row);
     let price = priced.as_ref().and_then(|priced| priced.unit_price);
     let agreed = CommercialLine {
         price,

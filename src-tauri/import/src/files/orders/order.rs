@@ -278,7 +278,8 @@ impl NewOrder {
         delivery: Delivery,
         terms: OrderTerms,
     ) -> OrderInput {
-        let (stated, usual) = (self.stated.clone(), self.usual.clone());
+        let stated = self.stated.clone();
+        let usual = self.usual.clone();
         let mut remarks: Vec<String> = group.rows.iter().filter_map(|row| row.text("remarks")).collect();
         remarks.dedup();
         let buyer = match self.side {

@@ -172,7 +172,8 @@ fn mark_free(rows: &mut [Line]) {
 
 /// Adds up the rows that differ only in their quantity.
 fn merge(context: &mut Context<'_>, rows: &[Line]) -> Vec<Line> {
-    let (mut lines, mut places) = (Vec::<Line>::new(), BTreeMap::new());
+    let mut lines = Vec::<Line>::new();
+    let mut places = BTreeMap::new();
     for line in rows {
         let agreed = &line.agreed;
         let selling_unit = agreed.selling_unit.as_ref();
@@ -215,7 +216,8 @@ impl OrderRows {
             includes_tax: group.rows.iter().any(includes_tax),
             total_field: total_field(&group.rows),
         };
-        let (mut rows, mut terms) = (Vec::new(), Pricing::plain(currency, Vec::new(), 0));
+        let mut rows = Vec::new();
+        let mut terms = Pricing::plain(currency, Vec::new(), 0);
         let mut fee_rows = BTreeMap::new();
         let has_goods = group.rows.iter().any(|row| row.cell("product").is_some());
         for row in &mut group.rows {
@@ -334,7 +336,8 @@ impl OrderRows {
 
     /// Adds the discount and the tax on the whole order, and asks if its stated total is another. `None` without prices.
     pub(in crate::files) fn settle(&mut self, group: &mut RowGroup<'_>, currency: &str) -> Option<Calculation> {
-        let (digits, tolerance) = (minor_digits(currency), self.rows.len() as u64);
+        let digits = minor_digits(currency);
+        let tolerance = self.rows.len() as u64;
         let cells = group
             .rows
             .iter_mut()
@@ -351,14 +354,12 @@ impl OrderRows {
             .collect();
         let is_stated = |amount: i64| totals.iter().any(|total| total.abs_diff(amount) <= tolerance);
         let value = self.pricing(currency).calculate().ok()?.subtotal;
-        let (row, base) = (
-            group.stating("order_discount"),
-            Base {
-                currency,
-                value,
-                count: ONE,
-            },
-        );
+        let row = group.stating("order_discount");
+        let base = Base {
+            currency,
+            value,
+            count: ONE,
+        };
         if let Some(cell) = Adjustment::read(row, "order_discount", currency) {
             let gives_total = |discount: &Discount| {
                 let pricing = Pricing {
@@ -379,7 +380,8 @@ impl OrderRows {
             .parse_money("total_tax", currency, digits)
             .filter(|(tax, _)| *tax > 0 && self.terms.vat.is_none())
         {
-            let (total, included) = (self.pricing(currency).calculate().ok()?.total, includes_tax(row));
+            let total = self.pricing(currency).calculate().ok()?.total;
+            let included = includes_tax(row);
             match rate_of_tax(tax, if included { total - tax } else { total }, tolerance) {
                 Some(rate) => self.terms.vat = Some(Vat { rate, included }),
                 None => row.add_error("total_tax", &row.text("total_tax")?, "import.tax-differs"),

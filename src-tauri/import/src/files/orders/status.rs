@@ -163,7 +163,8 @@ impl Status {
     /// The status of a document, and the rows that alone are cancelled or not yet ordered. A row without a number has
     /// the status of the first.
     pub(in crate::files) fn read(group: &mut RowGroup<'_>) -> (Self, BTreeSet<u32>) {
-        let (mut first, mut all) = (None, Vec::new());
+        let mut first = None;
+        let mut all = Vec::new();
         let mut is_cancelled = false;
         for row in &mut group.rows {
             let inherited = first.filter(|_| row.cell("number").is_none());

@@ -143,7 +143,8 @@ pub(in crate::files) fn apply_status(
     stored: &OrderSheet,
     status: Status,
 ) -> Result<Option<Document>> {
-    let (view, language) = (&stored.view, context.language);
+    let view = &stored.view;
+    let language = context.language;
     let old = stage_label(view.stage, language);
     // A firm with a key must agree itself.
     let needs_consent = view.stage == OrderStage::Agreed

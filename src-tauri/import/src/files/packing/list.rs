@@ -288,7 +288,8 @@ fn shipped_already(context: &mut Context<'_>, order: &Subject, list: &PackingLis
 
 /// The values of a packing that its totals do not show, by field.
 fn particulars(list: &PackingList) -> [(&'static str, BTreeSet<String>); 7] {
-    let (containers, ranges) = (|| list.containers.iter(), || list.ranges.iter());
+    let containers = || list.containers.iter();
+    let ranges = || list.ranges.iter();
     let numbers = || {
         ranges()
             .map(|range| format!("{}-{}", range.first, range.last))
@@ -333,9 +334,8 @@ fn differences(
             new.totals.packages.to_string(),
         )]);
     }
-    let (mut found, text) = (Vec::new(), |values: BTreeSet<String>| {
-        table::join_names(values.into_iter())
-    });
+    let mut found = Vec::new();
+    let text = |values: BTreeSet<String>| table::join_names(values.into_iter());
     for ((field, old), (_, stated)) in particulars(stored).into_iter().zip(particulars(new)) {
         if old != stated && group.rows.iter().any(|row| row.given_text(field).is_some()) {
             found.push((field, text(old), text(stated)));

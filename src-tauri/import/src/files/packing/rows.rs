@@ -198,7 +198,8 @@ fn read_line(context: &mut Context<'_>, row: &mut RowParser<'_>, above: Option<&
 
 /// One line for each row, unless one gets an error.
 pub(in crate::files) fn read_lines(context: &mut Context<'_>, rows: &mut [RowParser<'_>]) -> Vec<Line> {
-    let (mut lines, mut next) = (Vec::new(), 1_u32);
+    let mut lines = Vec::new();
+    let mut next = 1_u32;
     for row in rows {
         if let Some(line) = read_line(context, row, lines.last(), next) {
             next = next.max(line.packed.from.unwrap_or(next).saturating_add(line.cartons));
@@ -217,7 +218,8 @@ fn number_pallets(context: &mut Context<'_>, lines: &mut [Line]) {
     let mut given = BTreeMap::new();
     for line in lines {
         let Some(key) = key(line) else { continue };
-        let (own, next) = (key.1.1, u32::try_from(given.len() + 1).ok());
+        let own = key.1.1;
+        let next = u32::try_from(given.len() + 1).ok();
         line.packed.pallet = if numbers.len() == written.len() {
             own
         } else {
@@ -244,7 +246,8 @@ impl Line {
     /// The row to pack, with its preview.
     pub(in crate::files) fn finish(self) -> (PackingRow, FieldValues) {
         let has_remainder = self.has_remainder();
-        let ([net, gross], packed) = (self.weights, self.packed);
+        let [net, gross] = self.weights;
+        let packed = self.packed;
         let number = |number: Option<u32>| number.map(|number| ImportValue::Text(number.to_string()));
         let values = field_values::collect(vec![
             (

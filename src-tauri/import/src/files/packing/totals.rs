@@ -98,7 +98,9 @@ impl SignedFigures {
         field: &'static str,
         stated: Figure,
     ) -> Option<i128> {
-        let (table, mut sum, mut nearest) = (reader.table, Figure::default(), None::<i128>);
+        let table = reader.table;
+        let mut sum = Figure::default();
+        let mut nearest = None::<i128>;
         let section = |at: usize| table.source.totals.partition_point(|(row, _)| *row < table.rows[at].0);
         let distance = |sum: &i128| (sum - stated.signed).abs();
         for at in (0..table.rows.partition_point(|(row, _)| *row < total)).rev() {

@@ -65,10 +65,8 @@ pub(in crate::files) fn read(
         (_, None, None) if is_single || context.ask(row, "weights", &WEIGHTS) == WEIGHTS[0] => total_field = plain,
         _ => each_field = plain,
     }
-    let (mut each, mut total) = (
-        row.parse_rounded_grams(each_field),
-        row.parse_rounded_grams(total_field),
-    );
+    let mut each = row.parse_rounded_grams(each_field);
+    let mut total = row.parse_rounded_grams(total_field);
     if let Some(((carton, carton_error), (all, error))) = each.zip(total) {
         let most = i64::from(line.cartons);
         let least = (carton - carton_error).saturating_mul(most - i64::from(line.has_remainder()));
@@ -128,7 +126,8 @@ pub(in crate::files) fn share_merged(
     lines: &mut [Line],
     rows: &mut [RowParser<'_>],
 ) -> Result<()> {
-    let (pending, mut catalogue) = (PendingView::new(context.workspace), Catalogue::default());
+    let pending = PendingView::new(context.workspace);
+    let mut catalogue = Catalogue::default();
     for kind in [NET, GROSS] {
         let top = |line: &Line| line.weights[kind].merge.map(|merge| merge.top);
         let joins = |above: &Line, line: &Line| {
@@ -136,12 +135,10 @@ pub(in crate::files) fn share_merged(
         };
         let mut at = 0;
         for run in lines.chunk_by_mut(joins) {
-            let (
-                row,
-                Weight {
-                    field, merge, total, ..
-                },
-            ) = (&mut rows[at], run[0].weights[kind]);
+            let row = &mut rows[at];
+            let Weight {
+                field, merge, total, ..
+            } = run[0].weights[kind];
             at += run.len();
             let Some((first, last)) = merge.zip(run[run.len() - 1].weights[kind].merge) else {
                 continue;

@@ -27,7 +27,8 @@ pub(in crate::files) fn may_amend(workspace: &Workspace) -> Result<bool> {
     let (Some(State::Party(firm)), Some(key)) = (state.as_deref(), workspace.public_key(&identity.key)) else {
         return Ok(false);
     };
-    let (height, now) = (workspace.height() + 1, workspace.clock.now());
+    let height = workspace.height() + 1;
+    let now = workspace.clock.now();
     let kind = KindId::PartnerAmended.text().parse::<Kind>();
     Ok(kind.is_ok_and(|kind| firm.may_sign(&identity.party, &key, &kind, height, now)))
 }

@@ -75,12 +75,14 @@ impl Context<'_> {
         cells: &FirmCells<'_>,
         record: PartnerNamed,
     ) -> Result<Option<Firm>> {
-        let (name, number) = (any_language(&record.profile.name).to_owned(), cells.number.as_deref());
+        let name = any_language(&record.profile.name).to_owned();
+        let number = cells.number.as_deref();
         let mut named = self.firms.named_like(&record, number);
         named.retain(|who| self.firms.is_free_for(who, number));
-        let seat = match cells.is_seat && !self.firms.is_number_of(&named, &name) {
-            true => cells.country.as_str(),
-            false => "",
+        let seat = if cells.is_seat && !self.firms.is_number_of(&named, &name) {
+            cells.country.as_str()
+        } else {
+            ""
         };
         let fitting = self.firms.possible_in(self.workspace, &named, seat)?;
         if let Some(stored) = cells.stored.filter(|stored| fitting.contains(stored)) {
@@ -120,9 +122,10 @@ impl Context<'_> {
         }
         if self.firms.claim(who, number, seat) {
             let is_sealed = matches!(who, PartyRef::Partner(partner) if is_sealed_partner(partner));
-            let code = match is_sealed && self.may_amend_partners && self.firms.is_active(who) {
-                true => "import.numbers-stored",
-                false => "import.numbers-unknown",
+            let code = if is_sealed && self.may_amend_partners && self.firms.is_active(who) {
+                "import.numbers-stored"
+            } else {
+                "import.numbers-unknown"
             };
             self.note(code, format!("{name} ({})", number.unwrap_or_default()));
         }

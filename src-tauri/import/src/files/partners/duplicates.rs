@@ -27,12 +27,12 @@ pub(in crate::files) fn warn(workspace: &Workspace, plan: &mut ImportPlan, langu
         return Ok(());
     }
     let model = read_model::current(workspace, KNOWN_AS.types)?;
-    let (mut pairs, mut earlier) = (Vec::new(), BTreeMap::<String, Vec<&str>>::new());
+    let mut pairs = Vec::new();
+    let mut earlier = BTreeMap::<String, Vec<&str>>::new();
     for profile in new.into_values() {
         let text = in_language(&profile.name, language);
-        let (name, is_namesake) = (FirmName::new(text), |other: &str| {
-            spelling_key(other) == spelling_key(text)
-        });
+        let name = FirmName::new(text);
+        let is_namesake = |other: &str| spelling_key(other) == spelling_key(text);
         let identifiers: Vec<String> = profile.identifiers.iter().map(|id| id.value.clone()).collect();
         let keys: Vec<String> = identifiers.iter().map(|value| identifier_key(value)).collect();
         let listed = |key: &String| earlier.get(key).into_iter().flatten().copied();

@@ -139,7 +139,8 @@ impl PartnerDirectory {
 
     /// Lets the later rows of a file find a partner that it creates.
     pub(in crate::files) fn add_new(&mut self, new: NewPartner, is_numbered: bool) -> PartyRef {
-        let (who, profile) = (PartyRef::Partner(new.subject.clone()), &new.record.profile);
+        let who = PartyRef::Partner(new.subject.clone());
+        let profile = &new.record.profile;
         let known = KnownParty {
             name: profile.name.clone(),
             number: new.record.number.clone(),
@@ -160,9 +161,12 @@ impl PartnerDirectory {
         who: &PartyRef,
         stored: Option<&PartyRef>,
     ) -> Result<PartyRef> {
-        let follow = |who: &PartyRef| match self.is_active(who) {
-            true => Ok(who.clone()),
-            false => names::survivor(workspace, who),
+        let follow = |who: &PartyRef| {
+            if self.is_active(who) {
+                Ok(who.clone())
+            } else {
+                names::survivor(workspace, who)
+            }
         };
         let survivor = follow(who)?;
         Ok(match stored {
@@ -229,7 +233,9 @@ impl PartnerDirectory {
         firms: Vec<PartyRef>,
         address: &str,
     ) -> Result<(Vec<PartyRef>, Likeness)> {
-        let (mut stated, mut best, mut found) = (Particulars::default(), Likeness::Doubtful, Vec::new());
+        let mut stated = Particulars::default();
+        let mut best = Likeness::Doubtful;
+        let mut found = Vec::new();
         stated.add_address(address);
         for who in firms {
             let likeness = self.particulars(workspace, &who)?.likeness(&stated);
@@ -249,7 +255,8 @@ impl PartnerDirectory {
             Entry::Vacant(unread) => unread,
         };
         let found = PendingView::new(workspace).find_with_outbox(&names::subject_of(who))?;
-        let (records, mut all) = (found.iter().flat_map(|found| &found.records), Particulars::default());
+        let records = found.iter().flat_map(|found| &found.records);
+        let mut all = Particulars::default();
         for profile in records.filter_map(|record| profile_of(&record.payload)) {
             all.add_profile(profile);
         }

@@ -93,9 +93,12 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         .firms
         .create(record, number.as_deref(), &context.workspace.party())?;
     let subject = new.subject.clone();
-    let build = move |workspace: &Workspace| match usual == CustomerTerms::default() {
-        true => Ok(Vec::new()),
-        false => Ok(vec![terms_change(workspace, &subject, &usual)?]),
+    let build = move |workspace: &Workspace| {
+        if usual == CustomerTerms::default() {
+            Ok(Vec::new())
+        } else {
+            Ok(vec![terms_change(workspace, &subject, &usual)?])
+        }
     };
     Ok(Some(Document {
         values: vec![values],
@@ -250,7 +253,8 @@ impl RowParser<'_> {
 /// Persons of one name with different e-mail addresses are two, unless `is_update` and each side has only one.
 fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
     for new in persons.iter().cloned() {
-        let (all, name) = (profile.contacts.get_or_insert_default(), spelling_key(&new.name));
+        let all = profile.contacts.get_or_insert_default();
+        let name = spelling_key(&new.name);
         // The rules refuse the profile by now, and each further person would be compared with all others.
         if all.len() > MAX_CONTACTS {
             return;
@@ -323,7 +327,8 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
 }
 
 fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> CustomerTerms {
-    let (takes, old) = (|field: &str| !kept.contains(&field), stored.clone());
+    let takes = |field: &str| !kept.contains(&field);
+    let old = stored.clone();
     let is_new = new.payment_text.is_some() && (new.schedule.is_none() || new.schedule != stored.schedule);
     let payment = if is_new && takes("payment_terms") { new } else { stored };
     let is_other = |code: &Option<String>| code.is_none() || old.place.as_ref().is_none_or(|old| old.locode != *code);
@@ -382,7 +387,8 @@ fn amend(
     usual: &CustomerTerms,
     may_be_another: bool,
 ) -> Result<Document> {
-    let (workspace, language) = (context.workspace, context.language);
+    let workspace = context.workspace;
+    let language = context.language;
     let Some(found) = PendingView::new(workspace).find_with_outbox(subject)? else {
         return Ok(Document::unchanged());
     };
@@ -404,10 +410,12 @@ fn amend(
         values.extend(term_values(usual, language));
         values
     };
-    let (old, edited) = (values(&stored, &stored_terms), history.edited_by_hand());
+    let old = values(&stored, &stored_terms);
+    let edited = history.edited_by_hand();
     let agreed = term_values(&stored_terms, language);
     let numbering = number.and_then(|number| give_number(context, &mut amendment.details, number));
-    let (is_renumbered, mut differences) = (numbering.is_some(), Vec::from_iter(numbering));
+    let is_renumbered = numbering.is_some();
+    let mut differences = Vec::from_iter(numbering);
     for (field, value) in values(&merged(&stored, new, &[]), &merged_terms(&stored_terms, usual, &[])) {
         if old.get(&field) != Some(&value) {
             let conflict = may_be_another

@@ -34,7 +34,8 @@ impl RowParser<'_> {
         workspace: &Workspace,
     ) -> Option<Identifier> {
         let text = self.given_code(field)?;
-        let (value, is_tax) = (tax_numbers::compact(&text), scheme == IdentifierScheme::EuVat);
+        let value = tax_numbers::compact(&text);
+        let is_tax = scheme == IdentifierScheme::EuVat;
         let others = [
             (IdentifierScheme::Uscc, value.clone()),
             (scheme, tax_numbers::with_prefix(&value, country)),
@@ -53,9 +54,10 @@ impl RowParser<'_> {
                 self.set_text("tax_number", &format!("IT{value}"));
             }
             None => {
-                let code = match vat::is_disputed(&Identifier { scheme, value }) {
-                    true => "import.vat-disputed",
-                    false => "import.identifier-invalid",
+                let code = if vat::is_disputed(&Identifier { scheme, value }) {
+                    "import.vat-disputed"
+                } else {
+                    "import.identifier-invalid"
                 };
                 self.discard_cell(field, &text, code);
             }

@@ -27,9 +27,12 @@ pub(in crate::files) fn find(
     stated: &PartnerNamed,
     number: Option<&str>,
 ) -> Result<Option<ProfileMatch>> {
-    let (workspace, name) = (context.workspace, any_language(&stated.profile.name));
+    let workspace = context.workspace;
+    let name = any_language(&stated.profile.name);
     let has_namesake_rows = context.namesakes.contains(&("name", spelling_key(&group.id)));
-    let (firms, row, mut particulars) = (&mut context.firms, group.first(), Particulars::default());
+    let firms = &mut context.firms;
+    let row = group.first();
+    let mut particulars = Particulars::default();
     particulars.add_profile(&stated.profile);
     if let Some(who) = number.and_then(|number| firms.with_number(number)) {
         let is_unlikely = !firms.named_like(stated, None).contains(&who)
@@ -49,7 +52,8 @@ pub(in crate::files) fn find(
     } else {
         Likeness::Unlikely
     };
-    let (named, mut ranked) = (firms.named_like(stated, number), Vec::new());
+    let named = firms.named_like(stated, number);
+    let mut ranked = Vec::new();
     for who in &named {
         let likeness = firms.particulars(workspace, who)?.likeness(&particulars);
         if likeness >= least && firms.is_free_for(who, claimant.as_deref()) {

@@ -54,7 +54,8 @@ impl RowParser<'_> {
 
     /// A side without a unit has that of its header or of another side, else centimetres.
     pub(in crate::files) fn parse_size(&mut self) -> Option<Dimensions> {
-        let (whole, line) = (self.given_text("size"), self.line.to_string());
+        let whole = self.given_text("size");
+        let line = self.line.to_string();
         let volume = whole.as_deref().and_then(|text| parse_measure(text, Dimension::Volume));
         let (field, text, fields) = match whole.filter(|_| volume.is_none()) {
             Some(text) => ("size", text, ["size"; 3]),

@@ -110,7 +110,8 @@ impl RowParser<'_> {
         let text = self
             .given_text(FIELD)
             .filter(|text| text.contains(|c: char| !"0.,".contains(c)))?;
-        let (currency, header) = (self.price_currency(), self.column(FIELD));
+        let currency = self.price_currency();
+        let header = self.column(FIELD);
         let rate = |text: &str| {
             millionths(text.trim_end_matches(['%', ' '])).filter(|rate| *rate == 0 || (ONE..100 * ONE).contains(rate))
         };
@@ -211,7 +212,8 @@ impl PricePlan {
                 .get_or_insert_default()
                 .entry(new.currency.clone())
                 .or_default();
-            let (old, row) = (stored.get(&new.number).copied(), existing.remove(&new.row));
+            let old = stored.get(&new.number).copied();
+            let row = existing.remove(&new.row);
             let is_alone = row
                 .as_ref()
                 .is_some_and(|row| row.is_active && row.changes.iter().all(|change| !change.applied));
@@ -244,9 +246,10 @@ impl PricePlan {
                 });
             }
             self.rows_alone.extend((is_alone && applied).then_some(new.row));
-            match applied {
-                true => self.changed.push(new),
-                false => self.kept.push(new.number),
+            if applied {
+                self.changed.push(new)
+            } else {
+                self.kept.push(new.number)
             }
         }
         Ok(differing)

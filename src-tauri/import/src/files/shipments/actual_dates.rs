@@ -213,12 +213,11 @@ pub(in crate::files) fn sign(
     for events in events.chunks(tracking::MAX_EVENTS) {
         let lines = tracking::apply(workspace, source, events, false)?.lines;
         for line in lines.iter().filter(|line| line.is_problem()) {
-            let (event, reason) = (
-                &line.event,
-                line.reason.as_ref().map(|reason| reason.message(job.language)),
-            );
+            let event = &line.event;
+            let reason = line.reason.as_ref().map(|reason| reason.message(job.language));
             let remark = Remark::new(field_of(event), &event.time, "import.actual-refused");
-            let (remark, id) = (remark.with_stored(reason.unwrap_or_default()), event.number.as_deref());
+            let remark = remark.with_stored(reason.unwrap_or_default());
+            let id = event.number.as_deref();
             let problem = row_problem(event.row, id.unwrap_or_default(), &remark, job.language);
             job.update_progress(|progress| progress.report.doubtful.push(problem));
         }

@@ -84,16 +84,20 @@ impl RowParser<'_> {
         let text = self.given_text("load")?;
         let is_loose = self.text("mode").and_then(|mode| parse_service(&mode)?.mode);
         let is_loose = matches!(is_loose, Some(Mode::Air | Mode::Truck));
-        parse_service(&text).or_else(|| match is_loose {
-            true => None,
-            false => parse_service(&self.ask("load", "load", &text, &["FCL", "LCL", "neither"])?),
+        parse_service(&text).or_else(|| {
+            if is_loose {
+                None
+            } else {
+                parse_service(&self.ask("load", "load", &text, &["FCL", "LCL", "neither"])?)
+            }
         })
     }
 
     /// A leg must have a mode. If the row gives none, this uses the chosen one or else road, and warns. It leaves `FCL`,
     /// `LCL` or nothing in the cell `load`.
     pub(in crate::files) fn parse_mode(&mut self) -> Mode {
-        let (text, other) = (self.given_text("mode"), self.parse_load_column().unwrap_or_default());
+        let text = self.given_text("mode");
+        let other = self.parse_load_column().unwrap_or_default();
         let parse = |text: &str| self.conventions.services.get(text, || parse_service(text));
         let stated = text.as_deref().map_or(Some(Service::default()), parse);
         let mut load = stated.and_then(|stated| stated.load).or(other.load);

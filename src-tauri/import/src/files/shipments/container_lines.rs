@@ -84,7 +84,8 @@ fn text<'a>(fields: &'a PrivateValues, name: &str) -> Option<&'a str> {
 }
 
 fn sum(a: &str, b: &str) -> Option<String> {
-    let (a, b) = (stored_decimal(a)?, stored_decimal(b)?);
+    let a = stored_decimal(a)?;
+    let b = stored_decimal(b)?;
     let scale = a.scale.max(b.scale);
     let digits = |number: Decimal| {
         number
@@ -125,7 +126,8 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
     let (Payload::ShipmentPlanned(shipment), Some(line)) = (&mut first.payload, plan_of(&row.payload)) else {
         return Vec::new();
     };
-    let (all, mut dropped) = (&mut first.private, Vec::new());
+    let all = &mut first.private;
+    let mut dropped = Vec::new();
     for field in LISTED_FIELDS {
         let texts = [(&*all, &*shipment), (&row.private, line)].map(|(fields, plan)| {
             text(fields, field).map_or_else(|| vec![NO_VALUE; plan.containers().count()], |listed| vec![listed])
@@ -140,7 +142,8 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
         .iter()
         .filter(|(field, _)| !LISTED_FIELDS.contains(&field.as_str()))
     {
-        let (known, value) = (text(all, field).map(str::to_owned), value.as_str().unwrap_or_default());
+        let known = text(all, field).map(str::to_owned);
+        let value = value.as_str().unwrap_or_default();
         match (field.as_str(), known) {
             (name, Some(known)) if SUMMED_FIELDS.contains(&name) => {
                 all.extend(sum(&known, value).map(|sum| (field.clone(), sum.into())));
@@ -159,7 +162,8 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
             _ => dropped.push(value.to_owned()),
         }
     }
-    let (own, known) = (comparable(line), comparable(shipment));
+    let own = comparable(line);
+    let known = comparable(shipment);
     first.progress.lines_differ |= own
         .iter()
         .zip(&known)
@@ -182,7 +186,8 @@ fn add_line(first: &mut ValidRow, row: &mut ValidRow) -> Vec<String> {
 /// Keeps what each container holds, as `TGHU4810373 10, TGHU4810748 20`, since the plan has only the sum.
 fn list_packages(all: &mut PrivateValues, shipment: &ShipmentPlanned, line: &ShipmentPlanned) {
     let entry = |plan: &ShipmentPlanned| {
-        let (number, packages) = (plan.container.as_ref()?, plan.cargo.as_ref()?.packages);
+        let number = plan.container.as_ref()?;
+        let packages = plan.cargo.as_ref()?.packages;
         (packages > 0 && plan.containers().count() == 1).then(|| format!("{number} {packages}"))
     };
     let known = text(all, "container_packages")

@@ -60,7 +60,8 @@ fn choose(
     clues: &FirmClues,
     stored: Option<&PartyRef>,
 ) -> Result<(Option<PartyRef>, Doubt)> {
-    let (name, country) = (any_language(&partner.profile.name), partner.profile.country.as_str());
+    let name = any_language(&partner.profile.name);
+    let country = partner.profile.country.as_str();
     let named = directory.named_like(partner, None);
     let mut fitting = named.clone();
     let is_by_number = directory.is_number_of(&named, name);
@@ -82,13 +83,12 @@ fn choose(
         [only] => {
             let seat = directory.country(only);
             let is_abroad = !seat.is_empty() && !country.is_empty() && seat != country;
-            let is_guessed = match clues.is_stated_in_file {
-                true => is_abroad,
+            let is_guessed = if clues.is_stated_in_file {
+                is_abroad
+            } else {
                 // A firm with a number of the user's, or with the legal form of its country, just uses a foreign port.
-                false => {
-                    directory.likeliest(&fitting, "").len() > 1
-                        || (is_abroad && !directory.is_numbered(only) && !countries_of_legal_form(name).contains(&seat))
-                }
+                directory.likeliest(&fitting, "").len() > 1
+                    || (is_abroad && !directory.is_numbered(only) && !countries_of_legal_form(name).contains(&seat))
             };
             let is_doubtful =
                 (clues.is_doubtful || is_guessed) && !is_by_number && matches!(only, PartyRef::Partner(_));

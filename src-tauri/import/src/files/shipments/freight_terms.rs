@@ -32,7 +32,8 @@ fn parse_rate(text: &str, in_header: Option<&str>) -> Option<String> {
         .find_map(|unit| lower.strip_suffix(unit))
         .unwrap_or(&lower);
     let is_digit = |letter: char| letter.is_ascii_digit();
-    let (start, end) = (text.find(is_digit)?, text.rfind(is_digit)? + 1);
+    let start = text.find(is_digit)?;
+    let end = text.rfind(is_digit)? + 1;
     let written = format!("{}{}", &text[..start], &text[end..]).trim().to_uppercase();
     let written = if written.is_empty() { in_header? } else { &written };
     // Carriers' tariffs in dollars are in US dollars; other shared signs are asked about.

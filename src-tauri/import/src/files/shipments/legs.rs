@@ -27,8 +27,10 @@ fn completed(new: &[Leg], old: &[Leg]) -> Option<Vec<Leg>> {
         let start = legs.iter().position(|leg| Some(leg) == main.first())?;
         Some([&legs[..start], main, &legs[start + main.len()..]])
     }
-    let ([mut before, mut main, mut after], [old_before, old_main, old_after]) = (parts(new)?, parts(old)?);
-    let (first, last) = (main.first()?, main.last()?);
+    let [mut before, mut main, mut after] = parts(new)?;
+    let [old_before, old_main, old_after] = parts(old)?;
+    let first = main.first()?;
+    let last = main.last()?;
     let is_same_mode = first.mode == old_main.first()?.mode;
     let starts_alike = is_same_mode && same_place(&first.from, &old_main.first()?.from);
     let ends_alike = is_same_mode && same_place(&last.to, &old_main.last()?.to);
@@ -158,7 +160,8 @@ mod tests {
             ("A C D Y", Mode::Air, "via", "A B Y", Mode::Air, "to mode"),
             ("A C Y", Mode::Rail, "to", "A C Z", Mode::Rail, "via"),
         ] {
-            let (mut stored, protected) = (timed("A B Z", Mode::Rail), [protected]);
+            let mut stored = timed("A B Z", Mode::Rail);
+            let protected = [protected];
             let mut changes = Changes::with_protected(&protected);
             merge_legs(&legs_through(row, mode), &mut stored, false, &mut changes);
             assert_eq!(stored, timed(result, result_mode), "{row}");

@@ -76,7 +76,8 @@ fn namesake_between(name: &str, before: Point, after: Point) -> Option<Place> {
 
 /// A direct leg divided at the stops; its departure is that of the first part.
 pub(in crate::files) fn split_at_stops(direct: Leg, stops: Vec<Place>) -> Vec<Leg> {
-    let (mut route, mut rest) = (Vec::new(), direct);
+    let mut route = Vec::new();
+    let mut rest = direct;
     for stop in stops {
         route.push(Leg {
             to: stop.clone(),

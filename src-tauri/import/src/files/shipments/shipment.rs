@@ -25,7 +25,8 @@ impl RowParser<'_> {
         importer: &Importer,
         countries: &PartnerCountries,
     ) -> Option<(Payload, Vec<(PartnerNamed, FirmClues)>)> {
-        let (from, to) = (self.parse_place("from"), self.parse_place("to"));
+        let from = self.parse_place("from");
+        let to = self.parse_place("to");
         let (consignor, sender) = self.parse_partner(&SHIPMENT_SIDES[0], countries, importer).unzip();
         let (consignee, receiver) = self.parse_partner(&SHIPMENT_SIDES[1], countries, importer).unzip();
         let [start, end] = [from, to.clone()].map(|place| place.unwrap_or_else(placeholder_place));

@@ -15,7 +15,8 @@ const MAX_AMOUNT: i64 = 100_000_000_000;
 
 /// `EUR 12.50`.
 pub(super) fn amount_text(amount: i64, currency: &str) -> String {
-    let (width, sign) = (usize::from(minor_digits(currency)), if amount < 0 { "-" } else { "" });
+    let width = usize::from(minor_digits(currency));
+    let sign = if amount < 0 { "-" } else { "" };
     let digits = format!("{:01$}", amount.unsigned_abs(), width + 1);
     let (whole, part) = digits.split_at(digits.len() - width);
     format!("{currency} {sign}{whole}.{part}")
@@ -74,7 +75,8 @@ impl Stated {
     /// The discount to deduct and the place of VAT that come nearest to the total. An order's discount may add to
     /// those of its lines, hold them, or be in the prices already.
     fn reading(&self, modes: &[Vat]) -> (i64, Vat) {
-        let (lines, order) = (self.line_discounts, self.order_discount);
+        let lines = self.line_discounts;
+        let order = self.order_discount;
         let discounts = [lines + order, lines.max(order), lines];
         let readings = modes.iter().flat_map(|vat| discounts.map(|discount| (discount, *vat)));
         let distance =
@@ -94,9 +96,10 @@ impl OrderRows<'_> {
         let digits = digits.trim_start_matches('+');
         let mark = values::decimal_mark_of(digits).or(self.export.decimal_mark);
         let mark = mark.or((!digits.contains(['.', ','])).then_some(DecimalMark::Dot));
-        let number = match cell.is_numeric {
-            true => values::stored_decimal(digits),
-            false => values::parse_machine_number(digits).or_else(|| values::parse_decimal(digits, mark?)),
+        let number = if cell.is_numeric {
+            values::stored_decimal(digits)
+        } else {
+            values::parse_machine_number(digits).or_else(|| values::parse_decimal(digits, mark?))
         };
         let amount = number.and_then(|number| {
             let exact = i128::from(number.digits) * i128::from(times) * 10_i128.pow(minor_digits(currency).into());
@@ -201,7 +204,8 @@ impl OrderRows<'_> {
         let stated = stated.without_refunded(self.refunded(currency).unwrap_or_default(), self.vat_modes(currency));
         let (discount, vat) = stated.reading(self.vat_modes(currency));
         let total = stated.total.unwrap_or(stated.sum(discount, vat));
-        let (mut goods, mut freight) = (stated.goods - discount, stated.freight - stated.freight_discount);
+        let mut goods = stated.goods - discount;
+        let mut freight = stated.freight - stated.freight_discount;
         // A code for free shipping is among the order's discounts.
         let shifted = self
             .once("discounted_subtotal", currency)
@@ -239,11 +243,9 @@ impl OrderRows<'_> {
         for (at, line) in lines.iter_mut().enumerate() {
             (line.sold.net, line.sold.vat) = (net(at), taxes[at]);
         }
-        let (net, shipping, vat) = (
-            (0..lines.len()).map(net).sum::<i64>(),
-            net(lines.len()),
-            taxes.iter().sum::<i64>(),
-        );
+        let shipping = net(lines.len());
+        let net = (0..lines.len()).map(net).sum::<i64>();
+        let vat = taxes.iter().sum::<i64>();
         let hidden_discount = if is_explained { 0 } else { (-gap).max(0) };
         Some(ShopAmounts {
             net,

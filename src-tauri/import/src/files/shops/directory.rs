@@ -51,10 +51,8 @@ pub(super) fn is_another_order(
     {
         return Ok(true);
     }
-    let (new, is_same_day) = (
-        &head.consumer,
-        head.day.as_ref().is_none_or(|day| *day == known.sale.ordered_on),
-    );
+    let new = &head.consumer;
+    let is_same_day = head.day.as_ref().is_none_or(|day| *day == known.sale.ordered_on);
     let fits = |old: &Consumer| {
         let is_alike = new.name.is_empty()
             || old.name.is_empty()
@@ -233,7 +231,8 @@ impl<'a> Directory<'a> {
     ) -> Result<Option<Arc<ImportShop>>> {
         let mut fitting = Vec::new();
         for shop in shops {
-            let (mut same, mut other) = (0, 0);
+            let mut same = 0;
+            let mut other = 0;
             for (rows, head) in orders {
                 match shop.stored(&self.pending, &rows.number)? {
                     Some(known) if is_another_order(&self.pending, rows, head, &known)? => other += 1,
@@ -279,7 +278,8 @@ impl<'a> Directory<'a> {
         }
         let stem = consumers::free_code(self.pending.workspace, name)?;
         // Another new shop of the file may have it.
-        let (mut code, mut count) = (stem.clone(), 1);
+        let mut code = stem.clone();
+        let mut count = 1;
         while self.shops.iter().any(|shop| shop.details.code == code) {
             count += 1;
             code = format!("{stem}{count}");

@@ -202,10 +202,8 @@ impl OrderRows<'_> {
             return None;
         }
         let senses: Vec<&str> = words.iter().filter_map(|word| self.status_sense(&word.text)).collect();
-        let (says, has) = (
-            |sense: &str| senses.contains(&sense),
-            |field: &str| self.cell(field).is_some(),
-        );
+        let says = |sense: &str| senses.contains(&sense);
+        let has = |field: &str| self.cell(field).is_some();
         let is_by_platform = self
             .text("fulfilled_by")
             .is_some_and(|text| sense(&text) == Some("platform"));
@@ -245,7 +243,9 @@ impl OrderRows<'_> {
                 .collect()
         };
         let text = |field: &str| parts(field).join(" ");
-        let (mut first, house, mut street) = (text("address"), text("house"), parts("address_2"));
+        let mut first = text("address");
+        let house = text("house");
+        let mut street = parts("address_2");
         if !first.is_empty() {
             if !house.is_empty() && !first.split([' ', ',']).any(|word| word == house) {
                 first = format!("{first} {house}");
@@ -279,7 +279,8 @@ impl OrderRows<'_> {
 
     /// Each tracking number once, from all rows.
     fn numbers(&self) -> Vec<ParcelNumbers> {
-        let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut all = Vec::new();
+        let mut seen = BTreeSet::new();
         for row in &self.rows {
             let text = self.code(self.export.cell(row, "tracking")).unwrap_or_default();
             let mut carrier = self

@@ -36,12 +36,15 @@ pub(super) fn labelled_item(text: &str) -> Item {
 /// `【1】 Lamp (商家编码:L-1) (产品数量:2 piece) 【2】 …`. Titles and codes may have brackets of their own.
 fn numbered_items(text: &str) -> Vec<Item> {
     let text = text.replace('（', "(").replace('）', ")").replace('：', ":");
-    let (mut items, mut rest) = (Vec::new(), text.trim_start_matches("【1】"));
+    let mut items = Vec::new();
+    let mut rest = text.trim_start_matches("【1】");
     while !rest.is_empty() {
         let (own, next) = rest
             .split_once(&format!("【{}】", items.len() + 2))
             .unwrap_or((rest, ""));
-        let (mut item, mut end, mut bracket) = (Item::new(), own.len(), own.len());
+        let mut item = Item::new();
+        let mut end = own.len();
+        let mut bracket = own.len();
         for (at, _) in own.rmatch_indices('(') {
             if let Some((label, _)) = own[at + 1..bracket].split_once(':')
                 && let Some(field) = sense(label)
@@ -74,13 +77,16 @@ fn title(name: &str, variant: &str) -> String {
 
 impl OrderRows<'_> {
     pub(super) fn lines(&self, status: Status, currency: &str) -> Vec<Line> {
-        let (export, mut lines, mut promotions) = (self.export, Vec::new(), Vec::new());
+        let export = self.export;
+        let mut lines = Vec::new();
+        let mut promotions = Vec::new();
         let has = |row: &SheetRow, fields: &[&str]| fields.iter().any(|field| export.cell(row, field).is_some());
         for row in &self.rows {
             for cell in export.cells(row, "items") {
-                let items = match cell.text.starts_with('【') {
-                    true => numbered_items(&cell.text),
-                    false => vec![labelled_item(&cell.text)],
+                let items = if cell.text.starts_with('【') {
+                    numbered_items(&cell.text)
+                } else {
+                    vec![labelled_item(&cell.text)]
                 };
                 for item in items {
                     let cells = |field: &str| match export.cells(row, field) {

@@ -42,14 +42,16 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
 fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
     let [ones, others] = [one, other].map(|sale| {
         let lines = sale.lines.iter().filter(|line| line.is_added.is_none());
-        let lines = lines.filter_map(|line| match by_product {
-            true => Some((
-                line.product.as_ref().map_or("", |product| product.as_str()),
-                line.quantity,
-            )),
-            false => line
-                .as_sold()
-                .map(|(sku, quantity)| (sku.trim_start_matches('0'), quantity)),
+        let lines = lines.filter_map(|line| {
+            if by_product {
+                Some((
+                    line.product.as_ref().map_or("", |product| product.as_str()),
+                    line.quantity,
+                ))
+            } else {
+                line.as_sold()
+                    .map(|(sku, quantity)| (sku.trim_start_matches('0'), quantity))
+            }
         });
         let mut lines: Vec<_> = lines.collect();
         lines.sort_unstable();
@@ -87,7 +89,8 @@ impl<'a> Merge<'a> {
             self.merge_goods(&file.sale)?;
             self.merge_sent_ahead(&file.sale);
         }
-        let (consumer, numbers) = (self.merge_consumer()?, self.merge_numbers()?);
+        let consumer = self.merge_consumer()?;
+        let numbers = self.merge_numbers()?;
         if self.differences.iter().all(|difference| !difference.applied) {
             return Ok(Vec::new());
         }
@@ -128,7 +131,8 @@ impl<'a> Merge<'a> {
     /// Notes a difference, and returns whether the file's value is taken.
     fn takes(&mut self, field: &str, [old, new]: [String; 2], conflict: bool) -> bool {
         let applied = !conflict || self.reader.context.overwrites(self.reader.rows.first, field);
-        let (old, new) = (Some(ImportValue::Text(old)), Some(ImportValue::Text(new)));
+        let old = Some(ImportValue::Text(old));
+        let new = Some(ImportValue::Text(new));
         self.differences.push(ImportChange {
             field: field.to_owned(),
             old,
@@ -140,8 +144,10 @@ impl<'a> Merge<'a> {
     }
 
     fn merge_status(&mut self, file: &FileSale) -> Result<()> {
-        let (stored, language) = (&self.known.sale, self.reader.context.language);
-        let (old, new) = (Status::of(stored), Status::of(&file.sale));
+        let stored = &self.known.sale;
+        let language = self.reader.context.language;
+        let old = Status::of(stored);
+        let new = Status::of(&file.sale);
         if new != old {
             self.is_older = new < old && (old, new) != (Status::Paid, Status::Held);
             // Many shops call an order shipped as soon as it has one tracking number.
@@ -165,7 +171,8 @@ impl<'a> Merge<'a> {
                 }
             }
         }
-        let (old, new) = (stored.refunded_in_shop, file.sale.refunded_in_shop);
+        let old = stored.refunded_in_shop;
+        let new = file.sale.refunded_in_shop;
         if file.states_refunds && new != old {
             self.is_older |= new < old;
             if self.takes(
@@ -181,7 +188,8 @@ impl<'a> Merge<'a> {
     }
 
     fn merge_goods(&mut self, new: &ShopSale) -> Result<()> {
-        let (old, has_products) = (&self.known.sale, new.lines.iter().any(|line| line.product.is_some()));
+        let old = &self.known.sale;
+        let has_products = new.lines.iter().any(|line| line.product.is_some());
         let is_same = has_same_goods(old, new, has_products);
         // An export that states no VAT may have come first.
         let adds_vat = old.amounts.vat == 0 && new.amounts.vat > 0 && self.known.shipment.is_none();
@@ -257,7 +265,8 @@ impl<'a> Merge<'a> {
 
     /// An erased person stays erased, and a masked or missing address replaces none.
     fn merge_consumer(&mut self) -> Result<Option<Consumer>> {
-        let (known, head) = (self.known, self.reader.head);
+        let known = self.known;
+        let head = self.reader.head;
         let is_stated = !head.consumer.name.is_empty() && !head.consumer.street.is_empty();
         let (Some(old), Some(country), true) = (&known.consumer, &head.country, is_stated) else {
             return Ok(None);
@@ -326,7 +335,8 @@ impl<'a> Merge<'a> {
     }
 
     fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
-        let (old, mut stated) = (&self.known.numbers, self.reader.head.numbers.clone());
+        let old = &self.known.numbers;
+        let mut stated = self.reader.head.numbers.clone();
         if self.known.consumer.is_none() {
             return Ok(None);
         }

@@ -103,12 +103,14 @@ pub(super) fn plan(
     corrections: &[CorrectedCell],
     report: &mut ImportReport,
 ) -> Result<DocumentPlan> {
-    let (file, language) = (context.file, context.language);
+    let file = context.file;
+    let language = context.language;
     let mut export = Export::new(layout, table, &file.answers, corrections);
     export.settle_columns(context);
-    let all = match layout.has_trait("refunds") {
-        true => refunds::read(context, &export, report)?,
-        false => read_orders(context, &export, report)?,
+    let all = if layout.has_trait("refunds") {
+        refunds::read(context, &export, report)?
+    } else {
+        read_orders(context, &export, report)?
     };
     let unused =
         unused_defaults(&file.mapping).map(|field| notes::import_note("import.shop.default-unused", field, language));
@@ -120,7 +122,8 @@ pub(super) fn plan(
     }
     let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
     let ready = documents::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
-    let (mut values, mut outcomes) = (ImportValues::default(), Outcomes::new());
+    let mut values = ImportValues::default();
+    let mut outcomes = Outcomes::new();
     for document in ready.iter().chain(&stored) {
         let outcome = match document.build {
             Some(_) => tally::IMPORTED,
@@ -141,7 +144,8 @@ pub(super) fn plan(
 }
 
 fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
-    let (pending, mut by_shop) = (PendingView::new(context.workspace), BTreeMap::<String, Vec<_>>::new());
+    let pending = PendingView::new(context.workspace);
+    let mut by_shop = BTreeMap::<String, Vec<_>>::new();
     for rows in export.orders(Some(context.file)) {
         let head = rows.head();
         by_shop
@@ -150,7 +154,8 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
             .push((rows, head));
     }
     let mut directory = Directory::load(&pending, by_shop.keys().map(|name| normalize(name)).collect())?;
-    let (mut all, packs) = (Vec::new(), customs::cases::packs(context.workspace)?);
+    let mut all = Vec::new();
+    let packs = customs::cases::packs(context.workspace)?;
     for (name, orders) in &by_shop {
         let shop = directory.shop_of(name, default_of(context.file, "shop"), orders)?;
         if let Some(shop) = directory.assumed.take() {
@@ -219,7 +224,8 @@ fn read_order(
         ..Document::default()
     };
     let changes = if let Some(known) = &known {
-        let (mut merge, of_file) = (Merge::new(&reader, pending, known), rows.warnings.take());
+        let mut merge = Merge::new(&reader, pending, known);
+        let of_file = rows.warnings.take();
         let changes = merge.changes(&file);
         // The others were given when the order came.
         if known.shipment.is_none()
@@ -309,7 +315,8 @@ fn enter(
 }
 
 fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut ImportReport) {
-    let (mut errors, mut warnings) = (rows.errors.take(), rows.warnings.take());
+    let mut errors = rows.errors.take();
+    let mut warnings = rows.warnings.take();
     let refused: BTreeSet<u32> = errors.iter().map(|(row, _)| *row).collect();
     for (row, _) in rows.rows.iter().filter(|(row, _)| !refused.contains(row)) {
         if !refused.is_empty() {

@@ -17,11 +17,9 @@ use trade::consumers::types::{ConsumerOrder, ShopRefund, ShopSale};
 use workspace::query::pending::PendingView;
 
 pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
-    let (pending, shops, mut all) = (
-        PendingView::new(context.workspace),
-        consumers::shops(context.workspace)?,
-        Vec::new(),
-    );
+    let pending = PendingView::new(context.workspace);
+    let shops = consumers::shops(context.workspace)?;
+    let mut all = Vec::new();
     for rows in export.orders(Some(context.file)) {
         rows.note_holds();
         match &consumers::by_number_in(&pending, &shops, &rows.number)?[..] {
@@ -105,7 +103,8 @@ fn document(
     rows: &OrderRows<'_>,
     known: &ConsumerOrder,
 ) -> Option<Document> {
-    let (old, currency) = (known.sale.refunded_in_shop, &known.sale.currency);
+    let old = known.sale.refunded_in_shop;
+    let currency = &known.sale.currency;
     let listed = listed_returns(rows, currency);
     let new: i64 = listed.iter().map(|refund| refund.amount).sum();
     if new > known.sale.amounts.total || rows.text("currency").is_some_and(|stated| stated != *currency) {

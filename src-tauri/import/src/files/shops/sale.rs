@@ -41,8 +41,11 @@ pub(super) struct SaleReader<'a> {
 
 impl SaleReader<'_> {
     pub(super) fn read(&self, shop: &Shop) -> FileSale {
-        let (rows, head, currency) = (self.rows, self.head, self.currency(shop));
-        let (mut lines, total) = (rows.lines(head.status, &currency), rows.once("total", &currency));
+        let rows = self.rows;
+        let head = self.head;
+        let currency = self.currency(shop);
+        let mut lines = rows.lines(head.status, &currency);
+        let total = rows.once("total", &currency);
         let is_emptied = rows.export.layout.has_trait("net-total") && total == Some(0);
         let is_repaid = total > Some(0) && rows.refunded(&currency) >= total;
         let has_none_left = !lines.is_empty() && lines.iter().all(|line| line.sold.quantity == 0);
@@ -173,7 +176,8 @@ impl SaleReader<'_> {
     }
 
     fn refunded(&self, sale: &ShopSale) -> Option<i64> {
-        let (rows, stored) = (self.rows, self.known.map(|known| &known.sale));
+        let rows = self.rows;
+        let stored = self.known.map(|known| &known.sale);
         if rows.export.layout.has_trait("net-total") {
             let lowered = stored.filter(|stored| stored.is_paid)?.amounts.total - rows.once("total", &sale.currency)?;
             return Some(lowered.max(0));
@@ -185,7 +189,8 @@ impl SaleReader<'_> {
     }
 
     fn currency(&self, shop: &Shop) -> String {
-        let (rows, export) = (self.rows, self.rows.export);
+        let rows = self.rows;
+        let export = self.rows.export;
         let parse = |text: &str| {
             let code = currencies::parse(text);
             code.or_else(|| rows.ask("currency", question("currency", text, &[]), currencies::parse))
@@ -232,7 +237,8 @@ impl SaleReader<'_> {
 
     /// What is shipped for a line: found by its SKU, or by its title if it has none.
     fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
-        let (rows, sold) = (self.rows, &line.sold);
+        let rows = self.rows;
+        let sold = &line.sold;
         if rows.struck.contains(&line.row) {
             rows.warn("", &sold.title, "import.shop.line-struck");
             return None;
@@ -261,7 +267,8 @@ impl SaleReader<'_> {
         if let Some(known) = self.known
             && !is_answered
         {
-            let (parts, mut stored) = (sets::stored(&known.sale, sold), known.sale.lines.iter());
+            let parts = sets::stored(&known.sale, sold);
+            let mut stored = known.sale.lines.iter();
             if !parts.is_empty() {
                 return Some(sets::divide(sold, parts));
             }

@@ -164,9 +164,12 @@ impl<'a> Export<'a> {
 
     /// The orders, wherever sorting has put their rows. One with a visible row is read whole.
     pub(super) fn orders(&self, file: Option<&ImportFile>) -> Vec<OrderRows<'_>> {
-        let (mut orders, mut places, mut above) = (Vec::<OrderRows<'_>>::new(), BTreeMap::new(), None);
+        let mut orders = Vec::<OrderRows<'_>>::new();
+        let mut places = BTreeMap::new();
+        let mut above = None;
         for row in &self.table.rows {
-            let (number, text) = (self.text(row, "number"), |field: &str| self.text(row, field));
+            let number = self.text(row, "number");
+            let text = |field: &str| self.text(row, field);
             // Descriptions of the columns, and footers.
             if self.has("number")
                 && !["number", "quantity", "items"]
@@ -176,14 +179,15 @@ impl<'a> Export<'a> {
                 self.answers.leave_out(row.0, "no-data");
                 continue;
             }
-            let place = match number.is_empty() {
+            let place = if number.is_empty() {
                 // Merged cells that were saved as CSV.
-                true => above.filter(|_| {
+                above.filter(|_| {
                     ["total", "recipient", self.day_field()]
                         .iter()
                         .all(|field| text(field).is_empty())
-                }),
-                false => Some(*places.entry((text("shop"), number.clone())).or_insert(orders.len())),
+                })
+            } else {
+                Some(*places.entry((text("shop"), number.clone())).or_insert(orders.len()))
             };
             let place = *above.insert(place.unwrap_or(orders.len()));
             match orders.get_mut(place) {

@@ -31,7 +31,8 @@ pub(super) fn goods_text(sale: &ShopSale) -> String {
 }
 
 pub(super) fn address_text(person: &Consumer, country: &str) -> String {
-    let (street, town) = (person.street.join(", "), format!("{} {}", person.postcode, person.town));
+    let street = person.street.join(", ");
+    let town = format!("{} {}", person.postcode, person.town);
     let parts: [&str; 10] = [
         &person.name,
         &person.company,
@@ -111,7 +112,8 @@ impl Summary {
         } else {
             totals.join(" + ")
         };
-        let (code, counts) = ("import.shop.summary", self.counts.map(|count| count.to_string()));
+        let code = "import.shop.summary";
+        let counts = self.counts.map(|count| count.to_string());
         let mut values = vec![("shop", shop), ("value", value.as_str())];
         values.extend(Status::ALL.map(|status| (status.name(), counts[status as usize].as_str())));
         ImportNote {

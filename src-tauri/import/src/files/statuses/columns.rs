@@ -68,10 +68,8 @@ pub(in crate::files) fn split_time(cell: &Cell) -> Option<(Cell, &str)> {
         .chain(text.rsplit_once(' '))
         .chain(text.split_once(' ').map(|(word, time)| (time, word)));
     cuts.find_map(|(time, word)| {
-        let (time, word) = (
-            Cell::from_text(time),
-            word.trim_matches(|mark: char| !mark.is_alphanumeric()),
-        );
+        let time = Cell::from_text(time);
+        let word = word.trim_matches(|mark: char| !mark.is_alphanumeric());
         let is_zone = time.text.contains(':')
             && text.starts_with(&time.text)
             && word.ends_with('T')
@@ -157,13 +155,12 @@ impl QualifierColumn {
         let is_of_event = is_pieces
             || Qualifier::parse(&header.replace("是否", "").replace('?', "")).is_some()
             || status_layout::is_header_of(header, "event");
-        let qualifies = match named.contains(&Done) {
-            true => is_of_event && found(&[Estimated, Pending, Unreal]),
-            false => {
-                found(&[Actual, Estimated, Empty])
-                    || (is_of_event && found(&[Pending, Unreal]))
-                    || values.iter().all(|value| *value == "E")
-            }
+        let qualifies = if named.contains(&Done) {
+            is_of_event && found(&[Estimated, Pending, Unreal])
+        } else {
+            found(&[Actual, Estimated, Empty])
+                || (is_of_event && found(&[Pending, Unreal]))
+                || values.iter().all(|value| *value == "E")
         };
         let is_of_milestone =
             !is_load && named.len() < 2 && status_words::read(header, &Context::default()).mentions_event();
@@ -324,9 +321,10 @@ fn is_further_status(table: &Table, index: usize, values: &BTreeSet<&str>, answe
         ..Question::default()
     };
     // An earlier answer also holds on the day on which the column reports only the release.
-    let answer = match answers.has_answer(&formats::answers::question_id(question.topic, header)) {
-        true => answers.ask(question),
-        false => answers.require_for(question, rows.map(|(row, _)| *row)),
+    let answer = if answers.has_answer(&formats::answers::question_id(question.topic, header)) {
+        answers.ask(question)
+    } else {
+        answers.require_for(question, rows.map(|(row, _)| *row))
     };
     answer.as_deref() == Some("status")
 }

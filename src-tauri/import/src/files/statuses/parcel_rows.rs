@@ -75,8 +75,10 @@ pub(in crate::files) fn fits(headers: &[String]) -> bool {
 }
 
 fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], numbers: &Numbers) -> Result<Match> {
-    let ([tracking, references], all) = (numbers, numbers.concat());
-    let (mut named, mut tracked) = (Vec::new(), None);
+    let [tracking, references] = numbers;
+    let all = numbers.concat();
+    let mut named = Vec::new();
+    let mut tracked = None;
     for number in references {
         named.extend(consumers::by_number_in(pending, shops, number)?);
     }
@@ -131,7 +133,8 @@ impl<'a> ParcelRows<'a> {
         let Some(workspace) = source.workspace else {
             return Ok(None);
         };
-        let (shops, headers) = (consumers::shops(workspace)?, &source.table.headers);
+        let shops = consumers::shops(workspace)?;
+        let headers = &source.table.headers;
         if shops.is_empty() {
             return Ok(None);
         }
@@ -291,7 +294,8 @@ impl<'a> ParcelRows<'a> {
 
     /// None for a row about freight.
     pub(in crate::files) fn draft(&mut self, row: &(u32, Row)) -> Option<Draft> {
-        let (source, numbers) = (self.source, self.numbers_of(row)?);
+        let source = self.source;
+        let numbers = self.numbers_of(row)?;
         let number = numbers.iter().flatten().next().cloned().unwrap_or_default();
         let places = ["place", "location"].map(|field| source.cell(row, field));
         let mut draft = Draft {

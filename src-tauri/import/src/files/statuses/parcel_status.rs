@@ -46,7 +46,9 @@ impl SheetParcels {
     }
 
     pub(in crate::files) fn add(&mut self, parcel: &ParcelRow, draft: &Draft, mut parser: RowParser<'_>) {
-        let (row, number, place) = (draft.row, draft.numbers[1].text.clone(), draft.place.text.clone());
+        let row = draft.row;
+        let number = draft.numbers[1].text.clone();
+        let place = draft.place.text.clone();
         let holds = parser.answers.holds(row);
         if let Some((order, numbers)) = &draft.new_numbers
             && holds.iter().all(|hold| hold.0 != UNCONFIRMED)
@@ -67,10 +69,8 @@ impl SheetParcels {
         let is_far = !place.is_empty() && !(ParcelStatus::WithLastMile..=ParcelStatus::Delivered).contains(&status);
         let found = is_far.then(|| parser.conventions.place(&place, false).0);
         let country = found.as_ref().and_then(gazetteer::country_of).map(str::to_owned);
-        let (time, text) = (
-            parser.parse_event_time(draft).unwrap_or_default(),
-            draft.text.text.clone(),
-        );
+        let time = parser.parse_event_time(draft).unwrap_or_default();
+        let text = draft.text.text.clone();
         let [errors, warnings, _] = parser.into_remarks();
         match errors.into_iter().chain(warnings).next() {
             Some(remark) if !holds.is_empty() => {

@@ -166,14 +166,13 @@ impl<'a> Drafter<'a> {
             }
             draft.is_end = !is_of_row;
             let is_only = self.columns.qualifiers.len() == 1 && !has_own_event && !statement.is_actual;
-            let columns = self
-                .columns
-                .qualifiers
-                .iter()
-                .filter(|column| match column.is_of_milestone {
-                    true => column.index == index + 1,
-                    false => is_only || (!has_own_event && column.index == index + 1),
-                });
+            let columns = self.columns.qualifiers.iter().filter(|column| {
+                if column.is_of_milestone {
+                    column.index == index + 1
+                } else {
+                    is_only || (!has_own_event && column.index == index + 1)
+                }
+            });
             // Whether the box is empty today says nothing of its earlier milestones.
             let qualifiers = columns
                 .filter_map(|column| column.read(row, self.answers))
@@ -233,7 +232,8 @@ impl<'a> Drafter<'a> {
                 .filter(|cell| !cell.broken && !is_placeholder(&cell.text))
                 .map(|cell| cell.text)
         };
-        let (vessel, voyage) = (given("conveyance"), given("voyage"));
+        let vessel = given("conveyance");
+        let voyage = given("voyage");
         // Carriers write `Truck` or `EMPTY` where there is no vessel.
         let is_word = |text: &&str| text.chars().all(char::is_alphabetic);
         let mode = vessel.as_deref().filter(is_word).and_then(vocabulary::parse_mode);
@@ -343,10 +343,8 @@ impl<'a> Drafter<'a> {
             let class = std::mem::replace(&mut event, details).text;
             qualifiers.extend(self.qualifier(&class).map(|qualifier| (qualifier, class)));
         } else if is_filled(&details) {
-            let (short, long) = (
-                self.phrase(&event.text, code, draft),
-                self.phrase(&details.text, "", draft),
-            );
+            let short = self.phrase(&event.text, code, draft);
+            let long = self.phrase(&details.text, "", draft);
             if long.mentions_event() && long.kind().is_some() && long.kind() != short.kind() {
                 event.text = format!("{}; {}", event.text, details.text);
             }

@@ -86,7 +86,8 @@ impl Source<'_> {
 
     /// The date of a row, joined with a time of day that has its own column.
     pub(in crate::files) fn time(&self, row: &(u32, Row), field: &str) -> Cell {
-        let (date, clock) = (self.cell(row, field), self.cell(row, "clock"));
+        let date = self.cell(row, field);
+        let clock = self.cell(row, "clock");
         // A spreadsheet gives a time of day the date of its epoch.
         let text = clock
             .text
@@ -108,7 +109,8 @@ impl Source<'_> {
         let cells = |draft: &Draft| {
             let stated = || {
                 let date = dates::parse_cell(&draft.time).filter(|date| date.has_year && date.separator.is_some())?;
-                let (day, time) = (date.day(&[draft.header.order?])?, date.time.unwrap_or_default());
+                let day = date.day(&[draft.header.order?])?;
+                let time = date.time.unwrap_or_default();
                 let offset = date.offset.map(zones::offset_text).unwrap_or_default();
                 date.fits_weekday(day)
                     .then(|| Cell::from_text(&format!("{day} {time}{offset}")))
@@ -129,7 +131,8 @@ impl Source<'_> {
             columns: headers.iter().cloned().zip(fields.map(str::to_owned)).collect(),
             ..Mapping::default()
         };
-        let (rows, source) = (drafts.iter().map(cells).collect(), self.table.source.clone());
+        let rows = drafts.iter().map(cells).collect();
+        let source = self.table.source.clone();
         (Table { headers, rows, source }, mapping)
     }
 
@@ -211,9 +214,10 @@ impl Source<'_> {
             }
             read.doubtful
                 .extend(draft.warning.clone().map(|warning| (event.clone(), warning)));
-            let rank = match draft.statement.is_minor || event.mode == Some(Mode::Truck) {
-                true => 0,
-                false => 1 + u8::from(draft.statement.mode == Some(Mode::Vessel)),
+            let rank = if draft.statement.is_minor || event.mode == Some(Mode::Truck) {
+                0
+            } else {
+                1 + u8::from(draft.statement.mode == Some(Mode::Vessel))
             };
             if containers.is_empty() {
                 read.events.push(event);
@@ -240,9 +244,10 @@ impl Source<'_> {
 }
 
 fn limit(count: usize) -> Result<()> {
-    match count > MAX_EVENTS {
-        true => Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS)),
-        false => Ok(()),
+    if count > MAX_EVENTS {
+        Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS))
+    } else {
+        Ok(())
     }
 }
 
@@ -270,7 +275,8 @@ fn keep_main_movements(events: &mut [StatusEvent], ranks: &[u8]) {
             gazetteer::main_code(place).unwrap_or(&place.name).to_owned(),
         ))
     };
-    let (keys, mut highest) = (events.iter().map(key).collect::<Vec<_>>(), BTreeMap::new());
+    let keys = events.iter().map(key).collect::<Vec<_>>();
+    let mut highest = BTreeMap::new();
     for (key, rank) in keys.iter().zip(ranks).filter(|(key, _)| key.is_some()) {
         let known = highest.entry(key).or_insert(rank);
         *known = rank.max(*known);
@@ -302,7 +308,8 @@ impl RowParser<'_> {
         if numbers.iter().all(Option::is_none) {
             self.add_error("container", "", "import.status-no-number");
         }
-        let (statement, mut place) = (&draft.statement, self.parse_event_place(draft, place_column));
+        let statement = &draft.statement;
+        let mut place = self.parse_event_place(draft, place_column);
         let mut kind = statement.kind;
         let is_movement = matches!(kind, StatusKind::Departed | StatusKind::Arrived);
         let lacks_place = place.is_none() && !draft.is_end && statement.role.is_none();
@@ -329,7 +336,8 @@ impl RowParser<'_> {
         if place.is_none() && text.is_none() {
             self.add_error("event", "", "import.missing");
         }
-        let (named, listed) = (statement.conveyance.clone(), draft.conveyance.clone());
+        let named = statement.conveyance.clone();
+        let listed = draft.conveyance.clone();
         let is_new = matches!(kind, StatusKind::Rolled | StatusKind::Transloaded)
             && named
                 .as_ref()

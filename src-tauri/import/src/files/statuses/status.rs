@@ -70,9 +70,10 @@ pub fn read_file(
     let is_held = confirmed_only && reading.new > 0;
     let asked = pass.file.answers.asked();
     let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
-    let open = match was_completed(&workspace.local_store, &file)? {
-        true => 0,
-        false => saturating_u32((open + read.questions.len() + usize::from(read.parcels.has_errors())) as u64),
+    let open = if was_completed(&workspace.local_store, &file)? {
+        0
+    } else {
+        saturating_u32((open + read.questions.len() + usize::from(read.parcels.has_errors())) as u64)
     };
     read.unread.retain(|(_, remark)| remark.code != QUESTION_OPEN);
     if read.events.is_empty()
@@ -102,7 +103,8 @@ fn read(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell])
             let completed = file
                 .asks_about_columns
                 .then(|| complete_mapping(table, &file.mapping, &file.answers));
-            let (mapping, options) = (completed.as_ref().unwrap_or(&file.mapping), &file.options);
+            let mapping = completed.as_ref().unwrap_or(&file.mapping);
+            let options = &file.options;
             Source {
                 table,
                 mapping,
@@ -149,10 +151,12 @@ pub(in crate::files) fn run(
     signs: bool,
 ) -> Result<(ImportReport, Vec<ImportQuestion>)> {
     let (read, pass) = pass::run(file, corrections, language, |file| read(workspace, file, corrections))?;
-    let (file, overwrite) = (&pass.file, file.options.overwrite_all == Some(true));
-    let mut status = match signs {
-        true => tracking::apply(workspace, &file.name, &read.events, overwrite)?,
-        false => tracking::preview(workspace, &read.events, overwrite)?,
+    let overwrite = file.options.overwrite_all == Some(true);
+    let file = &pass.file;
+    let mut status = if signs {
+        tracking::apply(workspace, &file.name, &read.events, overwrite)?
+    } else {
+        tracking::preview(workspace, &read.events, overwrite)?
     };
     if signs && matches!(file.content, ImportContent::Sheet(..)) {
         tracking::problems::forget_reread(workspace, &file.name, &status.lines)?;

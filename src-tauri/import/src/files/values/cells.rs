@@ -162,10 +162,8 @@ impl RowParser<'_> {
     }
 
     fn parse_decimal(&mut self, field: &'static str, text: &str) -> Option<Decimal> {
-        let (dot, comma) = (
-            values::parse_decimal(text, DecimalMark::Dot),
-            values::parse_decimal(text, DecimalMark::Comma),
-        );
+        let dot = values::parse_decimal(text, DecimalMark::Dot);
+        let comma = values::parse_decimal(text, DecimalMark::Comma);
         if dot.is_none() || comma.is_none() || dot == comma {
             return dot.or(comma).or_else(|| values::parse_machine_number(text));
         }

@@ -50,10 +50,8 @@ pub(in crate::files) fn read(
 /// in without their prices.
 fn ask(sheet: SheetKind, field: &Field, header: Header, rows: &[u32], answers: &Answers) -> Option<Header> {
     let holds_rows = (sheet, field.name) != (SheetKind::Products, "price");
-    let (topic, meanwhile) = (
-        if holds_rows { "header" } else { "price-header" },
-        holds_rows.then(|| header.clone()),
-    );
+    let topic = if holds_rows { "header" } else { "price-header" };
+    let meanwhile = holds_rows.then(|| header.clone());
     let question = |row: &u32| Question {
         topic,
         value: &header.text,
@@ -74,9 +72,10 @@ fn ask(sheet: SheetKind, field: &Field, header: Header, rows: &[u32], answers: &
         }),
     };
     for row in rows {
-        match holds_rows {
-            true => answers.require(question(row)),
-            false => answers.ask(question(row)),
+        if holds_rows {
+            answers.require(question(row));
+        } else {
+            answers.ask(question(row));
         };
     }
     explained

@@ -86,7 +86,9 @@ impl Conventions {
             mode: questions::chosen_mode(options),
             ..Self::of_headers(column_headers::read(sheet, table, columns, &importer.answers))
         };
-        let (mut dates, mut numbers, mut date_columns) = (DatesByField::new(), Vec::new(), Vec::new());
+        let mut dates = DatesByField::new();
+        let mut numbers = Vec::new();
+        let mut date_columns = Vec::new();
         for (i, field) in columns.iter().enumerate().filter_map(|(i, field)| Some((i, (*field)?))) {
             let cells = table.rows.iter().map(|(_, cells)| cells.get(i));
             match field.cell_type {

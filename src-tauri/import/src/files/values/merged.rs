@@ -43,7 +43,8 @@ fn summed_fields(sheet: SheetKind) -> &'static [&'static str] {
 impl RowParser<'_> {
     /// Notes the merged cells, and drops the figures that another row has. Asks if the rows are of several documents.
     pub(in crate::files) fn count_merged_once(&mut self, table: &Table, columns: &[Option<&'static Field>]) {
-        let (merged, line) = (&table.source.merged, self.line);
+        let merged = &table.source.merged;
+        let line = self.line;
         let number = |row: u32| {
             let column = columns
                 .iter()

@@ -176,13 +176,14 @@ impl RowParser<'_> {
             .written_currencies(field)
             .find(|written| !currency.is_empty() && !written.fits(currency))
         {
-            match self.currencies.contains_key(field) {
-                true => self.add_error(
+            if self.currencies.contains_key(field) {
+                self.add_error(
                     field,
                     &format!("{} {text}", other.likeliest()),
                     "import.currency-differs",
-                ),
-                false => self.add_error("currency", currency, "import.currency-of-header"),
+                )
+            } else {
+                self.add_error("currency", currency, "import.currency-of-header")
             }
         }
         let amount = Exact::parse(&number.to_text())

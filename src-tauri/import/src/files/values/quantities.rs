@@ -91,7 +91,8 @@ impl RowParser<'_> {
 
     /// A number. A volume is converted to cubic metres and a count to single things; packages may name their type.
     pub(in crate::files) fn parse_number(&mut self, field: &'static str) -> Option<Decimal> {
-        let (word, in_header) = (self.unit_word(field), self.header_unit(field));
+        let word = self.unit_word(field);
+        let in_header = self.header_unit(field);
         let in_cell = word.as_deref().and_then(Measure::parse);
         let written = in_cell.or(in_header);
         let target = match (field, written) {
@@ -146,7 +147,8 @@ impl RowParser<'_> {
             }
         }
         let product = self.text("product").or_else(|| self.text("name")).unwrap_or_default();
-        let (topic, value) = ("unit-of-product", format!("{word} – {product}"));
+        let topic = "unit-of-product";
+        let value = format!("{word} – {product}");
         let usual = self
             .usual_carton
             .filter(|usual| known == Some(Measure::CARTON) && usual.dimension == own.dimension);
@@ -218,7 +220,8 @@ impl RowParser<'_> {
     /// A weight in micrograms, and whether its unit is metric. The unit is that of the cell, else of the row and the
     /// header, else of the field.
     pub(in crate::files) fn parse_mass(&mut self, field: &'static str) -> Option<(i128, bool)> {
-        let (text, word) = (self.text(field)?, self.unit_word(field));
+        let text = self.text(field)?;
+        let word = self.unit_word(field);
         let (number, _) = self.parse_amount(field, |rest| (rest.is_empty() || word.is_some()).then_some(1))?;
         let in_header = self.header_unit(field).filter(|_| word.is_none());
         // Shops export grams beside the unit in which they show them.

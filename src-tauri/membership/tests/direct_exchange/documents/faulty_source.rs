@@ -72,7 +72,8 @@ impl PeerService for MockSource {
             let mut pairs = ask.query.split('&').filter_map(|pair| pair.split_once('='));
             pairs.find(|(known, _)| *known == name).unwrap().1.parse().unwrap()
         };
-        let (offset, length) = (number("offset"), number("length"));
+        let offset = number("offset");
+        let length = number("length");
         if matches!(state.mode, ServeMode::Until(end) if offset >= end) {
             return Reply::refused(503, "net.stopped", "");
         }
@@ -373,10 +374,8 @@ fn only_readers_receive_chunks() {
     let mut fixture = TransferFixture::new("D-11");
     call_ok(&fixture.lane.seller, json!({ "call": "desk-listen", "port": 0 }));
     let value = fixture.state.lock().unwrap().openings[0].value.clone();
-    let (hash, bytes) = (
-        value["hash"].as_str().unwrap().to_owned(),
-        value["bytes"].as_u64().unwrap(),
-    );
+    let hash = value["hash"].as_str().unwrap().to_owned();
+    let bytes = value["bytes"].as_u64().unwrap();
     let query = |offset: u64, length: u64| format!("hash={hash}&offset={offset}&length={length}");
     let refused = |code: &str| Err(code.to_owned());
     assert_eq!(

@@ -58,7 +58,8 @@ impl Checker {
         let Some(certificate) = &block.certificate else {
             return Ok(true);
         };
-        let (set, next) = (self.validators_at(height)?, self.validators_at(height + 1)?);
+        let set = self.validators_at(height)?;
+        let next = self.validators_at(height + 1)?;
         Ok(certificate.verify(header, &set).is_ok() && next.hash() == header.next_validators)
     }
 

@@ -226,9 +226,10 @@ pub(super) fn has_no_schema(path: &Path) -> bool {
 fn open_intact(path: &Path, file: &'static str) -> Result<Connection> {
     let connection = open_reader(path, file, 1)?;
     let pages: String = connection.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
-    match pages == "ok" {
-        true => Ok(connection),
-        false => Err(NodeError::damaged(file, pages)),
+    if pages == "ok" {
+        Ok(connection)
+    } else {
+        Err(NodeError::damaged(file, pages))
     }
 }
 
@@ -238,7 +239,9 @@ fn verify_local_store(folder: &Path, losses: &[Loss]) -> Result<()> {
     let mut statement = connection.prepare("SELECT space, key, CAST(value AS BLOB) FROM desk")?;
     let mut rows = statement.query([])?;
     while let Some(row) = rows.next()? {
-        let (space, key, value): (String, String, Vec<u8>) = (row.get(0)?, row.get(1)?, row.get(2)?);
+        let space: String = row.get(0)?;
+        let key: String = row.get(1)?;
+        let value: Vec<u8> = row.get(2)?;
         let is_json =
             str::from_utf8(&value).is_ok_and(|text| serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok());
         let is_this = |loss: &Loss| matches!(loss, Loss::Fields(lost) if lost.space == space && lost.key == key);

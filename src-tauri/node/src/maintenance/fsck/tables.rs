@@ -90,7 +90,9 @@ impl Checker {
             return Ok(Some(pages));
         }
         let view_height = from_sql_int(view_height);
-        let (mut wrong, mut first, mut expected) = (0_u64, None, 0_u64);
+        let mut wrong = 0_u64;
+        let mut first = None;
+        let mut expected = 0_u64;
         for (subject, written) in subjects.iter().filter(|(_, written)| written.changed <= view_height) {
             expected += 1;
             if !row_matches(views, &self.store, subject, written)? {

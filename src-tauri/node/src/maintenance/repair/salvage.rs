@@ -207,7 +207,9 @@ impl Salvage {
             let Some(file) = &self.file else { return Ok(Vec::new()) };
             let mut statement = file.prepare("SELECT record, why, at FROM aside ORDER BY at, id")?;
             let rows = statement.query_map([], |row| {
-                let (record, why, at): (Vec<u8>, Vec<u8>, i64) = (row.get(0)?, row.get(1)?, row.get(2)?);
+                let record: Vec<u8> = row.get(0)?;
+                let why: Vec<u8> = row.get(1)?;
+                let at: i64 = row.get(2)?;
                 let at = Time::from_millis(at).unwrap_or(Time::MIN);
                 Ok(Record::parse(&record).ok().map(|record| RejectedRecord {
                     record,
@@ -222,7 +224,8 @@ impl Salvage {
 
     /// The valid outbox records in order, and the number of unreadable ones.
     pub fn outbox(&self, network: &Hash) -> (Vec<Record>, u64) {
-        let (mut good, mut lost) = (Vec::new(), 0);
+        let mut good = Vec::new();
+        let mut lost = 0;
         let Some(file) = &self.file else { return (good, lost) };
         let Ok(mut statement) = file.prepare("SELECT record FROM pending ORDER BY place") else {
             return (good, lost);

@@ -81,7 +81,8 @@ impl Quarantine {
         std::fs::create_dir_all(&self.0).map_err(NodeError::io_at("make", &self.0))?;
         for part in ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]] {
             let name = format!("{name}{part}");
-            let (from, to) = (folder.join(&name), self.0.join(&name));
+            let from = folder.join(&name);
+            let to = self.0.join(&name);
             if !from.exists() || std::fs::hard_link(&from, &to).is_ok() {
                 continue;
             }

@@ -200,7 +200,8 @@ impl Applications {
         let Some(transport) = self.transport() else {
             return false;
         };
-        let (book, node) = (transport.book(), candidate.node);
+        let book = transport.book();
+        let node = candidate.node;
         let was_known = !book.addresses(&node).is_empty();
         if book.invite(node, &candidate.addresses, Instant::now()).is_err() {
             return false;
@@ -265,9 +266,10 @@ impl Applications {
         let unsupported = unsupported.map(|vote| (*vote, ApplicationAnswer::Unsupported));
         progress.answers.extend(unsupported);
         for (vote, response) in responses {
-            let answer = match response.declined.is_empty() {
-                true => ApplicationAnswer::Received,
-                false => ApplicationAnswer::Declined,
+            let answer = if response.declined.is_empty() {
+                ApplicationAnswer::Received
+            } else {
+                ApplicationAnswer::Declined
             };
             progress.answers.insert(vote, answer);
         }

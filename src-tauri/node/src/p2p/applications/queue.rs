@@ -212,7 +212,8 @@ mod tests {
 
     #[test]
     fn flood_neither_evicts_earlier_or_voted_applicants_nor_locks_out_later_ones() {
-        let (early, voted) = (newcomer(0), newcomer(170));
+        let early = newcomer(0);
+        let voted = newcomer(170);
         let has_votes = |party: &Party| *party == voted.applicant.party;
         let mut open = Vec::new();
         for new in (0..3 * MAX_NEWCOMERS).map(newcomer) {

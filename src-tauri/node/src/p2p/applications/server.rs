@@ -75,7 +75,8 @@ impl Server {
         device: Option<&Device>,
         application: Application,
     ) -> Result<Reply> {
-        let (key, party) = (certificate.key, certificate.party);
+        let key = certificate.key;
+        let party = certificate.party;
         let is_identified = match &application.purpose {
             // It asks for the very mandate that would make its certificate count.
             Purpose::Device => true,

@@ -217,7 +217,8 @@ impl MailboxClient {
         request: &MailboxRequest,
         chunk: &[u8],
     ) -> Result<(MailboxResponse, Vec<u8>), Failure> {
-        let (endpoint, body) = (&self.endpoint, request.to_bytes(chunk));
+        let endpoint = &self.endpoint;
+        let body = request.to_bytes(chunk);
         let answer = if link.peer == endpoint.key.public() {
             let certificate = endpoint.device.lock().clone();
             let device = certificate.map(|certificate| Device::verify(node, certificate));
@@ -288,9 +289,10 @@ impl MailboxClient {
     /// Submits the records that no longer wait for their fields.
     pub fn release(&self, node: &Node) -> Result<()> {
         self.endpoint.outbox_signal.notify();
-        match node.is_light()? {
-            true => Ok(()),
-            false => node.submit_remote(node.submittable()?),
+        if node.is_light()? {
+            Ok(())
+        } else {
+            node.submit_remote(node.submittable()?)
         }
     }
 

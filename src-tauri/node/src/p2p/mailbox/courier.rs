@@ -172,7 +172,8 @@ impl Courier {
 
     /// Collects a page of envelopes. Returns whether it held letters, so that more may follow.
     fn collect(&mut self, node: &Node) -> Result<bool, Failure> {
-        let (after, most) = (self.progress.collected, self.window());
+        let after = self.progress.collected;
+        let most = self.window();
         let response = self.request(node, MailboxAction::Collect { after, most }, &[])?;
         if std::mem::replace(&mut self.session.directory, response.directory) != response.directory {
             self.session.listed.clear();
@@ -180,8 +181,10 @@ impl Courier {
         if std::mem::replace(&mut self.session.quota, response.quota) != response.quota {
             self.session.full.clear();
         }
-        let (client, network) = (&self.client, node.network());
-        let (mut letters, mut last) = (Vec::new(), after);
+        let client = &self.client;
+        let network = node.network();
+        let mut letters = Vec::new();
+        let mut last = after;
         for envelope in response
             .envelopes
             .into_iter()

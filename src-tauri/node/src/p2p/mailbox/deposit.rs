@@ -18,7 +18,8 @@ const PAGE_ENTRIES: u32 = MAX_ENVELOPES as u32;
 
 /// A wider mandate has another cursor, so that the device gets the history that it may now read.
 fn cursor_key(log: &Log, device: &Recipient) -> String {
-    let (log, kinds) = (log.name(), device.kinds.join(" "));
+    let log = log.name();
+    let kinds = device.kinds.join(" ");
     Hash::of_parts(&[device.reading.as_bytes(), log.as_bytes(), kinds.as_bytes()]).to_string()
 }
 
@@ -51,9 +52,10 @@ impl Courier {
         let mut keys: BTreeSet<Hash> = entitled.map(|device| device.reading).collect();
         keys.retain(|reading| !self.session.deposited.contains(&(entry.item.key(), *reading)));
         let keys: Vec<Hash> = keys.into_iter().take(MAX_RECIPIENTS).collect();
-        let letter = match keys.is_empty() {
-            true => None,
-            false => self.client.mail.letter(&entry.item)?,
+        let letter = if keys.is_empty() {
+            None
+        } else {
+            self.client.mail.letter(&entry.item)?
         };
         let Some(letter) = letter else { return Ok(None) };
         let content = letter.sign(&node.network(), &self.client.endpoint.key);
@@ -70,7 +72,8 @@ impl Courier {
 
     fn deposit(&mut self, node: &Node, mut rest: Vec<Deposit>, copies: bool) -> Result<(), Failure> {
         while !rest.is_empty() {
-            let (window, mut bytes) = (self.window(), 0);
+            let window = self.window();
+            let mut bytes = 0;
             let fits = rest.iter().take(MAX_ENVELOPES).take_while(|envelope| {
                 bytes += envelope.sealed.len();
                 bytes <= window
@@ -102,7 +105,9 @@ impl Courier {
         let due = self.unacknowledged(MAX_ENVELOPES, |unsent| {
             !unsent.parties.is_empty() && unsent.parties.iter().all(is_ready)
         });
-        let (mut envelopes, mut keys, mut deposited) = (Vec::new(), Vec::new(), Vec::new());
+        let mut envelopes = Vec::new();
+        let mut keys = Vec::new();
+        let mut deposited = Vec::new();
         for Unsent { entry, parties } in due {
             for party in parties {
                 let listed = match devices.remove(&party) {
@@ -144,7 +149,9 @@ impl Courier {
             let Some(from) = cursors.iter().copied().filter(|cursor| *cursor < length).min() else {
                 continue;
             };
-            let (mut envelopes, mut keys, mut last) = (Vec::new(), Vec::new(), length);
+            let mut envelopes = Vec::new();
+            let mut keys = Vec::new();
+            let mut last = length;
             for (number, entry) in client.mail.queue.page(&log, from, PAGE_ENTRIES)? {
                 let lacking = devices.iter().zip(&cursors).filter(|(_, cursor)| **cursor < number);
                 envelopes.extend(self.envelope(node, &entry, party, lacking.map(|(device, _)| device))?);

@@ -53,7 +53,8 @@ impl Directory {
 
     /// The past and present mandates of a certificate's key; none if our ledger does not know the key, or not yet.
     pub fn mandates(&self, node: &Node, certificate: &DeviceCertificate) -> Result<Vec<Mandate>> {
-        let (party, key) = (certificate.party, certificate.key);
+        let party = certificate.party;
+        let key = certificate.key;
         let entry = node.entry(&Subject::party(&party))?;
         if let Some(State::Party(state)) = entry.as_ref().map(|entry| &*entry.state) {
             let is_of_key = |mandate: &&Mandate| mandate.key == key && mandate.holder != Some(Holder::Kit);
@@ -132,8 +133,9 @@ pub fn follow_parties<'a>(node: &Node, parties: impl IntoIterator<Item = &'a Par
             missing.push(subject);
         }
     }
-    match !missing.is_empty() && node.is_light()? {
-        true => node.follow(missing),
-        false => Ok(()),
+    if !missing.is_empty() && node.is_light()? {
+        node.follow(missing)
+    } else {
+        Ok(())
     }
 }

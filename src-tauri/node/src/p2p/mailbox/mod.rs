@@ -88,7 +88,8 @@ impl Supervisor {
 
     /// Keeps one courier for each validator in force whose address we know.
     fn update_couriers(&mut self, node: &Node) -> Result<()> {
-        let (set, mut peers) = (node.validators_of(u64::MAX)?, self.validators.node_keys());
+        let set = node.validators_of(u64::MAX)?;
+        let mut peers = self.validators.node_keys();
         peers.retain(|vote, _| set.get(vote).is_some());
         for link in self.client.all_links() {
             if peers.get(&link.vote) == Some(&link.peer) {
@@ -101,7 +102,8 @@ impl Supervisor {
         }
         self.couriers.retain(|courier| !courier.is_finished());
         for (vote, peer) in peers {
-            let (link, node) = (Arc::new(Link::new(vote, peer)), Weak::clone(&self.node));
+            let link = Arc::new(Link::new(vote, peer));
+            let node = Weak::clone(&self.node);
             let courier = Courier::new(Arc::clone(&self.client), Arc::clone(&link))?;
             // Held until the link is listed, because the courier looks for its own there.
             let mut links = self.client.links.lock();

@@ -134,7 +134,10 @@ impl MailboxServer {
         chunk: &[u8],
     ) -> Result<Vec<u8>, MailboxError> {
         let certificate = &device.certificate;
-        let (mut devices, mut envelopes, mut have, mut bytes) = (Vec::new(), Vec::new(), 0, Vec::new());
+        let mut devices = Vec::new();
+        let mut envelopes = Vec::new();
+        let mut have = 0;
+        let mut bytes = Vec::new();
         match action {
             MailboxAction::Collect { after, most } => {
                 store.register(certificate)?;

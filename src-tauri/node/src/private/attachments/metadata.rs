@@ -75,9 +75,10 @@ pub fn sanitize_file_name(name: &str) -> String {
 #[must_use]
 pub fn normalize_media_type(text: &str) -> String {
     let bare = text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
-    match is_media_type(&bare) {
-        true => bare,
-        false => "application/octet-stream".to_owned(),
+    if is_media_type(&bare) {
+        bare
+    } else {
+        "application/octet-stream".to_owned()
     }
 }
 

@@ -91,7 +91,8 @@ impl AttachmentIndex {
     /// # Errors
     /// If the local store cannot be read.
     pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self> {
-        let (mut attachments, mut damaged) = (AttachmentMap::new(), BTreeSet::new());
+        let mut attachments = AttachmentMap::new();
+        let mut damaged = BTreeSet::new();
         for (key, stored) in local_store.list_with_damaged::<StoredAttachment>(ATTACHMENTS_SPACE)? {
             let document = stored
                 .as_ref()
@@ -153,12 +154,13 @@ impl AttachmentIndex {
     /// # Errors
     /// [`NodeError::Damaged`] if the entry of one cannot be read.
     pub fn checked_for_record(&self, record: &Hash) -> Result<Vec<Attachment>> {
-        match self.damaged_records().contains(record) {
-            true => Err(NodeError::damaged(
+        if self.damaged_records().contains(record) {
+            Err(NodeError::damaged(
                 LOCAL_STORE_FILE,
                 format!("an attachment of record {record}"),
-            )),
-            false => Ok(self.for_record(record)),
+            ))
+        } else {
+            Ok(self.for_record(record))
         }
     }
 
@@ -197,7 +199,8 @@ impl AttachmentIndex {
             deliveries: attachment.deliveries.clone(),
         };
         let value = serde_json::to_value(stored).map_err(|error| NodeError::Unknown(error.to_string()))?;
-        let (record, name) = (attachment.opening.record, attachment.opening.name.clone());
+        let record = attachment.opening.record;
+        let name = attachment.opening.name.clone();
         self.local_store
             .put(ATTACHMENTS_SPACE, &format!("{record} {name}"), &value)?;
         attachments.insert((record, name), attachment);
@@ -266,7 +269,8 @@ impl AttachmentIndex {
 
     /// After a peer was restored from a backup, queues its attachments and our pending records again, once.
     pub(crate) fn requeue_all(&self, node: &Node, contact: &Contact, restored: Time) -> Result<()> {
-        let (key, age) = (contact.node.to_string(), serde_json::json!(restored));
+        let key = contact.node.to_string();
+        let age = serde_json::json!(restored);
         if self.local_store.get(PEER_RESTORE_SPACE, &key)?.as_ref() == Some(&age) {
             return Ok(());
         }
@@ -362,9 +366,10 @@ impl AttachmentIndex {
         let attachments = self.attachments.lock();
         let of_author = attachments.values().filter(|attachment| attachment.author == *author);
         let used_bytes: u64 = of_author.map(|attachment| attachment.document.bytes).sum();
-        match *author != self.own_party && used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
-            true => Err("documents.full"),
-            false => Ok(document),
+        if *author != self.own_party && used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
+            Err("documents.full")
+        } else {
+            Ok(document)
         }
     }
 

@@ -63,7 +63,8 @@ pub enum Letter {
 
 /// The tag of a private field's envelopes. The salt keeps validators from linking them to the record.
 pub fn field_tag(opening: &Opening) -> Hash {
-    let (salt, record) = (opening.salt.as_bytes(), opening.record.as_bytes());
+    let salt = opening.salt.as_bytes();
+    let record = opening.record.as_bytes();
     Hash::of_parts(&[TAG_DOMAIN, salt, record, opening.name.as_bytes()])
 }
 

@@ -99,14 +99,15 @@ impl MailStore {
     }
 
     fn opening(&self, record: &Hash, name: &str) -> Result<Option<Opening>> {
-        let openings: Vec<Opening> = match name.starts_with(ATTACHMENT_PREFIX) {
-            true => (self
+        let openings: Vec<Opening> = if name.starts_with(ATTACHMENT_PREFIX) {
+            (self
                 .attachments
                 .checked_for_record(record)?
                 .into_iter()
                 .map(|attachment| attachment.opening))
-            .collect(),
-            false => self.fields.stored_openings(record)?,
+            .collect()
+        } else {
+            self.fields.stored_openings(record)?
         };
         Ok(openings.into_iter().find(|opening| opening.name == name))
     }
@@ -148,9 +149,10 @@ impl MailStore {
     fn addressed(&self, entry: Entry, author: &Party, readers: Vec<Party>, unsent: bool) -> NewEntry {
         NewEntry {
             entry,
-            logs: match *author == self.party {
-                true => readers.iter().copied().map(Log::Party).collect(),
-                false => vec![Log::Copies],
+            logs: if *author == self.party {
+                readers.iter().copied().map(Log::Party).collect()
+            } else {
+                vec![Log::Copies]
             },
             unsent: unsent.then_some(readers),
             content: None,
@@ -184,7 +186,8 @@ impl MailStore {
 
     /// Queues fields that did not come from a mailbox. Those of records in the outbox are unsent.
     pub fn queue_known(&self, node: &Node, ids: BTreeSet<Hash>) -> Result<bool> {
-        let (mut confirmed, mut pending) = (Vec::new(), Vec::new());
+        let mut confirmed = Vec::new();
+        let mut pending = Vec::new();
         for id in &ids {
             match node.record(id)? {
                 Some(stored) => confirmed.push(stored.record),
@@ -204,7 +207,8 @@ impl MailStore {
     }
 
     fn mail_entry(&self, mail: &Mail, unsent: bool) -> NewEntry {
-        let (topic, tag) = (mail.topic.clone(), mail.tag());
+        let topic = mail.topic.clone();
+        let tag = mail.tag();
         let content = Change::put(&topic_space(&topic), &tag.to_string(), json!(mail));
         let entry = Entry {
             scope: scope_of(&topic).to_owned(),

@@ -120,7 +120,9 @@ fn entry_key(number: u64) -> String {
 
 /// Up to `limit` entries of a log after the first `after`. Damaged ones are noted and passed over.
 fn read_log(store: &LocalStore, log: &Log, after: u64, limit: u32) -> Result<Vec<(u64, Entry)>> {
-    let (space, mut last, mut entries) = (log.space(), entry_key(after), Vec::new());
+    let space = log.space();
+    let mut last = entry_key(after);
+    let mut entries = Vec::new();
     while entries.is_empty() {
         let page = store.page_with_damaged::<Entry>(&space, &last, limit)?;
         if page.is_empty() {
@@ -156,7 +158,8 @@ fn load_lengths(store: &LocalStore) -> Result<BTreeMap<Log, u64>> {
 
 /// Damaged items are rebuilt from the logs, since their records would otherwise be held back for ever.
 fn load_unsent(store: &LocalStore, lengths: &BTreeMap<Log, u64>) -> Result<BTreeMap<String, Unsent>> {
-    let (mut unsent, mut damaged) = (BTreeMap::new(), BTreeSet::new());
+    let mut unsent = BTreeMap::new();
+    let mut damaged = BTreeSet::new();
     for (key, item) in store.list_with_damaged::<Unsent>(UNSENT_SPACE)? {
         match item {
             Some(item) => unsent.extend([(key, item)]),
@@ -206,7 +209,9 @@ impl Queue {
     /// Queues, in one transaction, the entries that were never queued before. Returns whether there were any.
     pub fn add(&self, entries: Vec<NewEntry>) -> Result<bool> {
         let mut state = self.state.lock();
-        let (mut changes, mut added, mut seen) = (Vec::new(), QueueState::default(), BTreeSet::new());
+        let mut changes = Vec::new();
+        let mut added = QueueState::default();
+        let mut seen = BTreeSet::new();
         for new in entries {
             let key = new.entry.item.key();
             if self.contains(&key)? || !seen.insert(key.clone()) {

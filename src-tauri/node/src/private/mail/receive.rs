@@ -75,7 +75,8 @@ pub fn forget_waiting(store: &LocalStore, waiting: &mut Waiting, record: &Hash, 
 impl MailStore {
     /// Durably stores the letters that are for us. Returns whether any mail is new.
     pub fn receive(&self, letters: Vec<Received>) -> Result<bool> {
-        let (mut fields, mut mail) = (Vec::new(), Vec::new());
+        let mut fields = Vec::new();
+        let mut mail = Vec::new();
         for Received { letter, sender, kinds } in letters {
             match letter {
                 Letter::Field { key, opening } => fields.push((sender, key, opening)),
@@ -103,10 +104,12 @@ impl MailStore {
 
     fn receive_fields(&self, fields: Vec<(Party, Option<Hash>, Opening)>) -> Result<()> {
         let mut waiting = self.waiting.lock();
-        let (mut changes, mut added) = (Vec::new(), Waiting::new());
+        let mut changes = Vec::new();
+        let mut added = Waiting::new();
         let mut used: BTreeMap<Party, u64> = BTreeMap::new();
         for (sender, content_key, opening) in fields {
-            let (item, readers) = (field_key(&opening.record, &opening.name), field_readers(&opening));
+            let item = field_key(&opening.record, &opening.name);
+            let readers = field_readers(&opening);
             // Distinct for each claim, so that a false one cannot displace the true one.
             let key = format!(
                 "{item} {}",
@@ -141,7 +144,8 @@ impl MailStore {
     fn receive_mail(&self, mail: &[Mail]) -> Result<bool> {
         // Also keeps two validators' copies of one mail from being counted twice.
         let _guard = self.waiting.lock();
-        let (mut entries, mut used) = (Vec::new(), BTreeMap::new());
+        let mut entries = Vec::new();
+        let mut used = BTreeMap::new();
         for one in mail {
             if self.queue.contains(&mail_key(&one.tag()))? {
                 continue;

@@ -129,7 +129,8 @@ impl Round<'_> {
         if !self.question.counts(self.set.get(&signature.key)?, self.set) {
             return None;
         }
-        let (header, hash) = (&self.head.header, Hash::of(statement));
+        let header = &self.head.header;
+        let hash = Hash::of(statement);
         let mut attestation = Attestation {
             block: header.id(),
             signatures: vec![signature],
@@ -177,9 +178,10 @@ impl Round<'_> {
             if self.moved.is_some() && !self.question.is_settled_by(possible, self.set) {
                 return None;
             }
-            let (vote, reply) = match self.may_improve && self.set.is_quorum(self.reply) {
-                true => responses.recv_timeout(patience).ok()?,
-                false => responses.recv().ok()?,
+            let (vote, reply) = if self.may_improve && self.set.is_quorum(self.reply) {
+                responses.recv_timeout(patience).ok()?
+            } else {
+                responses.recv().ok()?
             };
             if let Some(outcome) = self.count(&vote, reply) {
                 return Some(outcome);
@@ -220,9 +222,10 @@ impl Node {
                 return outcome;
             }
             if !round.may_improve {
-                return Err(match round.any_response {
-                    true => NodeError::NotAttested,
-                    false => self.silence(&set),
+                return Err(if round.any_response {
+                    NodeError::NotAttested
+                } else {
+                    self.silence(&set)
                 });
             }
             if round.moved.is_none() {
@@ -236,9 +239,10 @@ impl Node {
     /// Why no validator responded: on a solo ledger, this node is the validator and lacks its key.
     fn silence(&self, set: &ValidatorSet) -> NodeError {
         let is_solo = set.validators().len() == 1 && self.halt_reason() == Some(Halt::NoVoteKey);
-        match is_solo {
-            true => NodeError::NoAttestingKey,
-            false => NodeError::Unreachable,
+        if is_solo {
+            NodeError::NoAttestingKey
+        } else {
+            NodeError::Unreachable
         }
     }
 
@@ -259,7 +263,8 @@ impl Node {
             let Some(client) = self.shared.attester.get().map(Arc::clone) else {
                 break;
             };
-            let (sender, body) = (sender.clone(), body.clone());
+            let sender = sender.clone();
+            let body = body.clone();
             // The round may be over when it responds.
             let ask = move || drop(sender.send((vote, ValidatorReply::from_reply(client.ask(&vote, body)))));
             let spawned = std::thread::Builder::new().name("attest".to_owned()).spawn(ask);

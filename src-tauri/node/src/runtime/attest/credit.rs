@@ -57,7 +57,8 @@ impl Node {
         if !may_ask || self.rule_status().current < RuleSet::Two {
             return Ok(None);
         }
-        let (height, time) = (header.height, header.time);
+        let height = header.height;
+        let time = header.time;
         let target = match question {
             CreditQuestion::Firm(party) => Some((*party, AsOf { height, time })),
             CreditQuestion::Inquiry(inquiry) => self.inquiry_target(inquiry)?,

@@ -89,10 +89,8 @@ impl Node {
     /// the proof would not show that.
     pub(super) fn answer_score(&self, header: &Header, question: &ScoreQuestion) -> Result<Option<Vec<u8>>> {
         let firm = question.firm;
-        let (party, member) = (
-            self.entry(&Subject::party(&firm))?,
-            self.entry(&Subject::member(&firm))?,
-        );
+        let party = self.entry(&Subject::party(&firm))?;
+        let member = self.entry(&Subject::member(&firm))?;
         let Some(State::Party(party)) = party.as_ref().map(|entry| &*entry.state) else {
             return Ok(None);
         };
@@ -101,7 +99,8 @@ impl Node {
         if is_suspended || self.rule_status().current < RuleSet::Two {
             return Ok(None);
         }
-        let (height, time) = (header.height, header.time);
+        let height = header.height;
+        let time = header.time;
         let report = self.credit_statement(firm, AsOf { height, time })?;
         let CreditStatement::Report(report) = serde_json::from_slice(&report).map_err(malformed)?;
         let score = match (question.role, report.overall) {

@@ -60,7 +60,8 @@ impl Node {
                 .ok_or(NodeError::NotAttested);
         }
         let head = self.head().ok_or(NodeError::AttestationRefused)?;
-        let (height, time) = (head.height, head.time);
+        let height = head.height;
+        let time = head.time;
         let statement = self.calculate_market(about, AsOf { height, time }, u64::MAX)?;
         statement.ok_or(NodeError::AttestationRefused)
     }
@@ -105,7 +106,8 @@ impl Node {
         };
         let mut pledges = Vec::new();
         for stored in self.history(&subject, 0, MAX_PLEDGES)? {
-            let (record, buyer) = (&stored.record, *stored.record.party());
+            let record = &stored.record;
+            let buyer = *stored.record.party();
             let Ok(Payload::Enquired(mut pledge)) = Payload::parse(record.kind(), record.body_json()) else {
                 continue;
             };
@@ -138,7 +140,8 @@ impl Node {
     }
 
     fn voice(&self, party: Party, opinion: OpinionState) -> Result<BuyerVoice> {
-        let (firm, member) = (Subject::party(&party), self.market_state(&Subject::member(&party))?);
+        let firm = Subject::party(&party);
+        let member = self.market_state(&Subject::member(&party))?;
         let profile = self.market_state(&firm)?;
         let status = match member.as_deref() {
             Some(State::Member(member)) if member.standing == MemberStatus::Suspended => VoiceStatus::Suspended,
@@ -156,7 +159,8 @@ impl Node {
     /// Only a customer can have an opinion, so the seller's credit file names all authors.
     fn tally(&self, about: &Subject, seller: &Party, as_of: AsOf, budget: u64) -> Result<OpinionTally> {
         let files = FilesAtHeight::new(self, as_of.height, seller, budget)?;
-        let (mut flags, mut endorsements) = (Vec::new(), Vec::new());
+        let mut flags = Vec::new();
+        let mut endorsements = Vec::new();
         for buyer in files.file(seller)?.profile.customers() {
             match self.opinion_of(&buyer, about)? {
                 Some(one) if one.stance == OpinionStance::Flag => flags.push(self.voice(buyer, one)?),
@@ -167,7 +171,8 @@ impl Node {
         let validators = self.validators_of(as_of.height)?;
         let operators: BTreeSet<Party> = validators.validators().iter().map(|one| one.party).collect();
         let count = |voices| count_voices(seller, voices, &operators, &|party| files.partners(party), as_of.time);
-        let (flags, endorsements) = (count(flags), count(endorsements));
+        let flags = count(flags);
+        let endorsements = count(endorsements);
         // Reports an error in reading a file.
         files.into_missing_subjects()?;
         let reply = self.opinion_of(seller, about)?;

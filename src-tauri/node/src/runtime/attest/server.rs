@@ -130,7 +130,8 @@ impl Node {
                     .ok_or(Declined::Refused))
             }
             Question::Market(about) => {
-                let (height, time) = (header.height, header.time);
+                let height = header.height;
+                let time = header.time;
                 let statement = self.answer_market(about, AsOf { height, time })?;
                 Ok(statement
                     .map(|bytes| Computed { bytes, evidence: None })

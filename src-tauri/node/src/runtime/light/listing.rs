@@ -39,9 +39,10 @@ impl Listings {
 
     /// Advances over a part of a peer's list.
     pub fn advance(&mut self, peer: PublicKey, part: &[Subject]) {
-        match part.len() < TOUCHED {
-            true => drop(self.cursors.remove(&peer)),
-            false => drop(self.cursors.insert(peer, part.last().cloned())),
+        if part.len() < TOUCHED {
+            drop(self.cursors.remove(&peer))
+        } else {
+            drop(self.cursors.insert(peer, part.last().cloned()))
         }
     }
 

@@ -12,7 +12,8 @@ use systems::access::{self, Reading};
 /// The requested offers that the reader may read.
 pub fn readable_offers(store: &Store, gate: &Gate<'_>, request: &OffersRequest) -> Result<Vec<Offer>> {
     let mut tenders = request.clone();
-    let (mut readable, mut request) = (Vec::new(), request.clone());
+    let mut readable = Vec::new();
+    let mut request = request.clone();
     while readable.len() < OFFERS {
         let next = store.offers(&request)?;
         request.after = next.last().filter(|_| next.len() >= OFFERS).cloned();
@@ -96,9 +97,10 @@ fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRu
     let named = record.subjects().iter().chain(record.reads());
     for subject in named.filter(|subject| subject.owner().is_some() && !systems::is_sink(subject)) {
         let reading = gate.reading(subject)?;
-        may_explain &= match quoted.contains(subject) {
-            true => reading >= Reading::Disclosure,
-            false => reading >= Reading::Routing,
+        may_explain &= if quoted.contains(subject) {
+            reading >= Reading::Disclosure
+        } else {
+            reading >= Reading::Routing
         };
     }
     let unexplained = RefusedRecord {
@@ -107,13 +109,14 @@ fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRu
         rule: "node.refused".to_owned(),
         values: std::collections::BTreeMap::new(),
     };
-    Ok(match may_explain {
-        true => RefusedRecord {
+    Ok(if may_explain {
+        RefusedRecord {
             field: violation.field.clone(),
             rule: violation.rule.to_owned(),
             values: violation.values.clone(),
             ..unexplained
-        },
-        false => unexplained,
+        }
+    } else {
+        unexplained
     })
 }

@@ -139,7 +139,8 @@ pub fn serve_page(node: &Node, asking: Asking, request: PageRequest) -> Result<O
 
 fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &PageRequest) -> Result<ReaderPage> {
     let reader = proofs.requester.reader;
-    let (height, party) = (proofs.head.header.height, reader.and_then(|(party, _)| party));
+    let height = proofs.head.header.height;
+    let party = reader.and_then(|(party, _)| party);
     let scan = request
         .from
         .map(|from| store.pinned(|| Scan::run(store, index, request, (from, height), party)));
@@ -197,9 +198,10 @@ fn restrict(
     for one in std::mem::take(&mut proofs.subjects) {
         // A proof of absence would tell absent from forbidden, and shows the key of another subject.
         let exists = one.number.is_some();
-        match gate.is_whole(&one.known.subject)? && exists {
-            true => proofs.subjects.push(one),
-            false => withheld.push(withhold(gate, one.known.subject, exists)?),
+        if gate.is_whole(&one.known.subject)? && exists {
+            proofs.subjects.push(one)
+        } else {
+            withheld.push(withhold(gate, one.known.subject, exists)?)
         }
     }
     let offers = request
@@ -208,9 +210,10 @@ fn restrict(
         .map(|offers| readable_offers(store, gate, offers));
     Ok(Extras {
         offers: offers.transpose()?.unwrap_or_default(),
-        held: match request.from.is_none() && !request.parties.is_empty() {
-            true => gate.held_after(request.after.as_ref(), TOUCHED)?,
-            false => Vec::new(),
+        held: if request.from.is_none() && !request.parties.is_empty() {
+            gate.held_after(request.after.as_ref(), TOUCHED)?
+        } else {
+            Vec::new()
         },
         loose: scan.map_or(Ok(Vec::new()), |scan| scan.restrict(store, gate))?,
         notices: Some(ReadingNotices {
@@ -252,8 +255,8 @@ fn prove_subjects(snapshot: &Snapshot<'_>, known: &[Known], requester: Requester
         })
     });
     Ok(Some(Proofs {
-        head,
         subjects: proved.collect::<Result<_>>()?,
+        head,
         requester,
     }))
 }

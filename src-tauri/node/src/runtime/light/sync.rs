@@ -370,7 +370,8 @@ impl SyncRound {
         };
         let notices = notices.and_then(|notices| self.weigh(&peer, &pending, &page, notices));
         let standing = notices.as_ref().map(|weighed| weighed.notices.standing);
-        let (mut hints, head) = (std::mem::take(&mut page.heard), page.head.header.height);
+        let mut hints = std::mem::take(&mut page.heard);
+        let head = page.head.header.height;
         let took = page.subjects.len() + notices.as_ref().map_or(0, |weighed| weighed.notices.withheld.len());
         self.heads = Some((head, pending.trusted.height()));
         if let Err(step) = verify_and_apply(access, peer, &pending, page, notices)? {

@@ -31,7 +31,8 @@ fn local_times(dates: &[Option<ParsedDate>], now: i64) -> Vec<Option<NaiveDateTi
     });
     let best = readings.into_iter().min_by_key(|times| {
         let seconds = || times.iter().flatten().map(|time| time.and_utc().timestamp());
-        let (first, last) = (seconds().min().unwrap_or(0), seconds().max().unwrap_or(0));
+        let first = seconds().min().unwrap_or(0);
+        let last = seconds().max().unwrap_or(0);
         (times.len() - seconds().count(), last - first, (now - last).abs())
     });
     best.unwrap_or_default()
@@ -85,7 +86,8 @@ pub(super) fn times(
     let common = stated.unwrap_or_else(|| first - zones::to_utc(first, setting.origin).0);
     let zone_column = table.columns(Role::Zone).next();
     let time = |((row, date), local): ((&Vec<Cell>, Option<ParsedDate>), Option<NaiveDateTime>)| {
-        let (local, zone) = (local?, zone_column.map_or("", |column| text_at(row, column)));
+        let local = local?;
+        let zone = zone_column.map_or("", |column| text_at(row, column));
         let own = date?
             .offset
             .or_else(|| zone_column.and_then(|_| offset_in(zone, local)));

@@ -132,7 +132,9 @@ fn damaged(position: impl ToString) -> UserError {
 
 fn visit_xml(data: &mut LoggerData, text: &str) -> Result<()> {
     let mut xml = xml_reader(text);
-    let (mut event_time, mut inherited, mut depth) = (None, Inherited::default(), 0_i64);
+    let mut event_time = None;
+    let mut inherited = Inherited::default();
+    let mut depth = 0_i64;
     loop {
         let event = xml.read_event();
         let (before, after) = text
@@ -160,7 +162,8 @@ fn visit_xml(data: &mut LoggerData, text: &str) -> Result<()> {
 /// The temperatures of an EPCIS document; none if the file is of another kind.
 pub(super) fn read(bytes: &[u8]) -> Result<Option<LoggerData>> {
     let text = std::str::from_utf8(bytes).unwrap_or_default();
-    let (text, mut data) = (text.trim_start_matches('\u{feff}'), LoggerData::default());
+    let text = text.trim_start_matches('\u{feff}');
+    let mut data = LoggerData::default();
     match text.trim_start().chars().next() {
         Some('{') => {
             let document: Value = serde_json::from_str(text).map_err(|error| damaged(error.line()))?;

@@ -181,10 +181,12 @@ impl<'a> Table<'a> {
 /// The tables of all sheets. A file has several if it holds several loggers, or repeats its header on each page.
 pub(super) fn tables(sheets: &[Vec<Vec<Cell>>]) -> Vec<Table<'_>> {
     const MAX_PREAMBLE_ROWS: usize = 200;
-    let (mut tables, mut carried_over) = (Vec::new(), Vec::new());
+    let mut tables = Vec::new();
+    let mut carried_over = Vec::new();
     for rows in sheets {
         // From the end, so that a line just above a header is not taken for one.
-        let (mut found, mut end) = (Vec::<Table<'_>>::new(), rows.len());
+        let mut found = Vec::<Table<'_>>::new();
+        let mut end = rows.len();
         let lines = |rows: &[Vec<Cell>]| Vec::from_iter(rows.iter().take(MAX_PREAMBLE_ROWS).map(|row| line(row)));
         for at in (0..rows.len()).rev() {
             let Some(mut table) = Table::at(&rows[at..end]) else {

@@ -71,7 +71,8 @@ pub struct LoggerData {
 }
 
 fn quote(list: &mut Option<Vec<String>>, text: &str) {
-    let (list, text) = (list.get_or_insert_default(), series_name(text));
+    let list = list.get_or_insert_default();
+    let text = series_name(text);
     if list.len() < MAX_QUOTED && !list.contains(&text) {
         list.push(text);
     }

@@ -88,9 +88,8 @@ struct Channel {
 
 impl Channel {
     fn new(table: &Table<'_>, column: usize, preamble: &Preamble) -> Self {
-        let (title, cells) = (&table.titles[column], |column: usize| {
-            table.rows.iter().map(move |row| text_at(row, column))
-        });
+        let title = &table.titles[column];
+        let cells = |column: usize| table.rows.iter().map(move |row| text_at(row, column));
         let words = Words::of(title);
         let are_lettered = table.titles.iter().any(|title| title.ends_with(" B"));
         let after = if are_lettered {
@@ -160,7 +159,8 @@ fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
     let mut order = Vec::from_iter((0..times.len()).filter(|at| times[*at].is_some()));
     order.order_by_key(|at| times[*at]);
     let has_ties = order.windows(2).any(|pair| times[pair[0]] == times[pair[1]]);
-    let (mut names, mut count) = (vec![String::new(); times.len()], 1);
+    let mut names = vec![String::new(); times.len()];
+    let mut count = 1;
     let distinct = |names: &[String]| BTreeSet::from_iter(order.iter().map(|at| &names[*at])).len();
     for role in [Role::Device, Role::Label] {
         for column in table.columns(role) {
@@ -172,7 +172,8 @@ fn devices(table: &Table<'_>, times: &[Option<i64>]) -> Vec<String> {
                     .unwrap_or(last);
                 format!("{name} {last}").trim().to_owned()
             }));
-            let (mut previous, mut turns) = (BTreeMap::new(), 0);
+            let mut previous = BTreeMap::new();
+            let mut turns = 0;
             for at in &order {
                 turns += usize::from(
                     previous
@@ -207,7 +208,8 @@ fn remarks(table: &Table<'_>, row: &[Cell]) -> Words {
 
 fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>, data: &mut LoggerData) -> Result<()> {
     let times = clock::times(table, &preamble.zone, setting, &mut data.report)?;
-    let (channels, devices) = (channels(table, preamble, data), devices(table, &times));
+    let channels = channels(table, preamble, data);
+    let devices = devices(table, &times);
     let holds_any_measure = table.columns(Role::Temperature).next().is_none();
     let mut added = 0_usize;
     for channel in &channels {
@@ -223,7 +225,8 @@ fn read_table(table: &Table<'_>, preamble: &Preamble, setting: LoggerSetting<'_>
         };
         let mut stated = channel.unit.clone();
         for ((row, time), device) in table.rows.iter().zip(&times).zip(&devices) {
-            let (name, remarks) = (format!("{device} {title}"), remarks(table, row));
+            let name = format!("{device} {title}");
+            let remarks = remarks(table, row);
             let unit_text = channel
                 .unit_column
                 .map(|column| text_at(row, column))
@@ -276,7 +279,9 @@ pub(super) fn read(bytes: &[u8], setting: LoggerSetting<'_>) -> Result<LoggerDat
     }
     let tables = layout::tables(&sheets);
     let has_log = tables.iter().any(|table| !table.is_summary());
-    let (mut data, mut preamble, mut parts) = (LoggerData::default(), Preamble::default(), Vec::new());
+    let mut data = LoggerData::default();
+    let mut preamble = Preamble::default();
+    let mut parts = Vec::new();
     for table in &tables {
         preamble.update(&table.preamble);
         if has_log && table.is_summary() {

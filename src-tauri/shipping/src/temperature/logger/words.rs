@@ -150,7 +150,8 @@ impl Reading {
         let is_numeral = |c: char| c.is_ascii_digit() || "+-.".contains(c);
         let (before, rest) = text.split_at(text.find(is_numeral)?);
         let (number, after) = rest.split_at(rest.find(|c| !is_numeral(c)).unwrap_or(rest.len()));
-        let (front, back) = (Words::of(before), Words::of(after));
+        let front = Words::of(before);
+        let back = Words::of(after);
         let bounds = "over|under|above|below|über|unter|大于|小于|高于|低于";
         // Spreadsheets put a negative number in brackets.
         let is_understood =

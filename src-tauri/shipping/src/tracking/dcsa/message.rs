@@ -59,9 +59,10 @@ impl Message {
                 return Err(ErrorCode::FeedsNotDcsa.into());
             }
             self.count += 1;
-            match is_flat {
-                true => self.add_event(&version_2::nested(source), true),
-                false => self.add_event(source, false),
+            if is_flat {
+                self.add_event(&version_2::nested(source), true);
+            } else {
+                self.add_event(source, false);
             }
             if self.count.max(self.versions.len()) > MAX_EVENTS {
                 return Err(too_many());
@@ -82,7 +83,8 @@ impl Message {
         let event = event.filter(|_| is_version_2 || !origin.is_plan);
         let containers = read::containers(source);
         for at in 0..containers.len().clamp(1, MAX_EVENTS + 1) {
-            let (mut origin, container) = (origin.clone(), containers.get(at).cloned());
+            let mut origin = origin.clone();
+            let container = containers.get(at).cloned();
             origin
                 .id
                 .extend(container.as_deref().filter(|_| is_version_2 || at > 0));
@@ -135,10 +137,8 @@ fn identity(source: &Value) -> String {
 }
 
 fn vessel(event: &StatusEvent) -> Option<&str> {
-    let (whole, voyage) = (
-        event.conveyance.as_deref()?,
-        event.voyage.as_deref().unwrap_or_default(),
-    );
+    let whole = event.conveyance.as_deref()?;
+    let voyage = event.voyage.as_deref().unwrap_or_default();
     Some(whole.strip_suffix(voyage).unwrap_or(whole).trim())
 }
 
@@ -149,11 +149,10 @@ fn documents(event: &StatusEvent) -> impl Iterator<Item = &str> {
 /// Transport and shipment events of 2.2 name no container. They are about those of their document, or of a message
 /// with only one document, but not about one that travels on other vessels.
 fn with_containers(versions: &[Version], is_answer: bool) -> Result<Vec<Version>> {
-    let (mut by_document, mut vessels) = (
-        BTreeMap::<&str, BTreeSet<&str>>::new(),
-        BTreeMap::<&str, BTreeSet<&str>>::new(),
-    );
-    let (mut bills, mut bookings) = (BTreeSet::new(), BTreeSet::new());
+    let mut by_document = BTreeMap::<&str, BTreeSet<&str>>::new();
+    let mut vessels = BTreeMap::<&str, BTreeSet<&str>>::new();
+    let mut bills = BTreeSet::new();
+    let mut bookings = BTreeSet::new();
     for Version { event, .. } in versions {
         let Some(container) = event.container.as_deref() else {
             continue;
@@ -237,7 +236,9 @@ fn outdated_estimates(versions: &[Version]) -> Vec<bool> {
     const SAME_TRIP_DAYS: i64 = 30;
     let time = |event: &StatusEvent| DateTime::parse_from_rfc3339(&event.time).ok();
     let call = |event: &StatusEvent| (matches!(event.kind, StatusKind::Arrived | StatusKind::Eta), stop(event));
-    let (mut actual, mut estimated, mut newer) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
+    let mut actual = BTreeMap::new();
+    let mut estimated = BTreeSet::new();
+    let mut newer = BTreeSet::new();
     for Version { event, origin } in versions.iter().filter(|version| !version.event.withdrawn) {
         if matches!(event.kind, StatusKind::Arrived | StatusKind::Departed) {
             let latest = actual.entry(call(event)).or_insert(None);

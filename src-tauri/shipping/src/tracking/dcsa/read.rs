@@ -105,7 +105,8 @@ fn kind(source: &Value, has_place: bool) -> Option<StatusKind> {
 
 /// What the event is once it has happened.
 fn actual_kind(source: &Value, has_place: bool) -> StatusKind {
-    let (subtype, facility) = (subtype(source), code(source, "/eventLocation/facilityTypeCode"));
+    let subtype = subtype(source);
+    let facility = code(source, "/eventLocation/facilityTypeCode");
     let phase = code(source, "/equipmentDetails/movementType");
     match (code(source, "/equipmentDetails/emptyIndicatorCode"), subtype) {
         // An empty container is also dropped at the shipper's, and picked up at the consignee's.

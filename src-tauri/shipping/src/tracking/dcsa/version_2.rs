@@ -19,7 +19,8 @@ fn code(source: &Value, pointers: &[&str]) -> Option<String> {
 }
 
 fn references(list: &Value, prefix: &str) -> Vec<Value> {
-    let (kind, value) = (format!("/{prefix}Type"), format!("{prefix}Value"));
+    let kind = format!("/{prefix}Type");
+    let value = format!("{prefix}Value");
     let convert = |entry: &Value| json!({ "typeCode": code(entry, &[&kind]), "reference": entry[&value] });
     list.as_array().into_iter().flatten().map(convert).collect()
 }

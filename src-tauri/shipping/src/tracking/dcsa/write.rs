@@ -153,7 +153,8 @@ fn codes(kind: StatusKind) -> Option<((&'static str, &'static str), &'static str
 
 /// A container's own moves. One that was signed for the shipment has the id of that record.
 fn history(view: &ShipmentView, lines: &[ContainerEvent]) -> Vec<(String, Value)> {
-    let (mut events, mut unused) = (Vec::new(), Vec::from_iter(&view.movements));
+    let mut events = Vec::new();
+    let mut unused = Vec::from_iter(&view.movements);
     for line in lines {
         let Some((codes, name)) = codes(line.kind) else {
             continue;
@@ -188,7 +189,8 @@ fn history(view: &ShipmentView, lines: &[ContainerEvent]) -> Vec<(String, Value)
 
 /// Notes are left out: they were not written for the recipient.
 fn holds_and_retractions(records: &[DecodedRecord], log: &[ContainerEvent]) -> Vec<(String, Value)> {
-    let (mut events, mut holds) = (Vec::new(), BTreeMap::<Hash, Time>::new());
+    let mut events = Vec::new();
+    let mut holds = BTreeMap::<Hash, Time>::new();
     let was_held = log.iter().any(|line| line.kind == StatusKind::Held);
     for one in records {
         let record = &one.stored.record;

@@ -147,12 +147,14 @@ impl Issuer {
 
     /// The goods with their totals. `codes` are the headings of packages, package type, goods, mass and volume.
     pub(super) fn goods_table(&self, waybill: &Waybill, codes: [&str; 5]) -> Section {
-        let (words, totals) = (self.words, waybill.totals);
+        let words = self.words;
+        let totals = waybill.totals;
         let [packages, kind, name, gross, volume] = codes;
         // What is unknown leaves room to be written by hand.
-        let (unknown, or_blank) = ([WaybillGoods::default()], |cell: Cell| {
+        let unknown = [WaybillGoods::default()];
+        let or_blank = |cell: Cell| {
             if cell.is_empty() { text(" ") } else { cell }
-        });
+        };
         let mut table = Table::new(
             words,
             if waybill.goods.is_empty() {

@@ -46,10 +46,8 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
         let delivery = address.or(registered).unwrap_or_default();
         return [issuer.place(waybill.destination()), delivery, String::new()];
     };
-    let (starts, ends) = (
-        waybill.origin() == Some(&first.from),
-        waybill.destination() == Some(&last.to),
-    );
+    let starts = waybill.origin() == Some(&first.from);
+    let ends = waybill.destination() == Some(&last.to);
     let mut movements = waybill.view.movements.iter();
     let departed = movements.find(|moved| moved.event == "departed" && is_same_place(&moved.place, &first.from));
     let planned = first.departs.map(|time| day_at(time, &first.from).to_string());
@@ -87,14 +85,16 @@ impl Issuer {
 
 /// The three originals, or one sheet to edit.
 pub(super) fn copies(issuer: &Issuer, waybill: &Waybill, is_printed: bool) -> Vec<Sheet> {
-    match is_printed {
-        true => COPIES.map(|copy| note(issuer, waybill, Some(copy))).into(),
-        false => vec![note(issuer, waybill, None)],
+    if is_printed {
+        COPIES.map(|copy| note(issuer, waybill, Some(copy))).into()
+    } else {
+        vec![note(issuer, waybill, None)]
     }
 }
 
 fn note(issuer: &Issuer, waybill: &Waybill, copy: Option<&str>) -> Sheet {
-    let (words, number) = (issuer.words, waybill.view.number.as_str());
+    let words = issuer.words;
+    let number = waybill.view.number.as_str();
     let mut sheet = issuer.start("cmr.title", number, Paper::Portrait, false);
     let copy = Cell::new(
         Style::CompactStrong,

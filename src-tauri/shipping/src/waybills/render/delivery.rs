@@ -88,7 +88,8 @@ fn reservations(issuer: &Issuer, waybill: &Waybill, signed: Option<&SignedReceip
             (ExceptionCode::Other, "pod.found-surplus", one.surplus),
         ]
     });
-    let (mut lines, mut stated) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut stated = Vec::new();
     for (exception, code, count) in findings.filter(|(_, _, count)| *count > 0) {
         let count = count.to_string();
         lines.push(issuer.words.join(" / ", |f| f.translate(code, &[("count", &count)])));

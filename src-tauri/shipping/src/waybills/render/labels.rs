@@ -137,7 +137,8 @@ impl Issuer {
                     0 => sheet.add_form_title(Cell::from(sheet.title.clone())),
                     _ => sheet.add_text(label.unit.number.to_string()),
                 }
-                let (page, corner) = (&mut page, *corner);
+                let page = &mut page;
+                let corner = *corner;
                 self.draw_label(
                     &mut Canvas {
                         page,
@@ -156,7 +157,8 @@ impl Issuer {
             code: None,
             evidence: None,
         };
-        let (sheet, size) = (&sheet, size.map(|side| side * MM));
+        let sheet = &sheet;
+        let size = size.map(|side| side * MM);
         writer::write_all(
             &[Paginated {
                 sheet,
@@ -169,15 +171,20 @@ impl Issuer {
     }
 
     fn draw_label(&self, canvas: &mut Canvas<'_>, label: &ShippingLabel<'_>) {
-        let (first, waybill, unit) = (self.format(), label.waybill, &label.unit);
-        let (whole, half, right) = (WIDTH - 3.0, WIDTH / 2.0 - 3.0, LABEL[0] / 2.0);
+        let first = self.format();
+        let waybill = label.waybill;
+        let unit = &label.unit;
+        let whole = WIDTH - 3.0;
+        let half = WIDTH / 2.0 - 3.0;
+        let right = LABEL[0] / 2.0;
         let fonts = canvas.fonts;
         let caption = |code: &str| {
             let both = Some(self.words.label(code));
             let both = both.filter(|both| fonts.unshaped_width(both, Style::Compact.size()) <= half * MM);
             both.unwrap_or_else(|| first.message(code))
         };
-        let (consignor, consignee) = (&waybill.consignor, &waybill.consignee);
+        let consignor = &waybill.consignor;
+        let consignee = &waybill.consignee;
         let sender = [
             first.localize(&consignor.name),
             consignor.address.as_deref().unwrap_or_default(),

@@ -12,7 +12,8 @@ use trade::papers::render::table::text;
 const HALVES: [f32; 2] = [1.0, 1.0];
 
 pub(super) fn data_sheet(issuer: &Issuer, waybill: &Waybill) -> Sheet {
-    let (words, number) = (issuer.words, waybill.view.number.as_str());
+    let words = issuer.words;
+    let number = waybill.view.number.as_str();
     let mut sheet = issuer.start("rail.title", number, Paper::Portrait, true);
     sheet.add_text(text(words.stacked("rail.notice")).aligned(Align::Centre));
     let facts = [

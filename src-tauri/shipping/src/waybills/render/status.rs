@@ -106,7 +106,8 @@ impl Issuer {
 
     /// The packages of an entry. If only those of the whole shipment are known, it says so.
     pub(super) fn entry_packages(&self, &Entry { waybill, line, .. }: &Entry<'_>) -> Cell {
-        let (total, counts) = (waybill.totals.packages, &waybill.container_packages);
+        let total = waybill.totals.packages;
+        let counts = &waybill.container_packages;
         if total == 0 || waybill.freight.facts.lines.len() == 1 {
             return self.count(total);
         }
@@ -195,7 +196,8 @@ impl Issuer {
 }
 
 pub(super) fn report(issuer: &Issuer, customer: &LocalText, waybills: &[Waybill]) -> Sheet {
-    let (words, first) = (issuer.words, issuer.format());
+    let words = issuer.words;
+    let first = issuer.format();
     let mut sheet = issuer.start("status.title", first.localize(customer), Paper::Landscape, true);
     let facts = vec![
         issuer.field(

@@ -21,7 +21,8 @@ ol{margin:.6rem 0 0;padding:0 0 0 .8rem;border-left:3px solid var(--mark);list-s
 impl Issuer {
     /// The status report for the customer of this name, as HTML.
     pub(crate) fn write_status_page(&self, customer: &LocalText, waybills: &[Waybill]) -> String {
-        let (words, first) = (self.words, self.format());
+        let words = self.words;
+        let first = self.format();
         let [title, name, firm, contact, as_of, note] = [
             words.label("status.title"),
             first.localize(customer).to_owned(),

@@ -50,7 +50,8 @@ struct Model {
 impl Model {
     fn apply(&mut self, world: &World, now: Time) {
         let (record, payload, _) = world.history.last().unwrap();
-        let (set, by) = (&world.alliance.validators, *record.party());
+        let set = &world.alliance.validators;
+        let by = *record.party();
         match payload {
             Payload::MemberVoted(vote) => {
                 let (status, votes) = self.members.entry(vote.party).or_default();

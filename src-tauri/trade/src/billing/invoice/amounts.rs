@@ -82,7 +82,8 @@ fn divide_input<'a>(request: &Request<'a>, orders: &'a [Basis]) -> Result<Vec<Sh
 impl Share<'_> {
     /// Its goods, discounts, fees and VAT.
     fn price(&self, request: &Request<'_>, rates: RateChange) -> Result<BilledPart> {
-        let (basis, input) = (self.basis, request.input);
+        let basis = self.basis;
+        let input = request.input;
         let mut edited = Edited::new(&basis.agreed, &self.proposed);
         if let Some((former, quantities)) = basis.former.as_ref().zip(basis.former_quantities()) {
             edited.keep(&former.calculation, &basis.as_agreed(&quantities)?);
@@ -144,7 +145,9 @@ impl Share<'_> {
 
     /// As it was while the goods are the same, or else in proportion to what is invoiced.
     fn deposit(&self, part: &BilledPart) -> i64 {
-        let (basis, balance, quantities) = (self.basis, &self.basis.balance, &self.lines.quantities);
+        let basis = self.basis;
+        let balance = &self.basis.balance;
+        let quantities = &self.lines.quantities;
         let value = if part.repriced {
             self.proposed.total
         } else {
@@ -161,7 +164,8 @@ impl Share<'_> {
 
     /// What it bills beyond the order. `draft` lists the lines and fees of the orders before it.
     fn excess(&self, billed: &Calculation, draft: &BillingDraft) -> Vec<UserError> {
-        let (basis, balance) = (self.basis, &self.basis.balance);
+        let basis = self.basis;
+        let balance = &self.basis.balance;
         let mut problems = basis.excess(&self.lines.quantities, draft.lines.len());
         let mut limit = |field: &str, amount: i64, most: i64| {
             let error = || {
@@ -223,7 +227,8 @@ fn deduct(request: &Request<'_>, shares: &[Share<'_>], parts: &mut [BilledPart])
         reductions.collect::<Result<_>>()?,
         &totals,
     );
-    let (mut proposed, mut most) = (Vec::new(), Vec::new());
+    let mut proposed = Vec::new();
+    let mut most = Vec::new();
     for ((share, part), reduction) in shares.iter().zip(&mut *parts).zip(reductions) {
         part.adjustment = -reduction;
         let room = share.basis.deposit_left().min(part.total()).max(0);
@@ -247,7 +252,8 @@ pub(super) fn bill(
     rates: RateChange,
     draft: &mut BillingDraft,
 ) -> Result<Vec<Basis>> {
-    let (shares, mut parts) = (divide_input(request, &orders)?, Vec::new());
+    let shares = divide_input(request, &orders)?;
+    let mut parts = Vec::new();
     for share in &shares {
         let part = share.price(request, rates)?;
         if request.input.exceed != Some(true) {

@@ -166,12 +166,11 @@ impl Basis {
     /// Whether no further invoice is to be expected: these quantities complete every line, or they are all that is open
     /// of the last shipments of an order that is closed or has left in full.
     pub(super) fn is_last(&self, quantities: &[i64]) -> bool {
-        let (mut now, products) = (
-            Goods::new(),
-            self.agreed.lines.iter().map(|line| line.product.to_string()),
-        );
+        let mut now = Goods::new();
+        let products = self.agreed.lines.iter().map(|line| line.product.to_string());
         add_goods(&mut now, 1, products.zip(quantities.iter().copied()));
-        let (lines, (open, _)) = (|| self.shipped.lines.iter(), self.open_goods());
+        let lines = || self.shipped.lines.iter();
+        let (open, _) = self.open_goods();
         let completes = lines().all(|line| {
             quantity_of(&now, &line.product).saturating_add(quantity_of(&self.invoiced, &line.product))
                 >= millionths(&line.ordered)
@@ -197,8 +196,10 @@ impl Basis {
 
     /// The lines that bill more than is left, and more than they did. The draft lists `offset` lines before them.
     pub(super) fn excess(&self, quantities: &[i64], offset: usize) -> Vec<UserError> {
-        let (whole, former) = (self.whole(), self.former_quantities().unwrap_or_default());
-        let ((_, mut room), mut problems) = (self.open_goods(), Vec::new());
+        let whole = self.whole();
+        let former = self.former_quantities().unwrap_or_default();
+        let (_, mut room) = self.open_goods();
+        let mut problems = Vec::new();
         for (at, (line, quantity)) in self.agreed.lines.iter().zip(quantities).enumerate() {
             let room = room.entry(line.product.to_string()).or_default();
             let most = whole

@@ -93,7 +93,8 @@ fn last_awaited(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Resu
 
 /// The due date of the replaced invoice, while its date stays and no order is added.
 fn former_due(request: &Request<'_>, orders: &[Basis], day: NaiveDate) -> Option<NaiveDate> {
-    let (kept, record) = (request.carried_over()?, request.replaced?.invoiced.as_ref()?);
+    let kept = request.carried_over()?;
+    let record = request.replaced?.invoiced.as_ref()?;
     let stays = kept.day == day.to_string() && orders.iter().all(|basis| basis.former.is_some());
     (stays || kept.opening).then(|| days::day_of(record.due))
 }
@@ -121,14 +122,16 @@ fn days_from_invoice(
     buyer: &PartyRef,
     day: NaiveDate,
 ) -> Result<(Vec<NaiveDate>, Option<String>)> {
-    let usual = match orders.is_empty() {
-        true => customer_terms(request.workspace, buyer)?,
-        false => None,
+    let usual = if orders.is_empty() {
+        customer_terms(request.workspace, buyer)?
+    } else {
+        None
     };
     let agreed = orders
         .iter()
         .map(|basis| (&basis.terms.schedule, &basis.terms.payment_text, &basis.shipments[..]));
-    let (mut days, mut undated) = (Vec::new(), None);
+    let mut days = Vec::new();
+    let mut undated = None;
     for (schedule, text, shipped) in agreed.chain(
         usual
             .iter()
@@ -147,10 +150,12 @@ fn days_from_invoice(
 }
 
 pub(super) fn terms(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef, day: NaiveDate) -> Result<DueTerms> {
-    let (workspace, is_dated) = (request.workspace, invoices_are_dated(request.workspace));
-    let start = match is_dated && day < days::today(workspace) {
-        true => days::start_of(day)?.time.plus_millis(NOON_MILLIS),
-        false => workspace.clock.now(),
+    let workspace = request.workspace;
+    let is_dated = invoices_are_dated(request.workspace);
+    let start = if is_dated && day < days::today(workspace) {
+        days::start_of(day)?.time.plus_millis(NOON_MILLIS)
+    } else {
+        workspace.clock.now()
     };
     let periods = orders
         .iter()
@@ -159,7 +164,8 @@ pub(super) fn terms(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef, d
     // The rule counts days of 24 hours, which summer time may shift over midnight.
     let earliest = period.map_or(day, |period| days::day_of(period.end()).max(day));
     let (net, undated) = days_from_invoice(request, orders, buyer, day)?;
-    let (awaited, former) = (last_awaited(request, orders, day)?, former_due(request, orders, day));
+    let awaited = last_awaited(request, orders, day)?;
+    let former = former_due(request, orders, day);
     let scheduled = net.into_iter().chain(awaited.as_ref().map(|awaited| awaited.due)).max();
     Ok(DueTerms {
         proposed: former.or(scheduled).map_or(earliest, |due| due.max(earliest)),

@@ -80,7 +80,8 @@ impl<'a> Edited<'a> {
     /// Keeps all in which a replaced invoice differs from what the order gives for its quantities.
     pub(super) fn keep(&mut self, former: &Calculation, as_agreed: &Calculation) {
         let discount = |line: &PricedLine| discount_of(line.discount_rate, line.discount);
-        let (proposed, mut subtotal) = (self.proposed, 0_i64);
+        let proposed = self.proposed;
+        let mut subtotal = 0_i64;
         for (at, line) in proposed.lines.iter().enumerate() {
             let Some(was) = same_line(former, line) else { continue };
             let share = |amount: i64| pro_rata(amount, millionths(&line.quantity), millionths(&was.quantity));
@@ -90,7 +91,8 @@ impl<'a> Edited<'a> {
             }
             subtotal = subtotal.saturating_add(share(was.amount));
         }
-        let (was, agreed) = (former.to_pricing(), as_agreed.to_pricing());
+        let was = former.to_pricing();
+        let agreed = as_agreed.to_pricing();
         if was.discount != agreed.discount {
             let amount = pro_rata(former.discount, subtotal.min(former.subtotal), former.subtotal);
             self.pricing.discount = discount_of(former.discount_rate, amount);
@@ -174,7 +176,8 @@ impl<'a> Edited<'a> {
 
     /// Replaces all freight.
     pub(super) fn enter_freight(&mut self, amount: i64) {
-        let (kind, ordered) = (FeeKind::Freight, &self.agreed.fees);
+        let kind = FeeKind::Freight;
+        let ordered = &self.agreed.fees;
         let agreed = ordered.iter().find(|fee| fee.kind == kind);
         self.fees.retain(|(_, fee)| fee.kind != kind);
         self.add_fee(

@@ -88,7 +88,8 @@ impl Request<'_> {
 
     /// Adds the texts: as entered, as they were, or else as the orders state them.
     fn add_texts(&self, orders: &[Basis], billed: &mut Billed) -> Result<()> {
-        let (input, former) = (self.input, self.replaced.and_then(|replaced| replaced.billed.as_ref()));
+        let input = self.input;
+        let former = self.replaced.and_then(|replaced| replaced.billed.as_ref());
         let text = |entered: Option<&str>, proposed: Option<String>, field: &str| -> Result<Option<String>> {
             let entered = entered.map(|text| check_text(text, 0, 200, field)).transpose()?;
             Ok(entered.or(proposed).filter(|text| !text.is_empty()))
@@ -125,7 +126,8 @@ impl Request<'_> {
 }
 
 fn problem_of_sums(draft: &BillingDraft) -> Option<UserError> {
-    let (billed, gross) = (&draft.billed, draft.total - draft.billed.adjustment);
+    let billed = &draft.billed;
+    let gross = draft.total - draft.billed.adjustment;
     let too_much = |field: &str, most: i64| {
         ErrorCode::BillingSetOffTooMuch
             .at(field)
@@ -225,7 +227,8 @@ pub(super) fn prepare(
             .push(ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number));
     }
     let mut subjects = orders.into_iter().map(|basis| basis.book.subject);
-    let (order, more) = (subjects.next(), subjects.collect::<BTreeSet<Subject>>());
+    let order = subjects.next();
+    let more = subjects.collect::<BTreeSet<Subject>>();
     let implied = order.as_ref().and_then(Subject::owner).map(PartyRef::Party);
     let record = Invoiced {
         number: draft.number.clone(),

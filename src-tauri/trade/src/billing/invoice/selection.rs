@@ -95,9 +95,10 @@ fn shipments_of(request: &Request<'_>, basis: &Basis, before: &[Basis]) -> Resul
         .filter(|_| *request.about == basis.book.subject)
     {
         let named = those(&|shipment| shipment.as_str() == source);
-        return match named.is_empty() && !source.is_empty() {
-            true => Err(ErrorCode::UnknownSubject.at("source").with("value", source)),
-            false => Ok(named),
+        return if named.is_empty() && !source.is_empty() {
+            Err(ErrorCode::UnknownSubject.at("source").with("value", source))
+        } else {
+            Ok(named)
         };
     }
     if let Some(former) = request
@@ -211,7 +212,8 @@ pub(super) fn list_choices(request: &Request<'_>, orders: &[Basis], draft: &mut 
     let (workspace, Some(first)) = (request.workspace, orders.first()) else {
         return Ok(());
     };
-    let (view, about) = (&first.book.view, request.about);
+    let view = &first.book.view;
+    let about = request.about;
     let mut offered: BTreeSet<Subject> = orders.iter().map(|basis| basis.book.subject.clone()).collect();
     for shipment in orders.iter().flat_map(Basis::all_shipments).collect::<BTreeSet<_>>() {
         let chosen = orders.iter().any(|basis| basis.shipments.contains(shipment));

@@ -20,7 +20,8 @@ const USUAL_CURRENCY: &str = "USD";
 fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<CommercialLine>> {
     let mut lines: Vec<CommercialLine> = Vec::new();
     for (index, entry) in entered.iter().enumerate() {
-        let (product, field) = (parse_subject(&entry.product)?, format!("lines.{index}"));
+        let product = parse_subject(&entry.product)?;
+        let field = format!("lines.{index}");
         let is_product = matches!(request.pending.try_state(&product)?.as_deref(), Some(State::Product(_)));
         if !is_product
             || lines
@@ -85,9 +86,10 @@ pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, rates: RateChange, d
     };
     draft.list(request.workspace, &whole, &calculation)?;
     let opening = request.carried_over().is_some_and(|kept| kept.opening);
-    let entered = match opening {
-        true => input.total,
-        false => check_amount(input.reduction, "reduction")?.map(|reduction| -reduction),
+    let entered = if opening {
+        input.total
+    } else {
+        check_amount(input.reduction, "reduction")?.map(|reduction| -reduction)
     };
     let adjustment = entered
         .or(request.carried_over().map(|kept| kept.adjustment))

@@ -61,7 +61,8 @@ pub(super) struct Statements {
 
 impl Statements {
     fn read(pending: &PendingView<'_>, party: &Party) -> Result<Self> {
-        let (workspace, mut all) = (pending.workspace, Vec::<Statement>::new());
+        let workspace = pending.workspace;
+        let mut all = Vec::<Statement>::new();
         let state = keys::party_state(workspace, party)?;
         let found = pending.find_with_outbox(&Subject::party(party))?;
         for decoded in found.iter().flat_map(|found| &found.records) {
@@ -248,7 +249,8 @@ fn account_of_order(
     let (Some(first), Some(_)) = (records.first(), seller.all.iter().find(|one| one.own.is_some())) else {
         return Ok(None);
     };
-    let (currency, time) = (order_currency(workspace, order)?, first.stored.time);
+    let currency = order_currency(workspace, order)?;
+    let time = first.stored.time;
     let default = seller.default_for(currency.as_deref(), Some(time));
     Ok(default.map(|default| (time, default.clone())))
 }
@@ -268,9 +270,10 @@ fn notice(
     }
     let standing = seller.standing(&forwarded);
     // Most firms have only ever had one account, and need not wait for the read model.
-    let changed_from = match standing == BankStanding::Signed && seller.all.len() == 1 {
-        true => None,
-        false => changed_from(pending.workspace, seller, buyer, time, &forwarded.account)?,
+    let changed_from = if standing == BankStanding::Signed && seller.all.len() == 1 {
+        None
+    } else {
+        changed_from(pending.workspace, seller, buyer, time, &forwarded.account)?
     };
     Ok(BankNotice {
         account: forwarded.account,
@@ -304,7 +307,8 @@ pub(crate) fn bank_of_order(workspace: &Workspace, order: &Subject) -> Result<Op
 
 /// The account that an invoice is paid into: its own, or else its order's.
 pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<BankNotice>> {
-    let (workspace, is_unpaid) = (pending.workspace, sheet.standing != InvoiceStatus::Settled);
+    let workspace = pending.workspace;
+    let is_unpaid = sheet.standing != InvoiceStatus::Settled;
     let (Ok(seller), None) = (sheet.seller.parse::<Party>(), &sheet.lender) else {
         return Ok(None);
     };

@@ -116,7 +116,8 @@ impl Firm<'_> {
         if let [only] = &self.subjects[..] {
             return Ok(self.model.related(role.name, only.as_str(), offset, limit)?);
         }
-        let (mut rows, mut total) = (Vec::new(), 0);
+        let mut rows = Vec::new();
+        let mut total = 0;
         for subject in &self.subjects {
             let page = self
                 .model
@@ -160,7 +161,8 @@ impl Firm<'_> {
     }
 
     fn habit(&self) -> Result<PaymentHabit> {
-        let (mut habit, mut days_in_all) = (PaymentHabit::default(), 0);
+        let mut habit = PaymentHabit::default();
+        let mut days_in_all = 0;
         for (days_late, count) in self.model.rank_counts(PAID_BY.name, &self.subjects)? {
             let days_late = days_late.unsigned_abs();
             habit.paid += count;

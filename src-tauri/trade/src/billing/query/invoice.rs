@@ -155,7 +155,8 @@ fn visit_transfers(
 ) -> Result<bool> {
     let mut is_incomplete = false;
     for decoded in pending.history(&notes_subject(seller, about, true))? {
-        let (record, time) = (&decoded.stored.record, decoded.stored.time);
+        let record = &decoded.stored.record;
+        let time = decoded.stored.time;
         if record.commits().iter().any(|field| field.name == TRANSFER_FIELD) {
             match read_transfer(pending.workspace, &record.id(), days::day_of(time))? {
                 Some(line) => visit(time, line),
@@ -209,7 +210,8 @@ pub(crate) fn build_sheet(
     view: &InvoiceView,
     records: &[DecodedRecord],
 ) -> Result<InvoiceSheet> {
-    let (workspace, subject) = (pending.workspace, parse_subject(&view.subject)?);
+    let workspace = pending.workspace;
+    let subject = parse_subject(&view.subject)?;
     let issued = view.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
     let mut fields = readable_fields(workspace, &issued)?;
     let money = take_money(&mut fields);
@@ -359,9 +361,10 @@ fn confirm(
     let reported = reported.map(|index| sheet.payments.remove(index));
     let mut line = stated.unwrap_or_else(|| PaymentLine {
         record: id.to_string(),
-        amount: match record.whole {
-            true => balance.open.max(0),
-            false => reported.as_ref().map_or(0, |report| report.amount),
+        amount: if record.whole {
+            balance.open.max(0)
+        } else {
+            reported.as_ref().map_or(0, |report| report.amount)
         },
         transfer: on_day(day_of_event(&record.at)),
         confirmed: true,

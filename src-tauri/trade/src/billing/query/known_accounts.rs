@@ -75,7 +75,8 @@ fn for_each_account(
     let (Some(found), Some(View::Order(view))) = (derivation.found()?, derivation.view()?) else {
         return Ok(());
     };
-    let (workspace, records) = (derivation.workspace, &found.records);
+    let workspace = derivation.workspace;
+    let records = &found.records;
     let is_keyless = matches!(view.buyer, PartyRef::Partner(_));
     let named_in = |stored: &StoredRecord| -> Result<Option<(Given, Time)>> {
         let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
@@ -177,7 +178,8 @@ pub(super) fn changed_from(
     account: &BankAccount,
 ) -> Result<Option<String>> {
     let model = read_model::current(workspace, GIVEN.types)?;
-    let (mut earliest, mut known) = (Vec::new(), Vec::new());
+    let mut earliest = Vec::new();
+    let mut known = Vec::new();
     for target in targets_between(workspace, &seller.party, buyer)? {
         let given: Given =
             serde_json::from_str(target.lines().nth(2).unwrap_or_default()).map_err(UserError::bad_reply)?;

@@ -95,9 +95,10 @@ pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calcul
         _ => vec![0; view.lines.len()],
     };
     for ((line, packed), stays) in view.lines.iter().zip(&shipped.lines).zip(staying) {
-        let delivered = match is_counted {
-            true => millionths(&line.received) - millionths(&line.rejected),
-            false => millionths(&packed.shipped) - stays,
+        let delivered = if is_counted {
+            millionths(&line.received) - millionths(&line.rejected)
+        } else {
+            millionths(&packed.shipped) - stays
         };
         add_goods(&mut left, 1, [(line.product.clone(), delivered)]);
     }
@@ -212,7 +213,8 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     };
     let has_ended = has_ended(&book.view);
     let uninvoiced = value_to_invoice(pending.workspace, book, agreed, total - invoiced - forgone)?;
-    let (mut paid, mut owed) = (0_i64, uninvoiced.max(0));
+    let mut paid = 0_i64;
+    let mut owed = uninvoiced.max(0);
     // The deposit is due first, so the first money that comes for the order is the deposit.
     let missing = (deposit_agreed - deposit_received).max(0);
     for (sheet, sums) in book
@@ -247,7 +249,8 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
     let Some(sums) = sheet.balance.as_ref().filter(|_| !sheet.cancelled) else {
         return Ok(None);
     };
-    let (mut share, mut unmet) = (0_i64, 0_i64);
+    let mut share = 0_i64;
+    let mut unmet = 0_i64;
     for subject in sheet.orders() {
         let book = OrderBook::find(pending, &parse_subject(subject)?)?;
         let Some(order) = book.map(|book| order_balance(pending, &book)).transpose()?.flatten() else {
@@ -276,7 +279,10 @@ pub(super) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
 pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<BillingPage> {
     let subject = &parse_subject(subject)?;
     let pending = PendingView::new(workspace);
-    let (mut order, mut bank, mut split, mut invoices) = (None, None, None, Vec::new());
+    let mut order = None;
+    let mut bank = None;
+    let mut split = None;
+    let mut invoices = Vec::new();
     let mut returns = None;
     let mut settlement = None;
     match type_of(subject) {

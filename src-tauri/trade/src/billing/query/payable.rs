@@ -49,9 +49,10 @@ impl PayableItem {
             due: None,
             currency: balance.currency.clone(),
             // A quotation can be paid, but nothing is due on it.
-            open: match view.stage == OrderStage::Agreed && !view.closed {
-                true => awaited_advance(balance).min(most),
-                false => 0,
+            open: if view.stage == OrderStage::Agreed && !view.closed {
+                awaited_advance(balance).min(most)
+            } else {
+                0
             },
             most,
             reports: Vec::new(),
@@ -149,7 +150,8 @@ impl MoneyHolder {
     }
 
     fn of_customer(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
-        let (customer, us) = (firm_of(subject)?, pending.workspace.party());
+        let customer = firm_of(subject)?;
+        let us = pending.workspace.party();
         // A member other than us, or a partner of our own.
         let is_customer = (subject.owner() == Some(us)) == matches!(customer, PartyRef::Partner(_));
         if !is_customer || pending.try_state(subject)?.is_none() {
@@ -157,7 +159,9 @@ impl MoneyHolder {
                 .at("customer")
                 .with("value", names::number_of(subject)));
         }
-        let (mut free, mut lines, mut is_incomplete) = (BTreeMap::<String, i64>::new(), Vec::new(), false);
+        let mut free = BTreeMap::<String, i64>::new();
+        let mut lines = Vec::new();
+        let mut is_incomplete = false;
         for alias in subjects_of_firm(pending.workspace, &customer)? {
             let (found, lacks_amount) = account_payments(pending, &alias)?;
             is_incomplete |= lacks_amount;

@@ -39,7 +39,8 @@ pub(crate) fn count(
     mut subjects: BTreeSet<String>,
     buyer: Option<&[Subject]>,
 ) -> Result<Option<u32>> {
-    let (pending, mut count) = (PendingView::new(workspace), 0_u32);
+    let pending = PendingView::new(workspace);
+    let mut count = 0_u32;
     // Other customers' orders and invoices, which may have lost their numbers to ones of `buyer`.
     let mut of_others = BTreeSet::new();
     for RejectedRecord { record, .. } in workspace.node.rejected_records()? {

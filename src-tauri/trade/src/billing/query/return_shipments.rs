@@ -76,7 +76,8 @@ pub(crate) fn kept_goods(shipped: &Shipped, back: Option<&GoodsBack>, shipment: 
 
 /// The shipments that may hold goods from a delivery.
 fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet<Subject>> {
-    let (us, mut found) = (pending.workspace.party(), BTreeSet::new());
+    let us = pending.workspace.party();
+    let mut found = BTreeSet::new();
     let is_large = match pending.signed_state(delivery)?.as_deref() {
         Some(State::Shipment(state)) if state.stage == Stage::Delivered => state.newest_reservation().is_some(),
         _ => return Ok(found),
@@ -110,7 +111,9 @@ fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet
 /// What a return holds of one delivery of an order. Of orders that shared the delivery, a product counts for the one
 /// that the return's reference names, or else for the first that has it.
 fn goods_of(pending: &PendingView<'_>, order: &OrderView, delivery: &Subject, back: &ShipmentView) -> Result<Goods> {
-    let (mut catalogue, mut goods, mut orders) = (Catalogue::default(), Goods::new(), Vec::new());
+    let mut catalogue = Catalogue::default();
+    let mut goods = Goods::new();
+    let mut orders = Vec::new();
     catalogue.add_shipment(pending, delivery, &back.packages)?;
     for package in &back.packages {
         let taken = package

@@ -44,10 +44,13 @@ fn divide(book: &OrderBook, back: &GoodsBack) -> (Goods, Goods) {
         add_goods(&mut counted, i64::from(tracked.counted), packed);
     }
     let has_ended = book.view.closed || book.view.stage != OrderStage::Agreed;
-    let (total, mut unbilled, mut billed) = (back.total(), Goods::new(), Goods::new());
+    let total = back.total();
+    let mut unbilled = Goods::new();
+    let mut billed = Goods::new();
     for (line, sent) in book.view.lines.iter().zip(&back.shipped.lines) {
         let among = |goods: &Goods| goods.get(&line.product).copied().unwrap_or_default();
-        let (ordered, rejected) = (millionths(&line.ordered), millionths(&line.rejected));
+        let ordered = millionths(&line.ordered);
+        let rejected = millionths(&line.rejected);
         let unaccepted = (among(&counted) - millionths(&line.received)).max(0) + rejected;
         let replaced = millionths(&sent.shipped) - ordered.max(among(&invoiced));
         // An invoice in advance bills more than has left, so only its credit notes tell.

@@ -60,7 +60,8 @@ pub struct CartonDetails {
 impl CartonDetails {
     /// The part of a total in the cartons at these positions. A total that `each` is not rounded from is outdated.
     pub(super) fn part_of(&self, total: Option<i64>, each: Option<i64>, cartons: &Range<u32>) -> Option<i64> {
-        let (total, count) = (i128::from(total?), i128::from(self.to.checked_sub(self.from)?) + 1);
+        let total = i128::from(total?);
+        let count = i128::from(self.to.checked_sub(self.from)?) + 1;
         let up_to = |position: u32| total * i128::from(position) / count;
         let is_current = (total - i128::from(each?) * count).abs() < count;
         i64::try_from(up_to(cartons.end) - up_to(cartons.start))

@@ -38,7 +38,8 @@ pub(super) struct Run<'a> {
 
 /// The pallet of the carton at `position`, from 0. The first pallets take one more if the cartons do not divide.
 fn spread(position: u32, cartons: u32, pallets: u32) -> Option<u32> {
-    let (each, larger) = (cartons.checked_div(pallets)?, cartons % pallets);
+    let each = cartons.checked_div(pallets)?;
+    let larger = cartons % pallets;
     let on_larger = larger * (each + 1);
     Some(match position.checked_sub(on_larger) {
         None => position / (each + 1) + 1,
@@ -52,7 +53,8 @@ pub(super) fn runs<'a>(packages: &'a [Package], details: &'a PackingDetails) -> 
     let pallets = details.pallets.filter(|_| is_spread).map_or(0, |pallets| pallets.count);
     let mut numbered: Vec<(u32, &Package)> = first_numbers(packages).into_iter().zip(packages).collect();
     numbered.order_by_key(|(first, _)| *first);
-    let (cartons, mut position) = (count_packages(packages), 0);
+    let cartons = count_packages(packages);
+    let mut position = 0;
     let mut runs: Vec<Run<'a>> = Vec::new();
     for (first, package) in numbered {
         for (offset, mark) in (0..).zip(package.marks()) {
@@ -221,7 +223,8 @@ pub(super) fn list_ranges(packages: &[Package], details: &PackingDetails, catalo
         lines: Vec::new(),
         positions: BTreeMap::new(),
     };
-    let (mut ranges, mut before): (Vec<PackedRange>, _) = (Vec::new(), None);
+    let mut ranges: Vec<PackedRange> = Vec::new();
+    let mut before = None;
     let mut starts = Vec::new();
     for run in runs(packages, details) {
         let start = (run.details, run.number);

@@ -64,10 +64,11 @@ impl<'a> Shares<'a> {
 
     fn holdings(&mut self, shipment: &Subject, view: &ShipmentView, is_shared: bool) -> Result<Holdings> {
         self.catalogue.add_shipment(&self.pending, shipment, &view.packages)?;
-        let details = match is_shared {
+        let details = if is_shared {
             // An order's page must open before the details have arrived.
-            true => if_here(read_packing(self.pending.workspace, shipment, view))?.unwrap_or_default(),
-            false => PackingDetails::default(),
+            if_here(read_packing(self.pending.workspace, shipment, view))?.unwrap_or_default()
+        } else {
+            PackingDetails::default()
         };
         let mut holdings = Holdings::new();
         for (first, package) in first_numbers(&view.packages).into_iter().zip(&view.packages) {
@@ -101,7 +102,8 @@ impl<'a> Shares<'a> {
         if let Some(dispatch) = if_here(dispatches::open(&self.pending, shipment))?.flatten() {
             view.packages.extend(dispatch.packages);
         }
-        let (subjects, mut orders) = (orders_of(self.pending.workspace, shipment)?, Vec::new());
+        let subjects = orders_of(self.pending.workspace, shipment)?;
+        let mut orders = Vec::new();
         for subject in &subjects {
             if subjects.len() == 1 {
                 orders.push(asked.clone());
@@ -111,7 +113,9 @@ impl<'a> Shares<'a> {
         }
         let mut holdings = self.holdings(shipment, &view, subjects.len() > 1)?;
         for (position, order) in orders.iter().enumerate() {
-            let (later, mut earlier, mut shares) = (&orders[position + 1..], Vec::new(), Vec::new());
+            let later = &orders[position + 1..];
+            let mut earlier = Vec::new();
+            let mut shares = Vec::new();
             for tracked in order
                 .shipments
                 .iter()
@@ -120,17 +124,20 @@ impl<'a> Shares<'a> {
                 earlier.push(self.of(order, &parse_subject(&tracked.subject)?)?);
             }
             for (at, line) in order.lines.iter().enumerate() {
-                let (unit, product) = (line.ordered.unit, &line.product);
+                let unit = line.ordered.unit;
+                let product = &line.product;
                 let mut take = |number| sum(&holdings.remove(&(product.clone(), number)).unwrap_or_default(), unit);
-                let (named, free) = (take(Some(order.number.clone())), take(None));
+                let named = take(Some(order.number.clone()));
+                let free = take(None);
                 let sent = sum(earlier.iter().filter_map(|shares| shares.get(at)), unit).saturating_add(named);
-                let taken = match later
+                let taken = if later
                     .iter()
                     .flat_map(|other| &other.lines)
                     .any(|other| other.product == *product)
                 {
-                    true => free.min((line.ordered.millionths_in(unit) - sent).max(0)),
-                    false => free,
+                    free.min((line.ordered.millionths_in(unit) - sent).max(0))
+                } else {
+                    free
                 };
                 holdings.insert(
                     (product.clone(), None),

@@ -32,7 +32,8 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
     let mut lines = Vec::with_capacity(order.lines.len());
     for (at, line) in order.lines.iter().enumerate() {
         let unit = line.ordered.unit;
-        let (mut shipped, mut gone) = (Quantity::from_millionths(0, unit), line.received.clone());
+        let mut shipped = Quantity::from_millionths(0, unit);
+        let mut gone = line.received.clone();
         for (part, tracked) in shipments.iter().zip(&order.shipments) {
             shipped = plus(&shipped, &part.quantities[at]);
             if !tracked.counted {

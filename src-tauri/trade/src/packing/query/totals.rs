@@ -42,7 +42,8 @@ fn shares(range: &PackedRange) -> Vec<Measures> {
     let whole: i128 = range.contents.iter().map(|content| weight(content.net_grams)).sum();
     let mut before = 0;
     let shares = range.contents.iter().enumerate().map(|(at, content)| {
-        let (from, to) = (before, before + weight(content.net_grams));
+        let from = before;
+        let to = before + weight(content.net_grams);
         before = to;
         let part = |total: Option<i64>| {
             let up_to = |weight: i128| i128::from(total?).checked_mul(weight)?.checked_div(whole);

@@ -186,9 +186,10 @@ pub(super) fn terms_of_all(
     Ok(Some(Consignment {
         delivery: first.view.delivery.clone().filter(|_| deliveries.is_empty()),
         deliveries,
-        payment_terms: match orders.iter().all(|order| order.payment_terms == first.payment_terms) {
-            true => first.payment_terms.clone(),
-            false => Some(payment_terms_by_order(orders)),
+        payment_terms: if orders.iter().all(|order| order.payment_terms == first.payment_terms) {
+            first.payment_terms.clone()
+        } else {
+            Some(payment_terms_by_order(orders))
         },
         orders: orders.iter().map(|order| order.view.number.clone()).collect(),
         references: orders

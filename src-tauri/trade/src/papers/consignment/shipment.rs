@@ -27,7 +27,8 @@ use workspace::query::{names, shipments};
 pub fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignment> {
     let pending = PendingView::new(workspace);
     let view = shipments::shipment_view(&pending, shipment)?;
-    let (invoices, mut orders) = (invoices_of(&pending, shipment)?, Vec::new());
+    let invoices = invoices_of(&pending, shipment)?;
+    let mut orders = Vec::new();
     for order in packing::query::orders_of(workspace, shipment)? {
         if let Some(order) = OrderHistory::find(&pending, &order)? {
             orders.push(order.sheet(&pending)?);
@@ -140,10 +141,8 @@ pub(super) fn add_shipments(
         let Some(View::Shipment(view)) = pending.view_with_outbox(&shipment)? else {
             continue;
         };
-        let (mut packing, invoices) = (
-            packing::query::packing_list(workspace, &shipment)?,
-            invoices_of(pending, &shipment)?,
-        );
+        let mut packing = packing::query::packing_list(workspace, &shipment)?;
+        let invoices = invoices_of(pending, &shipment)?;
         trade.differs_from_invoices |= !packing.lines.is_empty()
             && invoices.iter().any(|invoice| invoice.billed.is_some())
             && values::by_invoices(&invoices, &shipment, &packed_quantities(&packing))?.is_none();

@@ -112,10 +112,12 @@ struct Stale {
 }
 
 fn stale_documents(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<Stale>> {
-    let (builder, mut found) = (Builder::new(workspace), Vec::new());
+    let builder = Builder::new(workspace);
+    let mut found = Vec::new();
     for subject in subjects {
         for document in documents_of(&builder, subject)? {
-            let (title, differences) = (document.title(), document.differences(&builder)?);
+            let title = document.title();
+            let differences = document.differences(&builder)?;
             if differences.is_some() || document.is_cancelled() {
                 found.push(Stale { title, differences });
             }

@@ -72,7 +72,8 @@ fn pictures(sheet: &Sheet) -> impl Iterator<Item = &(Picture, [u16; 2])> {
 fn in_language(documents: [&TradeDocument; 2], language: Language) -> String {
     let sheets = documents.map(|document| document.build_sheet(Languages::only(language)));
     let [issued, present] = sheets.each_ref().map(|sheet| facts_of(sheet, language));
-    let (mut issued, mut lines) = (BTreeMap::from_iter(issued), Vec::new());
+    let mut issued = BTreeMap::from_iter(issued);
+    let mut lines = Vec::new();
     for (key, now) in present {
         let before = issued.remove(&key).unwrap_or_else(|| "–".to_owned());
         lines.extend((before != now).then(|| format!("{}: {before} → {now}", key.0)));

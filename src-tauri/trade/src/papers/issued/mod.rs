@@ -53,7 +53,8 @@ fn documents_of(builder: &Builder<'_>, subject: &Subject) -> Result<Vec<Document
 
 /// The issued documents of a page; a shipment's include those of its invoices.
 pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<IssuedPaper>> {
-    let (builder, mut found) = (Builder::new(workspace), Vec::new());
+    let builder = Builder::new(workspace);
+    let mut found = Vec::new();
     let invoices = match subject.type_name() {
         "shipment" => billing::query::invoices_of_shipment(workspace, subject)?,
         _ => Vec::new(),

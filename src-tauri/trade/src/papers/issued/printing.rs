@@ -62,7 +62,9 @@ pub fn print<T>(
 ) -> Result<(T, Printing)> {
     let issuing = workspace.extension::<Issuing>();
     let _exclusive = issuing.0.lock().unwrap_or_else(PoisonError::into_inner);
-    let (builder, mut printing, mut documents) = (Builder::new(workspace), Printing::default(), Vec::new());
+    let builder = Builder::new(workspace);
+    let mut printing = Printing::default();
+    let mut documents = Vec::new();
     let is_early_folder = wanted == Wanted::Unstated && predates_revisions(workspace)?;
     for (choice, subject) in papers {
         let mut document = Document::read(&builder, choice, subject)?;
@@ -122,10 +124,8 @@ fn to_issue(builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> R
 
 fn add_revision(builder: &Builder<'_>, document: &mut Document, content: Content) -> Result<()> {
     let workspace = builder.pending.workspace;
-    let (number, is_ours) = (
-        next_number(&document.revisions),
-        is_ours(workspace, &content.consignment),
-    );
+    let number = next_number(&document.revisions);
+    let is_ours = is_ours(workspace, &content.consignment);
     let head = Head {
         number: content.number.clone(),
         revision: number,
@@ -150,7 +150,8 @@ fn add_revision(builder: &Builder<'_>, document: &mut Document, content: Content
 
 /// Stores the unsigned revisions of one kind of annotation, and warns of new ones that other devices will not have.
 fn save(workspace: &Workspace, documents: &[(Document, bool)], is_logistics: bool) -> Vec<PaperWarning> {
-    let (mut unsigned, mut new) = (Vec::new(), Vec::new());
+    let mut unsigned = Vec::new();
+    let mut new = Vec::new();
     for (document, is_new) in documents {
         let stored = document.revisions.iter().map(|revision| &revision.stored);
         let stored = stored.filter(|stored| !stored.is_signed && stored.is_logistics() == is_logistics);

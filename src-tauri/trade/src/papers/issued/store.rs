@@ -76,9 +76,10 @@ impl Stored {
     }
 
     fn to_change(&self, workspace: &Workspace, about: &Subject) -> Result<Change> {
-        let kind = match self.is_logistics() {
-            true => Payload::LogisticsAnnotated,
-            false => Payload::MarketplaceAnnotated,
+        let kind = if self.is_logistics() {
+            Payload::LogisticsAnnotated
+        } else {
+            Payload::MarketplaceAnnotated
         };
         let fields = [
             (head_field(self.paper), json!(self.head)),
@@ -125,7 +126,8 @@ pub(super) fn creation(pending: &PendingView<'_>, subject: &Subject) -> Result<O
 
 /// All that our firm has issued about a subject: in the ledger's order, and then what only this device has.
 pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<Stored>> {
-    let (workspace, mut found) = (pending.workspace, Vec::new());
+    let workspace = pending.workspace;
+    let mut found = Vec::new();
     for decoded in pending.history(&notes_subject(&workspace.party(), about, false))? {
         let record = &decoded.stored.record;
         let Some(paper) = paper_of(record) else { continue };
@@ -172,15 +174,17 @@ pub(super) fn save(workspace: &Workspace, revisions: &[(&Subject, &Stored)]) -> 
 }
 
 fn set_unsigned(workspace: &Workspace, about: &Subject, stored: &Stored, is_unsigned: bool) -> Result<()> {
-    let (mut all, key) = (unsigned(workspace, about)?, local_key(workspace, about));
+    let mut all = unsigned(workspace, about)?;
+    let key = local_key(workspace, about);
     match (all.iter().any(|known| known.repeats(stored)), is_unsigned) {
         (false, true) => all.push(stored.clone()),
         (true, false) => all.retain(|known| !known.repeats(stored)),
         _ => return Ok(()),
     }
-    match all.is_empty() {
-        true => Ok(workspace.local_store.delete(NAMESPACE, &key)?),
-        false => Ok(workspace.local_store.put(NAMESPACE, &key, &json!(all))?),
+    if all.is_empty() {
+        Ok(workspace.local_store.delete(NAMESPACE, &key)?)
+    } else {
+        Ok(workspace.local_store.put(NAMESPACE, &key, &json!(all))?)
     }
 }
 

@@ -9,7 +9,8 @@ use print::page::{Align, Cell, Style};
 
 /// The terms of delivery and payment of a quotation or order, and until when it is open.
 pub(super) fn add_order_terms(form: &mut Form<'_>, until: Option<Time>) {
-    let (words, trade) = (form.words, form.trade);
+    let words = form.words;
+    let trade = form.trade;
     let day = |time: Option<Time>| time.map(|time| words.day_of(time)).unwrap_or_default();
     let return_days = (trade.return_days > 0).then(|| trade.return_days.to_string());
     let facts = [
@@ -69,7 +70,8 @@ fn add_supply(form: &mut Form<'_>) {
 
 /// A commercial invoice, with what customs on both sides and a bank look for.
 pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
-    let (is_cancelled, notes) = (form.trade.is_cancelled, form.trade.credit_notes.join(", "));
+    let is_cancelled = form.trade.is_cancelled;
+    let notes = form.trade.credit_notes.join(", ");
     let notice = |code| form.words.join("\n", |f| f.translate(code, &[("notes", &notes)]));
     if is_cancelled && !form.trade.is_void {
         let notice = Cell::new(Style::Heading, notice("cancelled-by"));

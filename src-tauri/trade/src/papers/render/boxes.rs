@@ -58,7 +58,9 @@ impl<'a> Form<'a> {
 
     /// Says below the title, and at the foot of every page, which revision it is and whether it still counts.
     fn add_marks(&mut self) {
-        let (marks, trade, words) = (&self.document.marks, self.trade, self.words);
+        let marks = &self.document.marks;
+        let trade = self.trade;
+        let words = self.words;
         let worded = |code: &str, number: &str| words.join(" / ", |f| f.translate(code, &[("number", number)]));
         // The revisions of a copy are not those of the seller.
         let is_original = self.stationery().is_some();
@@ -99,7 +101,8 @@ impl<'a> Form<'a> {
     }
 
     fn add_letterhead(&mut self) {
-        let (issuer, stationery) = (self.issuer(), self.stationery());
+        let issuer = self.issuer();
+        let stationery = self.stationery();
         let contact = stationery.map(|stationery| stationery.contact.replace('\n', " · "));
         let name = Cell::new(Style::Heading, self.words.local(&issuer.name))
             .with_line(Style::Compact, issuer.address.as_deref().unwrap_or_default())
@@ -123,9 +126,10 @@ impl<'a> Form<'a> {
 
     /// A value below its label; empty if there is no value.
     pub(super) fn boxed(&self, code: &str, value: Cell) -> Cell {
-        match value.is_empty() {
-            true => value,
-            false => Cell::new(Style::Muted, self.words.label(code)).with_lines_of(value),
+        if value.is_empty() {
+            value
+        } else {
+            Cell::new(Style::Muted, self.words.label(code)).with_lines_of(value)
         }
     }
 
@@ -347,10 +351,12 @@ impl<'a> Form<'a> {
 
     /// The number and kind of packages, and the totals that the carrier is told.
     pub(super) fn package_facts(&self) -> [Cell; 4] {
-        let (words, packing) = (self.words, &self.trade.packing);
-        let kind = match packing.cargo.is_none() && packing.ranges.iter().all(|range| range.kind == "CT") {
-            true => "cartons-count",
-            false => "packages-count",
+        let words = self.words;
+        let packing = &self.trade.packing;
+        let kind = if packing.cargo.is_none() && packing.ranges.iter().all(|range| range.kind == "CT") {
+            "cartons-count"
+        } else {
+            "packages-count"
         };
         let counted = words.join("\n", |f| {
             let packages = f.translate(kind, &[("count", &f.count(packing.totals.packages))]);
@@ -390,9 +396,10 @@ impl<'a> Form<'a> {
             .boxed(code, cell.with_line(Style::Compact, signatory.unwrap_or_default()))
             .with_picture(stationery.and_then(|one| one.stamp.as_ref()), STAMP_BOUNDS)
             .with_picture(stationery.and_then(|one| one.signature.as_ref()), SIGNATURE_BOUNDS);
-        match cell.pictures.is_empty() {
-            true => cell.with_line(Style::Compact, SIGNING_SPACE),
-            false => cell,
+        if cell.pictures.is_empty() {
+            cell.with_line(Style::Compact, SIGNING_SPACE)
+        } else {
+            cell
         }
     }
 

@@ -19,7 +19,8 @@ const STANDARD_TERMS: [&str; 4] = [
 ];
 
 pub(super) fn sales_contract(form: &mut Form<'_>, terms: Option<&ContractTerms>) {
-    let (words, trade) = (form.words, form.trade);
+    let words = form.words;
+    let trade = form.trade;
     if terms.is_some_and(|terms| !terms.is_concluded) {
         form.add_notice(words.label("not-concluded"));
     }
@@ -82,7 +83,8 @@ fn add_later_terms(form: &mut Form<'_>, terms: &ContractTerms) {
         ];
         first += amendment.clauses.len();
         for f in words.formats() {
-            let (number, day) = (number.to_string(), f.local_date(*at));
+            let number = number.to_string();
+            let day = f.local_date(*at);
             let mut sentences = vec![f.translate("amendment", &[("number", &number), ("day", &day)])];
             for (code, numbers) in changes.iter().filter(|(_, numbers)| !numbers.is_empty()) {
                 sentences.push(f.translate(code, &[("numbers", numbers)]));

@@ -19,7 +19,8 @@ fn nth(words: &'static str, index: u64) -> &'static str {
 pub(super) fn amount_in_words(amount: i64, currency: &str, language: Language) -> String {
     let digits = usize::from(minor_digits(currency));
     let one = 10_u64.pow(digits as u32);
-    let (whole, part) = (amount.unsigned_abs() / one, amount.unsigned_abs() % one);
+    let whole = amount.unsigned_abs() / one;
+    let part = amount.unsigned_abs() % one;
     let name = catalog(language).get(&format!("paper.currency.{currency}"));
     let name = name.map_or(currency, String::as_str);
     match language {
@@ -65,7 +66,8 @@ fn german(number: u64, ending: &str) -> String {
     ];
     match scales.into_iter().find(|(scale, _)| number >= *scale) {
         Some((scale, names)) => {
-            let (count, rest) = (number / scale, number % scale);
+            let count = number / scale;
+            let rest = number % scale;
             let count_ending = if scale > 1_000 { "e" } else { "" };
             let rest = if rest == 0 { String::new() } else { german(rest, ending) };
             let words = format!("{}{}{rest}", german(count, count_ending), names[usize::from(count > 1)]);

@@ -8,7 +8,8 @@ use print::page::{Cell, Style};
 
 /// The particulars that a chamber of commerce or customs asks for, in the order of the certificate's boxes.
 pub(super) fn application(form: &mut Form<'_>) {
-    let (words, trade) = (form.words, form.trade);
+    let words = form.words;
+    let trade = form.trade;
     form.add_notice(words.stacked("not-a-certificate"));
     let numbers = form.heading_facts("document-number").into_iter();
     form.add_boxes(
@@ -34,7 +35,8 @@ pub(super) fn application(form: &mut Form<'_>) {
     if let Some(charges) = &trade.charges {
         let currency = charges.currency.as_str();
         let amount = |amount: Option<i64>| amount.map(|amount| words.amount(amount, currency)).unwrap_or_default();
-        let (value, total) = (|line: &TradeLine| amount(line.amount), trade.goods_total());
+        let value = |line: &TradeLine| amount(line.amount);
+        let total = trade.goods_total();
         table.add(NUMBER, ["goods-value", currency], value, amount(total));
     }
     form.sheet.add_table(table.finish(words.label("total")));
@@ -59,7 +61,8 @@ fn add_parties(form: &mut Form<'_>) {
 
 /// The goods with their quantities and net masses.
 fn weighed_goods<'a>(form: &Form<'a>) -> Table<'a, TradeLine> {
-    let (mut table, total) = (form.goods_table(), form.trade.packing.totals.net_grams);
+    let mut table = form.goods_table();
+    let total = form.trade.packing.totals.net_grams;
     table.add_quantities(|line| form.words.sold_quantity(line));
     table.add_mass("net-weight", |line| line.measures.net_grams, total);
     table

@@ -40,7 +40,8 @@ impl<'a> Form<'a> {
 
     /// The name, and below it what sets the line apart.
     fn description(&self, line: &TradeLine) -> Cell {
-        let (words, terms) = (self.words, &line.terms);
+        let words = self.words;
+        let terms = &line.terms;
         let charges = self.trade.charges.as_ref().filter(|_| terms.customs_value != 0);
         let free = match charges.map(|charges| words.format().money(terms.customs_value, &charges.currency)) {
             Some(value) => words.join("\n", |f| f.translate("free-valued", &[("value", &value)])),
@@ -76,7 +77,9 @@ impl<'a> Form<'a> {
 
     /// Adds the unit price, the lines' own discounts, and their VAT rates if there are several.
     fn add_price_columns(&self, table: &mut Table<'a, TradeLine>, charges: &Charges) {
-        let (words, trade, currency) = (self.words, self.trade, charges.currency.as_str());
+        let words = self.words;
+        let trade = self.trade;
+        let currency = charges.currency.as_str();
         let scales = trade.lines.iter().filter_map(|line| line.unit_price(currency));
         let padded = scales.map(|(_, scale)| scale).max().unwrap_or_default();
         let price = |line: &TradeLine| {
@@ -107,7 +110,9 @@ impl<'a> Form<'a> {
 
     /// Adds the goods with their prices, totals and the total in words. `due` labels what is left after deductions.
     pub(super) fn add_prices(&mut self, with_mass: bool, due: &str) {
-        let (words, trade, mut table) = (self.words, self.trade, self.goods_table());
+        let words = self.words;
+        let trade = self.trade;
+        let mut table = self.goods_table();
         if with_mass {
             let mut masses = trade.lines.iter().map(|line| line.measures.net_grams);
             let total = masses.try_fold(0_i64, |sum, grams| sum.checked_add(grams?));
@@ -198,7 +203,8 @@ impl<'a> Form<'a> {
 
     fn tax_row(&self, code: &str, group: &TaxGroup, currency: &str) -> TotalRow {
         let first = self.words.format();
-        let (rate, net) = (first.percent(group.rate), first.amount(group.net, currency));
+        let rate = first.percent(group.rate);
+        let net = first.amount(group.net, currency);
         (
             self.words
                 .join(" / ", |f| f.translate(code, &[("rate", &rate), ("net", &net)])),
@@ -246,7 +252,8 @@ impl<'a> Form<'a> {
 
     /// The instalments of an order, or the rows that lead from an invoice's total to what is left to pay.
     fn payment_rows(&self, charges: &Charges, due: &str) -> Vec<TotalRow> {
-        let (words, schedule) = (self.words, &self.trade.schedule);
+        let words = self.words;
+        let schedule = &self.trade.schedule;
         let one_line = |name: &LocalText| words.local(name).replace('\n', " / ");
         if schedule.len() > 1 {
             let instalments = schedule.iter();
@@ -281,10 +288,12 @@ impl<'a> Form<'a> {
     }
 
     fn account(&self, notice: &BankNotice) -> Cell {
-        let (words, account) = (self.words, &notice.account);
-        let number = match account.is_iban() {
-            true => ("IBAN".to_owned(), &account.number),
-            false => (words.label("account-number"), &account.number),
+        let words = self.words;
+        let account = &notice.account;
+        let number = if account.is_iban() {
+            ("IBAN".to_owned(), &account.number)
+        } else {
+            (words.label("account-number"), &account.number)
         };
         let lines = [
             (words.label("beneficiary"), &account.holder),

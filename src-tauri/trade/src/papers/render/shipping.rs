@@ -139,7 +139,8 @@ pub(super) fn packing_list(form: &mut Form<'_>) {
 }
 
 fn add_ranges(form: &mut Form<'_>) {
-    let (words, trade) = (form.words, form.trade);
+    let words = form.words;
+    let trade = form.trade;
     let packing = &trade.packing;
     let mut rows = Vec::new();
     for range in &packing.ranges {
@@ -186,7 +187,8 @@ fn add_cargo(form: &mut Form<'_>) {
 }
 
 fn add_pallets(form: &mut Form<'_>) {
-    let (words, packing) = (form.words, &form.trade.packing);
+    let words = form.words;
+    let packing = &form.trade.packing;
     let mut table = Table::new(words, &packing.pallets);
     table.add_plain(NUMBER, "pallet", |pallet| words.number(pallet.number, 0));
     table.add_plain(WIDE, "dimensions", |pallet| {
@@ -204,7 +206,8 @@ fn add_pallets(form: &mut Form<'_>) {
 }
 
 fn add_containers(form: &mut Form<'_>) {
-    let (words, packing) = (form.words, &form.trade.packing);
+    let words = form.words;
+    let packing = &form.trade.packing;
     let or_blank = |value: &Option<String>| text(value.as_deref().unwrap_or(" "));
     let mut table = Table::new(words, &packing.containers);
     table.add_positions();
@@ -221,7 +224,8 @@ fn add_containers(form: &mut Form<'_>) {
 
 /// What the forwarder needs to book the transport and to draft the bill of lading.
 pub(super) fn instruction(form: &mut Form<'_>) {
-    let (words, trade) = (form.words, form.trade);
+    let words = form.words;
+    let trade = form.trade;
     let numbers = form.heading_facts("document-number").into_iter();
     form.add_boxes(4, numbers.chain([form.invoice_fact()]).chain(form.order_facts()));
     let notify = Some(form.notify_fact()).filter(|cell| !cell.is_empty());

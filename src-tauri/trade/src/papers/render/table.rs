@@ -73,7 +73,8 @@ impl<'a, T> Table<'a, T> {
 
     /// Adds the numbers of the rows.
     pub fn add_positions(&mut self) {
-        let (languages, mut position) = (self.languages, 0_u32);
+        let languages = self.languages;
+        let mut position = 0_u32;
         self.add_plain(NUMBER, "no", |_| {
             position += 1;
             languages.number(position, 0)

@@ -112,9 +112,10 @@ impl Languages {
 
     /// A day in words, or in ISO 8601 for two languages.
     pub fn day(self, day: NaiveDate) -> String {
-        match self.are_two() {
-            true => day.to_string(),
-            false => self.format().long_date(&day.to_string()),
+        if self.are_two() {
+            day.to_string()
+        } else {
+            self.format().long_date(&day.to_string())
         }
     }
 
@@ -145,7 +146,8 @@ impl Languages {
 
     /// Millionths of a unit, with the decimals that they need.
     pub fn quantity(self, millionths: impl Into<i128>) -> Cell {
-        let (mut value, mut scale): (i128, usize) = (millionths.into(), 6);
+        let mut value: i128 = millionths.into();
+        let mut scale: usize = 6;
         while scale > 0 && value % 10 == 0 {
             (value, scale) = (value / 10, scale - 1);
         }

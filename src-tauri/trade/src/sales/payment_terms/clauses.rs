@@ -46,7 +46,8 @@ fn split_run(words: &[Word]) -> Vec<Clause> {
         .iter()
         .rfind(|word| !matches!(word, Method | Settle))
         .is_some_and(is_part);
-    let (mut clauses, mut open) = (Vec::new(), Clause::default());
+    let mut clauses = Vec::new();
+    let mut open = Clause::default();
     for (at, word) in words.iter().enumerate() {
         let begins = match word {
             Share(_) => open.share().is_some(),

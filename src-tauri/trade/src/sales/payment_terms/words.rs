@@ -143,7 +143,9 @@ fn below_hundred(key: &str) -> Option<u32> {
 }
 
 fn chinese_numeral(key: &str) -> Option<u32> {
-    let (mut sum, mut digit, mut place) = (0, None::<u32>, 1_000);
+    let mut sum = 0;
+    let mut digit = None::<u32>;
+    let mut place = 1_000;
     for c in key.replace('两', "二").chars() {
         match (c, digit) {
             ('零', None) if place == 100 => place = 10,
@@ -231,7 +233,9 @@ fn push(words: &mut Vec<Word>, word: Word) {
 /// The words of a text and its language; `None` if one is unknown. The longest entry wins.
 pub(super) fn read(text: &str) -> Option<(Vec<Word>, Language)> {
     let atoms = atoms(text);
-    let (mut rest, mut words, mut language) = (&atoms[..], Vec::new(), Language::En);
+    let mut rest = &atoms[..];
+    let mut words = Vec::new();
+    let mut language = Language::En;
     while let Some(first) = rest.first() {
         let entry = |length: usize| {
             let key = rest[..length].concat();

@@ -114,10 +114,8 @@ fn declarant_number(header: &Values) -> &str {
 
 /// The XML of a declaration that has only the elements of its data set, and all that it [`needs`].
 pub(crate) fn write(declaration: &Declaration) -> String {
-    let (header, is_h1) = (
-        &Values::new(&declaration.elements).on_one_line(),
-        declaration.data_set == DataSet::H1,
-    );
+    let header = &Values::new(&declaration.elements).on_one_line();
+    let is_h1 = declaration.data_set == DataSet::H1;
     let agent = match (header.get("representative_status"), header.get("representative_number")) {
         ("3", "") => declarant_number(header),
         (_, number) => number,
@@ -184,7 +182,8 @@ fn party(header: &Values, name: &str, number: &str, seat: &str) -> [String; 3] {
 
 /// The elements that identify the location of the goods.
 fn place(header: &Values) -> Option<String> {
-    let (qualifier, text) = (header.get("location_qualifier"), header.get("location"));
+    let qualifier = header.get("location_qualifier");
+    let text = header.get("location");
     if let Some(((_, path), most)) = LOCATIONS
         .into_iter()
         .zip([256, 8, 17, 35])
@@ -283,9 +282,10 @@ fn commodity(item: &Values, header: &Values, is_h1: bool) -> String {
         leaf("GrossMassMeasure", item.get("gross")),
         only_if(is_h1, leaf("NetNetWeightMeasure", item.get("net"))),
     ];
-    let charge = match is_h1 {
-        true => leaf("ItemChargeAmount", item.get("total")),
-        false => amount("ItemChargeAmount", header.get("currency"), item.get("total")),
+    let charge = if is_h1 {
+        leaf("ItemChargeAmount", item.get("total"))
+    } else {
+        amount("ItemChargeAmount", header.get("currency"), item.get("total"))
     };
     let parts = [
         leaf("Description", item.get("description")),
@@ -298,9 +298,10 @@ fn commodity(item: &Values, header: &Values, is_h1: bool) -> String {
 }
 
 fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
-    let (requested, previous) = match is_h1 {
-        true => (header.get("requested_procedure"), header.get("previous_procedure")),
-        false => ("40", "00"),
+    let (requested, previous) = if is_h1 {
+        (header.get("requested_procedure"), header.get("previous_procedure"))
+    } else {
+        ("40", "00")
     };
     let mut additional: Vec<&str> = list(item.get("procedures"))
         .chain(list(header.get("procedures")))

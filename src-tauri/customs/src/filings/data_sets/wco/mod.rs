@@ -91,9 +91,10 @@ fn mass(name: &str, text: &str) -> String {
 /// An element with children; nothing if there are none.
 fn group(name: &str, parts: &[String]) -> String {
     let inside: String = parts.concat().lines().flat_map(|line| ["  ", line, "\n"]).collect();
-    match inside.is_empty() {
-        true => inside,
-        false => format!("<{name}>\n{inside}</{name}>\n"),
+    if inside.is_empty() {
+        inside
+    } else {
+        format!("<{name}>\n{inside}</{name}>\n")
     }
 }
 

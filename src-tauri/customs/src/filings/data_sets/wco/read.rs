@@ -263,7 +263,8 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
     let mut certificates = Vec::new();
     let documents = ["AdditionalDocument", "SupportingDocument", "AdditionalReference"];
     for document in documents.into_iter().flat_map(|name| node.children_named(name)) {
-        let (code, id) = (document_code(document), text(document, "ID"));
+        let code = document_code(document);
+        let id = text(document, "ID");
         match IDENTIFIERS.iter().find(|one| one.0 == code) {
             Some((_, name)) => item.put(name, json!(id)),
             None if code == "Y081" => item.put("no_standard", json!(true)),
