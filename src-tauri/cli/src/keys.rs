@@ -91,6 +91,10 @@ pub(super) struct RecoverArgs {
     /// Confirm that this restored ledger signed nothing after its backup was made.
     #[arg(long)]
     nothing_later: bool,
+    /// On a restored main computer: stop before the root key is replaced, so that colleagues can send back later work.
+    /// This is the default if the words are typed at a terminal.
+    #[arg(long, requires = "nothing_later", conflicts_with = "json")]
+    colleagues_first: bool,
 }
 
 /// The reason for ending a key, and since when it may be compromised.
@@ -329,6 +333,11 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
     if recover.nothing_later {
         let confirmed = client.request("confirm-votes-lost")?;
         if confirmed["restore_notice"].is_object() {
+            let is_person = std::io::stdin().is_terminal() && !recover.why.json;
+            if recover.colleagues_first || (is_person && confirmed["works_alone"] == true) {
+                context.print("terminal.colleagues-first", &[]);
+                return Ok(0);
+            }
             context.eprint("restored.late-why", &[]);
         }
     }
