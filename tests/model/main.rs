@@ -70,6 +70,10 @@ fn play(office: Office, dice: Option<u64>, choices: &[Choice], counts: &mut Coun
         if applies_at.is_some_and(|at| story.len() < at) && !steps::are_finished(&next, FINISHED_DEALS) {
             continue;
         }
+        // The main computer has the first turn.
+        if story.is_empty() && clerk.office.is_shared() {
+            clerk.office.start_in_a_wrong_year()?;
+        }
         let text = format!("{step:?}");
         count_step(counts, &text);
         story.push(text);

@@ -1,6 +1,7 @@
 //! The computers of a firm. Of two, only one runs while the clerk works, and the first is the only validator.
 
 use app::{App, Options};
+use membership::alliance::connect::NodeOptions;
 use membership::alliance::setup;
 use node::{DataFolder, KeyLock, LocalStore};
 use serde_json::{Value, json};
@@ -212,6 +213,24 @@ impl Office {
     pub fn restart(&mut self) {
         self.app = None;
         self.app = Some(unlock(open(&self.folder)));
+    }
+
+    /// The main computer is started a year ahead, and somebody tries an entry before the clock is corrected.
+    pub fn start_in_a_wrong_year(&mut self) -> Outcome {
+        self.call(json!({ "call": "set-clock-check", "enabled": true }))?;
+        let data = Some(self.stop());
+        let ahead = NodeOptions {
+            days_ahead: 365,
+            ..NodeOptions::default()
+        };
+        self.app = Some(unlock(App::open_with(Options { data }, ahead).unwrap()));
+        let product = json!({ "number": "AHEAD", "name": { "en": "Lamp" }, "unit": "H87" });
+        let tried = self.record("supply-chain.product-defined", &product);
+        self.restart();
+        match tried {
+            Err(refusal) if refusal.contains("node.clock-jump") => Ok(()),
+            other => Err(format!("a year ahead: {other:?}")),
+        }
     }
 
     /// A firm with one computer goes on with a new one, from a backup.
