@@ -305,6 +305,9 @@ fn a_recall_of_single_items_follows_shipping_events() {
     let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": items } }));
     assert_eq!(holdings(&impact), [format!("GLN {SHOP} L1 1")]);
     assert_eq!(impact["holders"][0]["lines"][0]["serials"], json!(["3"]));
+    let stock = firm.call(json!({ "call": "stock-on-hand", "subject": view["product"] }));
+    let figures = ["totals", "items", "shipped_by_events"].map(|name| &stock[name][0]["value"]);
+    assert_eq!(json!(figures), json!([7, 3, 2]));
 }
 
 #[test]

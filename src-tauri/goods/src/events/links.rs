@@ -85,6 +85,11 @@ impl EventLinks {
         self.inputs.get(lot).map_or(&[], Vec::as_slice)
     }
 
+    /// The lots that have deliveries.
+    pub(crate) fn shipped_lots(&self) -> impl Iterator<Item = &Subject> {
+        self.deliveries.keys()
+    }
+
     pub fn deliveries(&self, lot: &Subject) -> &[EventDelivery] {
         self.deliveries.get(lot).map_or(&[], Vec::as_slice)
     }

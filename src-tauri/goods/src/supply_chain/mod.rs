@@ -3,6 +3,7 @@
 mod actions;
 mod arrival;
 pub mod articles;
+pub mod beside_lots;
 pub mod blocking;
 pub mod booking;
 pub mod calls;

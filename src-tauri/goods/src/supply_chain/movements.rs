@@ -2,7 +2,8 @@
 
 use super::counts::Stock;
 use super::lot_identity::carton_number;
-use super::{blocking, receipts};
+use super::stock_totals::sum_by_unit;
+use super::{beside_lots, blocking, receipts};
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
@@ -44,6 +45,14 @@ pub struct StockOnHand {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled: Option<Vec<Quantity>>,
+    /// Our single items that are with us today, which `totals` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Quantity>>", optional)]
+    pub items: Vec<Quantity>,
+    /// At most this much of today's stock has left according to EPCIS events.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Quantity>>", optional)]
+    pub shipped_by_events: Vec<Quantity>,
     /// How many stocks match the search.
     pub total: u32,
     /// A page of them. Those of a product that are spent are found only by a search.
@@ -231,6 +240,10 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     }
     let page = listed.iter().skip(offset as usize).take(PAGE_SIZE as usize);
     let stocks = page.map(|stock| stock_row(&pending, stock, recalled.contains(&stock.lot)));
+    let beside = beside_lots::read(workspace, Some(goods))?
+        .into_values()
+        .next()
+        .unwrap_or_default();
     Ok(StockOnHand {
         totals: here.quantities(),
         under_way: here.beside(&found, |stock| stock.in_transit),
@@ -239,6 +252,8 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
         recalled: here.beside(&found, |stock| {
             stock.millionths * i64::from(recalled.contains(&stock.lot))
         }),
+        items: sum_by_unit(beside.items),
+        shipped_by_events: sum_by_unit(beside.shipped_by_events),
         total: saturating_u32(listed.len() as u64),
         stocks: stocks.collect::<Result<_>>()?,
     })

@@ -6,6 +6,7 @@
 
 use super::arrival::Delivery;
 use super::articles::stock_product;
+use super::beside_lots::WITH_ITEMS;
 use super::booking::{booking_day, closes_day, entry_order};
 use super::counts::Stock;
 use super::lot_records::{LotRecords, first_booked};
@@ -80,27 +81,6 @@ fn packable_amount(stock: &StockBalance) -> i64 {
         Some(_) => stock.millionths,
         None => stock.millionths + stock.in_transit,
     }
-}
-
-/// A lot of this product with single items that were never packed. No stock includes these.
-pub fn lot_with_unpacked_items(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Subject>> {
-    let workspace = pending.workspace;
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
-    for stock in model.stock_balances(product, true)? {
-        let state = pending.try_state(&stock.lot)?;
-        if stock.received_in.is_some() || !matches!(state.as_deref(), Some(State::Lot(lot)) if lot.singled > 0) {
-            continue;
-        }
-        for derived in workspace.node.derived_from(&stock.lot)? {
-            if let Some(State::Serial(item)) = pending.signed_state(&derived)?.as_deref()
-                && !item.void
-                && item.links.iter().all(|link| link.type_name() != "shipment")
-            {
-                return Ok(Some(stock.lot));
-            }
-        }
-    }
-    Ok(None)
 }
 
 /// Other firms' lots that are or were stock of these products.
@@ -425,6 +405,7 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
     let making = as_surplus(derivation, making, later)?;
     let opened_on = open_lot(derivation, lot, with_corrections(making, lot, later))?.unwrap_or(made_on);
     if lot.singled > 0 {
+        derivation.relate_ranked(WITH_ITEMS, "", 0, None);
         derivation.add_stock(new_move(None, "serialised", opened_on, -lot.singled));
     }
     for DecodedRecord { stored, payload } in later {

@@ -3,9 +3,9 @@
 use super::articles::{our_product, units_fit};
 use super::blocking::{blocked_now, recalled_at};
 use super::counts::{Stock, stock_model};
-use super::expiry;
 use super::shelves::{self, Shelf};
 use super::stock_totals::sum_by_unit;
+use super::{beside_lots, expiry};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
@@ -54,6 +54,14 @@ pub struct ProductStock {
     pub name: LocalText,
     /// The sum of its lots, once for each unit that cannot be converted.
     pub on_hand: Vec<Quantity>,
+    /// Our single items that are with us today, which `on_hand` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Quantity>>", optional)]
+    pub items: Vec<Quantity>,
+    /// At most this much of today's stock has left according to EPCIS events.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Quantity>>", optional)]
+    pub shipped_by_events: Vec<Quantity>,
     pub lots: Vec<ListedLot>,
 }
 
@@ -191,6 +199,13 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             .push(balance);
     }
     let pending = PendingView::new(workspace);
+    let mut all_beside = BTreeMap::new();
+    if selection.day.is_none_or(|day| day >= today) {
+        all_beside = beside_lots::read(workspace, selection.goods.as_ref())?;
+    }
+    for product in all_beside.keys() {
+        by_product.entry((number_of(product), product.clone())).or_default();
+    }
     for ((number, product), balances) in std::mem::take(&mut by_product) {
         if selection.matches(&pending, &number, &product)? {
             by_product.insert((number, product), balances);
@@ -209,11 +224,20 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             }
         }
         let name = product_name(&pending, &product)?;
+        let beside = all_beside.remove(&product).unwrap_or_default();
+        // A product whose pieces are all items still has a sum.
+        let zeros = beside
+            .items
+            .iter()
+            .map(|items| Quantity::from_millionths(0, items.unit));
+        let on_hand = sum_by_unit(lots.iter().map(|lot| lot.on_hand.clone()).chain(zeros));
         products.push(ProductStock {
             product: product.to_string(),
             number,
             name,
-            on_hand: sum_by_unit(lots.iter().map(|lot| lot.on_hand.clone())),
+            on_hand,
+            items: sum_by_unit(beside.items),
+            shipped_by_events: sum_by_unit(beside.shipped_by_events),
             lots,
         });
     }
@@ -251,6 +275,8 @@ pub fn export(
                 number: number_of(&product),
                 name: names::row(workspace, &product)?.name,
                 on_hand: vec![Quantity::from_millionths(0, quantity.unit)],
+                items: Vec::new(),
+                shipped_by_events: Vec::new(),
                 lots: Vec::new(),
             });
         }
@@ -278,6 +304,27 @@ fn deduction(sum: &Quantity, lot_unknown: Option<&Quantity>) -> [f64; 2] {
     let gone = lot_unknown.filter(|gone| units_fit(gone.unit, sum.unit));
     let gone = gone.map_or(0, |gone| gone.millionths_in(sum.unit));
     [gone, sum.millionths_in(sum.unit) - gone].map(|amount| number(&Quantity::from_millionths(amount, sum.unit)))
+}
+
+/// These columns appear only if a product needs them.
+fn write_beside_lots(
+    sheet: &mut Worksheet,
+    row: u32,
+    product: &ProductStock,
+    sum: &Quantity,
+    language: Language,
+) -> Result<(), XlsxError> {
+    if product.items.is_empty() && product.shipped_by_events.is_empty() {
+        return Ok(());
+    }
+    let headings = ["stock.items", "stock.shipped-by-events"].map(|key| translate(language, key, &[]));
+    sheet.write_row_with_format(0, 7, headings, &Format::new().set_bold())?;
+    let figures = [&product.items, &product.shipped_by_events].map(|all| {
+        let fitting = all.iter().filter(|one| units_fit(one.unit, sum.unit));
+        let amount = fitting.map(|one| one.millionths_in(sum.unit)).sum();
+        number(&Quantity::from_millionths(amount, sum.unit))
+    });
+    sheet.write_row(row, 7, figures).map(drop)
 }
 
 /// One sheet by lot, and one with the sums by product.
@@ -346,6 +393,7 @@ fn workbook(
     for (row, (product, sum)) in (1_u32..).zip(sums) {
         begin_row(sheet, row, product, sum)?;
         sheet.write_row(row, 5, deduction(sum, lot_unknown.get(&product.product).copied()))?;
+        write_beside_lots(sheet, row, product, sum, language)?;
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
     book.save_to_buffer()

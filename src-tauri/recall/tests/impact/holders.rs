@@ -92,9 +92,12 @@ fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
         let review = firm.machine.call(json!({ "call": "packing-review", "input": input }));
         review.to_string().contains("consequence.stock-items-short")
     };
+    let listed = |firm: &Firm| firm.machine.call(json!({ "call": "stock-list" }))["products"].take();
     assert!(warns(&firm));
+    assert_eq!(listed(&firm)[0]["items"], json!([pieces(1)]));
     let packed = firm.take("subject", &firm.own("item", "P.1"), 1, None);
     firm.ship("BY-HAND", [US, "Shop"], &[packed], 0);
     firm.sign();
     assert!(!warns(&firm));
+    assert_eq!(listed(&firm), json!([]));
 }

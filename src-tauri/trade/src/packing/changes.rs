@@ -13,11 +13,12 @@ use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use goods::serials::query::product_of;
 use goods::supply_chain::articles::PackedAs;
+use goods::supply_chain::beside_lots::lot_with_items;
 use goods::supply_chain::blocking::CarriesRecalled;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::stock::{lot_with_unpacked_items, on_hand};
+use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
@@ -204,7 +205,7 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
             warnings.push(effect_message(code, []).with_value("lot", number));
         }
         if is_short {
-            let with_items = lot_with_unpacked_items(pending, product)?;
+            let with_items = lot_with_items(pending, product)?;
             warnings.extend(lot_warnings(pending, MADE_FOR_ITEMS, with_items.as_ref())?);
             warnings.extend(lot_warnings(
                 pending,

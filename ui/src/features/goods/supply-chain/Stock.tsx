@@ -43,8 +43,12 @@ function MovementRow({ moved, withLot }: { moved: StockMovement; withLot: boolea
   );
 }
 
+/** What the balances of the lots do not tell, by its labels. */
+export const BESIDE_LOTS = { "stock.items": "items", "stock.shipped-by-events": "shipped_by_events" } as const;
+
 /** The sums that are shown beside what is on hand, by their labels. */
 const OTHER_SUMS = {
+  ...BESIDE_LOTS,
   "stock.recalled": "recalled",
   "stock.moves.rejected": "blocked",
   "stock.places.awaiting-delivery": "awaiting_delivery",

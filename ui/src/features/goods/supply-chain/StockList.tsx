@@ -13,7 +13,7 @@ import { Pager } from "../../../shared/Pager";
 import { subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import { saveFile } from "../../../shared/saving";
-import { STOCK_PAGE_SIZE } from "./Stock";
+import { BESIDE_LOTS, STOCK_PAGE_SIZE } from "./Stock";
 import { isMistypedDay, StockDayField } from "./StockDayField";
 import { UnknownLots } from "./UnknownLots";
 import "./stock.css";
@@ -29,6 +29,10 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
         <th colSpan={3} scope="rowgroup">
           <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
           <UnknownLots product={product.product} day={day} />
+          {Object.entries(BESIDE_LOTS).map(([label, name]) => {
+            const sums = product[name];
+            return sums && <Hint key={label}>{f.pair(t(label), f.list(sums.map(f.quantity)))}</Hint>;
+          })}
         </th>
         {places.map((place) => (
           <td key={place} className="sr-right">
