@@ -101,3 +101,35 @@ fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
     assert!(!warns(&firm));
     assert_eq!(listed(&firm), json!([]));
 }
+
+#[test]
+fn packing_an_item_warns_while_its_receipt_rejects_any() {
+    let mut firm = Firm::new(&["Maker"]);
+    firm.go_back(3);
+    let product = firm.own("product", "P");
+    let order = firm.order("purchase", "Maker", 1);
+    let shipment = firm.own("shipment", "IN");
+    firm.make("L1", 1, Some("Maker"));
+    let made = json!({ "serial": "1", "product": product, "lot": firm.own("lot", "L1") });
+    firm.add_event("supply-chain.serial-made", made);
+    firm.sign();
+    let item = firm.own("item", "P.1");
+    let bought = firm.take("subject", &item, 1, None);
+    firm.ship("IN", ["Maker", US], &[bought], 3);
+    firm.waiting[0]["body"]["orders"] = json!([order]);
+    firm.sign();
+    firm.go_back(0);
+    let sent = firm.take("subject", &item, 1, Some("IN"));
+    firm.ship("OUT", [US, "Maker"], &[sent], 0);
+    for rejected in [1, 0] {
+        let line = json!({ "product": product, "number": "", "received": pieces(1), "rejected": pieces(rejected) });
+        let input = json!({ "order": order, "shipment": shipment, "lines": [line] });
+        firm.sign_call(json!({ "call": "review-goods-receipt", "input": input }));
+        let review = firm.machine.call(json!({ "call": "review", "payloads": firm.waiting }));
+        assert_eq!(
+            review.to_string().contains("stock-items-rejected"),
+            rejected > 0,
+            "{review}"
+        );
+    }
+}

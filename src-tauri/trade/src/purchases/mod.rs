@@ -62,6 +62,10 @@ impl BusinessSystem for GoodsReceipts {
         warnings::derive(derivation)
     }
 
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        warnings::of_packed_items(signing.workspace, signing.payload)
+    }
+
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let invoice = match signing.payload {
             Payload::InvoiceAnswered(answer) if answer.owed => &answer.invoice,

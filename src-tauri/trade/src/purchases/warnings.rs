@@ -4,6 +4,7 @@ use super::arrival::explain;
 use super::delivery::Delivery;
 use super::draft;
 use super::entry::{Entry, total};
+use super::expected::purchases_of;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
 use base::error::{ErrorCode, Result};
@@ -15,9 +16,11 @@ use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::receipts::versions;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::EventTime;
+use systems::shared::stock::uses;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -29,7 +32,7 @@ use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
-use workspace::signing::types::SignResult;
+use workspace::signing::types::{SignResult, SigningEffect};
 
 /// Details about a shipment: differences that a person has found to need no booking. Every version counts.
 #[derive(Serialize, Deserialize)]
@@ -197,6 +200,36 @@ pub(super) fn explain_doubts(plan: &mut Correction, delivery: &Delivery<'_>, ent
         let effect = effect_message("consequence.purchase-unadvised", []);
         plan.explain(effect.with_value("lots", join_names(numbers.into_iter())));
     }
+}
+
+/// Whether a receipt has accepted fewer single items than a shipment brought.
+fn has_unaccepted_items(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    for purchase in &purchases_of(workspace, shipment)? {
+        let delivery = Delivery::load(workspace, purchase, shipment)?;
+        let is_short = |article: &Article| {
+            let sent: i64 = delivery.lots_of(article).map(|lot| lot.sent).sum();
+            delivery.is_untracked(article) && delivery.found(article).accepted() < sent
+        };
+        if delivery.arrived().is_some() && purchase.articles.iter().any(is_short) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Warns of a packing that may take rejected or missing items. A receipt does not say which they are.
+pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Result<Vec<SigningEffect>> {
+    if !matches!(payload, Payload::Packed(_)) {
+        return Ok(Vec::new());
+    }
+    let taken = uses(payload);
+    let items = taken.iter().filter(|one| one.goods.type_name() == "item");
+    for shipment in BTreeSet::from_iter(items.filter_map(|one| one.received_in)) {
+        if if_here(has_unaccepted_items(workspace, shipment))? == Some(true) {
+            return Ok(vec![effect_message("consequence.stock-items-rejected", [])]);
+        }
+    }
+    Ok(Vec::new())
 }
 
 /// Adds the receipts of a purchase that need a look to Home.
