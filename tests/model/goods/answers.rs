@@ -148,6 +148,11 @@ pub fn holders(clerk: &Clerk, book: &Book, source: usize, impact: &Value) -> Out
         )?;
     }
     let products = BTreeSet::from_iter(book.reach(source).into_iter().map(|lot| book.lots[lot].product));
+    let sales = book
+        .only_invoiced
+        .iter()
+        .filter(|(product, _)| products.contains(product));
+    let invoiced: i64 = sales.map(|(_, pieces)| pieces).sum();
     let unknown: i64 = products
         .into_iter()
         .map(|product| book.shipped_with_lot_unknown(product))
@@ -155,7 +160,7 @@ pub fn holders(clerk: &Clerk, book: &Book, source: usize, impact: &Value) -> Out
     same(
         ("possible holders of lot", source),
         any_items(&impact["possible_holders"]).map(held).sum(),
-        unknown,
+        unknown + invoiced,
     )
 }
 

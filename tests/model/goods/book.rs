@@ -119,6 +119,8 @@ pub struct Book {
     pub deliveries: Vec<Delivery>,
     /// With the pieces that the retailer has kept.
     pub sales: Vec<Sale>,
+    /// The product and the pieces of each sale without a packing.
+    pub only_invoiced: Vec<(usize, i64)>,
     pub parcels: Vec<Parcel>,
     /// In the order of their entry.
     pub moves: Vec<Move>,

@@ -85,11 +85,15 @@ fn a_recall_finds_a_lot_by_its_former_number() {
 }
 
 #[test]
-fn a_recall_lists_goods_that_the_shop_sent_ahead() {
+fn a_recall_lists_goods_that_the_shop_sent_ahead_or_that_were_only_invoiced() {
     recall_after(
         Office::alone(),
         Channel::Typed,
-        &[Step::SentAhead { product: 0, pieces: 2 }],
+        &[
+            Step::SentAhead { product: 0, pieces: 2 },
+            Step::InvoiceOnly { product: 0, pieces: 3 },
+            Step::InvoiceOnly { product: 1, pieces: 7 },
+        ],
     );
 }
 

@@ -106,6 +106,7 @@ impl Clerk {
             ),
             Step::Process { input, expires } => self.process(input, expires, book),
             Step::Sell { sale, is_in_count } => self.sell(sale, is_in_count, book),
+            Step::InvoiceOnly { product, pieces } => self.invoice_only(product, pieces, book),
             Step::TakeBack { sale, pieces } => self.take_back(sale, pieces),
             Step::ShipParcel { .. } => {
                 self.import_order(book.parcels.len() - 1, false, book)?;
@@ -192,6 +193,16 @@ impl Clerk {
         self.sign_dated(self.office.packing(&order, &number, vec![row], sale.day)?, is_in_count)?;
         self.office.depart(&number, sale.day)?;
         self.office.deliver(&number, sale.day)
+    }
+
+    fn invoice_only(&self, product: usize, count: i64, book: &Book) -> Outcome {
+        let line =
+            json!({ "product": self.office.subject("product", product), "quantity": pieces(count), "price": 10_000 });
+        let input = json!({ "about": self.office.subject("partner", 0), "number": number(book.only_invoiced.len()),
+            "currency": "USD", "lines": [line] });
+        self.office
+            .sign(json!({ "call": "billing-review", "input": input }))
+            .map(drop)
     }
 
     fn take_back(&self, sale: usize, mut count: i64) -> Outcome {

@@ -31,6 +31,11 @@ pub enum Step {
         sale: Sale,
         is_in_count: bool,
     },
+    /// A sale over the counter, of which there is only an invoice.
+    InvoiceOnly {
+        product: usize,
+        pieces: i64,
+    },
     TakeBack {
         sale: usize,
         pieces: i64,
@@ -113,6 +118,7 @@ impl Book {
                 self.enter(Move { day: sale.day, ..entry }, is_in_count);
                 self.sales.push(sale);
             }
+            Step::InvoiceOnly { product, pieces } => self.only_invoiced.push((product, pieces)),
             Step::TakeBack { sale, pieces } => {
                 let Sale { retailer, load, .. } = &mut self.sales[sale];
                 load.pieces -= pieces;
