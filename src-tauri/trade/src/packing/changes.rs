@@ -3,7 +3,7 @@
 use super::checks::{Packing, trimmed};
 use super::matching::{Matched, match_cartons};
 use super::query::details::{PackingDetails, read_packing};
-use super::query::{add_expiry_dates, build_list};
+use super::query::{add_expiry_dates, build_list, plan_edits};
 use super::rows::Cartons;
 use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
@@ -95,7 +95,7 @@ fn plan_record(
     target: &Target,
     input: &PackingInput,
     details: &PackingDetails,
-) -> Result<(Subject, Option<Payload>)> {
+) -> Result<(Subject, Option<Change>)> {
     let us = workspace.party();
     let Some(existing) = &target.existing else {
         let plan = with_transport(new_plan(workspace, target, input)?, input, details);
@@ -107,7 +107,7 @@ fn plan_record(
         {
             return Err(ErrorCode::PackingNumberTaken.at("number").with("value", plan.number));
         }
-        return Ok((shipment, Some(Payload::ShipmentPlanned(plan))));
+        return Ok((shipment, Some(public(Payload::ShipmentPlanned(plan)))));
     };
     if target.is_moved {
         return Err(ErrorCode::PackingFixed.at("orders"));
@@ -118,9 +118,13 @@ fn plan_record(
     if is_changed && target.subject.owner() != Some(us) {
         return Err(UserError::relayed("shared.not-yours").at("legs"));
     }
+    let mut private = PrivateValues::new();
+    if target.subject.owner() == Some(us) && !details.containers.is_empty() {
+        private = plan_edits::replaced_by(workspace, &target.subject, &details.containers)?;
+    }
     Ok((
         target.subject.clone(),
-        is_changed.then_some(Payload::ShipmentAmended(amendment)),
+        (is_changed || !private.is_empty()).then_some((Payload::ShipmentAmended(amendment), private)),
     ))
 }
 
@@ -417,7 +421,7 @@ pub(super) fn plan(
     }
     let (shipment, plan) = plan_record(workspace, target, input, &packing.details)?;
     let mut planned = Planned {
-        changes: Vec::from_iter(plan.map(public)),
+        changes: Vec::from_iter(plan),
         shipment,
         list: PackingList::default(),
         made: Vec::new(),

@@ -257,6 +257,9 @@ fn measures_are_corrected_and_transport_comes_later() {
     assert_eq!(containers()[0]["kind"], "20GP");
     factory.ship(&input);
     assert_eq!(containers()[0]["seal"], "A1", "and so does the later packing");
+    let page = factory.call(json!({ "call": "open", "subject": shipment }));
+    let mut entries = page["timeline"].as_array().unwrap().iter().rev();
+    assert_eq!(entries.find_map(|entry| entry["private"]["seal"].as_str()), Some("A1"));
 
     input["rows"][0]["to"] = json!(4);
     assert_eq!(factory.refusal(&input), json!(["packing.fixed", "rows"]));

@@ -4,7 +4,7 @@ pub mod catalogue;
 pub mod details;
 pub mod division;
 mod merge;
-mod plan_edits;
+pub(super) mod plan_edits;
 pub(crate) mod ranges;
 mod shares;
 pub mod shipped;

@@ -1,12 +1,14 @@
-//! Lets a later edit of the shipment replace the seals and container types of its packing.
+//! Keeps the seals and container types of a shipment's plan and of its packing alike: the later entry counts.
 
 use crate::packing::types::Container;
 use base::error::Result;
 use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
+use systems::logistics::records::ShipmentPlanned;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::{NO_VALUE, PlanFields};
+use workspace::records::compose::PrivateValues;
 
 /// The value that a plan states for each of its containers, if it states one for each. One type holds for all.
 fn values_of(fields: &PlanFields, name: &str, count: usize) -> Vec<String> {
@@ -47,4 +49,45 @@ pub(super) fn apply(
         }
     }
     Ok(())
+}
+
+/// The fields of the plan that these containers of a packing contradict, with their new values.
+pub(crate) fn replaced_by(
+    workspace: &Workspace,
+    shipment: &Subject,
+    containers: &[Container],
+) -> Result<PrivateValues> {
+    let records = PendingView::new(workspace).history(shipment)?;
+    let fields = PlanFields::read(workspace, &records)?;
+    let plan = records.iter().rev().find_map(|record| plan_of(&record.payload));
+    let numbers = Vec::from_iter(plan.into_iter().flat_map(ShipmentPlanned::containers));
+    let count = if numbers.is_empty() {
+        containers.len()
+    } else {
+        numbers.len()
+    };
+    let mut replaced = PrivateValues::new();
+    for name in ["seal", "container_type"] {
+        let planned = values_of(&fields, name, count);
+        let mut merged = Vec::new();
+        for (index, container) in containers.iter().enumerate() {
+            // The plan takes the packing's order of containers.
+            let listed = numbers
+                .iter()
+                .position(|number| container.number.as_ref() == Some(*number));
+            let old = listed
+                .or((count == containers.len()).then_some(index))
+                .and_then(|position| planned.get(position));
+            let packed = if name == "seal" {
+                &container.seal
+            } else {
+                &container.kind
+            };
+            merged.push(packed.as_ref().or(old).map_or(NO_VALUE, String::as_str));
+        }
+        if !planned.is_empty() && planned != merged {
+            replaced.insert(name.to_owned(), merged.join(", ").into());
+        }
+    }
+    Ok(replaced)
 }
