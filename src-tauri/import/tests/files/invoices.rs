@@ -77,6 +77,22 @@ fn open_invoices_are_imported_once_and_again_after_undoing() {
     let answers = json!({ "answers": { "overpaid:71": "yes", "overpaid:72": "yes" } });
     assert_accepted(&run(&app, "invoices", one_figure, answers), 2);
     assert_eq!(owed(&app, &customer), 46000);
+
+    let rates = "Invoice No,Invoice date,Customer,Currency,Due date,Open amount\n\
+        T,2025-02-01,Fox Ltd,USD,2025-03-01,300\nT,2025-02-01,Fox Ltd,USD,2025-06-01,700\n";
+    let apart = json!({ "answers": { "instalments:all": "apart" } });
+    assert_accepted(&run(&app, "invoices", rates, apart.clone()), 1);
+    assert_accepted(&run(&app, "invoices", &format!("{rates}\n"), json!({})), 0);
+    assert_eq!(invoice(&app, "T").0, "2025-02-01 2025-03-01 USD 30000 30000");
+    assert_eq!(
+        invoice(&app, "T (2025-06-01)").0,
+        "2025-02-01 2025-06-01 USD 70000 70000"
+    );
+    let bills = rates.replace("Customer", "Supplier");
+    assert_accepted(&run(&app, "supplier-invoices", &bills, apart), 1);
+    assert_accepted(&run(&app, "supplier-invoices", &format!("{bills}\n"), json!({})), 0);
+    let later = json!({ "call": "payables", "unpaid": true, "text": "T (2025-06-01)", "offset": 0, "limit": 1 });
+    assert_eq!(call_ok(&app, later)["rows"][0]["open"], 70000);
     assert_equals_rebuilt(&app);
 }
 

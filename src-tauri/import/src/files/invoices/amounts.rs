@@ -41,6 +41,8 @@ pub(super) struct Amounts {
     pub(super) paid: i64,
     /// For each row, whether it says that nothing of it is open.
     pub(super) settled_rows: Vec<bool>,
+    /// For each row, what its own cells leave open. Tax and payments in other rows are not in it.
+    pub(super) open_rows: Vec<i128>,
 }
 
 /// The fields that are in the invoice's currency.
@@ -249,11 +251,13 @@ pub(super) fn read(
             || balances[row] == Some(0)
             || (paid[row].is_some() && paid[row] == amounts[row])
     };
+    let open_of = |row: usize| balances[row].unwrap_or(amounts[row].unwrap_or(0) - paid[row].unwrap_or(0).abs());
     match sums.settle(if is_uniform { states[0] } else { Settlement::Unknown }, is_credit) {
         Ok((total, paid)) => Some(Amounts {
             total,
             paid,
             settled_rows: (0..states.len()).map(is_settled).collect(),
+            open_rows: (0..states.len()).map(open_of).collect(),
         }),
         Err((field, code)) => {
             let row = group.first();

@@ -1,6 +1,7 @@
 //! Reads an invoice of a list of those that were issued before the firm used Sealroad. The reader of suppliers' invoices
 //! shares all but the records.
 
+use super::instalments::{self, Instalments};
 use super::{amounts, grouping, repeats};
 use crate::files::context::{Context, Firm};
 use crate::files::documents::Document;
@@ -20,7 +21,6 @@ use formats::columns::keywords::{self, AccountSide};
 use formats::spelling::spelling_key;
 use formats::table::{Cell, TOTAL_LABELS};
 use ledger::Subject;
-use std::collections::BTreeSet;
 use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use trade::billing::opening::OpeningInvoice;
@@ -49,6 +49,7 @@ pub(in crate::files) struct InvoiceRow {
     /// Negative for a credit note.
     pub(in crate::files) total: i64,
     pub(in crate::files) paid: i64,
+    pub(super) instalments: Instalments,
 }
 
 /// What a row is compared with.
@@ -97,14 +98,14 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         if skips_empty(context, row, &read) {
             return Ok(None);
         }
-        return Ok(Some(new_document(read, customer, row.text("remarks"))));
+        return Ok(Some(new_document(context, row, read, customer)));
     };
     let mut differences = Vec::new();
     if names::resolve(context.workspace, &sheet.buyer)? != names::resolve(context.workspace, &customer.who)? {
         let both = [&sheet.buyer, &customer.who].map(|who| context.firms.labels(std::slice::from_ref(who)));
         differences.push(context.difference(row.line, &read.number, "customer", both));
     }
-    let known = StoredInvoice {
+    let mut known = StoredInvoice {
         day: sheet.day.clone(),
         due: sheet.due.clone(),
         currency: currency.map(str::to_owned),
@@ -112,6 +113,13 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         credited: balance.map_or(0, |balance| balance.credited + balance.written_off),
         open: balance.map_or(0, |balance| balance.open),
     };
+    for number in read.instalments.numbers(&read.number) {
+        if let Some(part) = stored_invoice(context, &number)?.and_then(|part| part.balance) {
+            known.total += part.total;
+            known.credited += part.credited + part.written_off;
+            known.open += part.open;
+        }
+    }
     Ok(compare(context, group, &known, &read, differences))
 }
 
@@ -255,7 +263,8 @@ pub(in crate::files) fn read_figures(
     let Some(((number, (day, due)), amounts)) = number.zip(dates).zip(amounts) else {
         return Ok(None);
     };
-    let due = next_due_day(context, group, due, &amounts.settled_rows);
+    let instalments = Instalments::read(group, due, &amounts);
+    let due = instalments.first_open().unwrap_or(due);
     Ok((!group.has_errors()).then_some(InvoiceRow {
         number,
         day,
@@ -263,20 +272,8 @@ pub(in crate::files) fn read_figures(
         currency,
         total: amounts.total,
         paid: amounts.paid,
+        instalments,
     }))
-}
-
-/// An invoice has one due date: that of its first open instalment. `first` is the date of its first row.
-fn next_due_day(context: &mut Context<'_>, group: &mut RowGroup<'_>, first: NaiveDate, settled: &[bool]) -> NaiveDate {
-    let further = group.rows[1..].iter_mut().map(|row| row.parse_day("due_date"));
-    let days = [Some(first)].into_iter().chain(further).zip(settled);
-    let open: BTreeSet<NaiveDate> = days
-        .filter_map(|(day, is_settled)| day.filter(|_| !is_settled))
-        .collect();
-    if open.len() > 1 {
-        context.note("import.first-due-date", group.id.clone());
-    }
-    open.first().copied().unwrap_or(first)
 }
 
 fn read_dates(context: &mut Context<'_>, row: &mut RowParser<'_>) -> Option<(NaiveDate, NaiveDate)> {
@@ -363,24 +360,29 @@ impl InvoiceRow {
     }
 }
 
-fn new_document(read: InvoiceRow, customer: Firm, remarks: Option<String>) -> Document {
+fn new_document(context: &mut Context<'_>, row: &mut RowParser<'_>, read: InvoiceRow, customer: Firm) -> Document {
     let values = read.values(OtherSide::Customer, &customer);
-    let invoice = OpeningInvoice {
-        number: read.number,
+    let remarks = row.text("remarks");
+    let entries = instalments::entries(context, row, read, true).into_iter();
+    let invoices = Vec::from_iter(entries.map(|entry| OpeningInvoice {
+        number: entry.number,
         customer: customer.who.clone(),
-        day: read.day,
-        due: read.due,
-        currency: read.currency,
-        total: read.total,
-        paid: read.paid,
+        day: entry.day,
+        due: entry.due,
+        currency: entry.currency,
+        total: entry.total,
+        paid: entry.paid,
         note: None,
-    };
+    }));
     Document {
         values: vec![values],
         partner: customer.new,
         completion: customer.completion,
         build: Some(Box::new(move |workspace| {
-            let mut changes = invoice.changes(&workspace.party())?;
+            let mut changes = Vec::new();
+            for invoice in &invoices {
+                changes.extend(invoice.changes(&workspace.party())?);
+            }
             if let (Some((_, private)), Some(remarks)) = (changes.first_mut(), &remarks) {
                 private.insert(INTERNAL_NOTE.to_owned(), remarks.as_str().into());
             }

@@ -4,6 +4,7 @@ mod amounts;
 pub(super) mod bare_totals;
 mod empty_amounts;
 pub(super) mod grouping;
+mod instalments;
 pub(super) mod invoice;
 mod payments;
 mod repeats;

@@ -1,8 +1,9 @@
 //! Reads an invoice of a list of suppliers' invoices.
 
+use super::instalments;
 use super::invoice::{self, InvoiceRow, StoredInvoice};
 use crate::files::context::{Context, Firm};
-use crate::files::documents::Document;
+use crate::files::documents::{Build, Document};
 use crate::files::groups::RowGroup;
 use crate::files::orders::sides::OtherSide;
 use crate::files::rows::RowParser;
@@ -130,6 +131,11 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         group.first().add_error("number", &read.number, code);
         return Ok(None);
     }
+    if !known.is_empty() {
+        for number in read.instalments.numbers(&read.number) {
+            known.extend(payables::find(context.workspace, &account, &number)?);
+        }
+    }
     if let Some(stored) = stored_invoice(known, purchase.as_ref(), &read) {
         return Ok(invoice::compare(context, group, &stored, &read, Vec::new()));
     }
@@ -153,16 +159,35 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     } else if group.first().given_text("order").is_some() {
         context.note("import.without-purchase", read.number.clone());
     }
-    let (input, paid) = entry(context, group.first(), &read, purchase.as_ref())?;
+    let mut entries = Vec::new();
+    for part in instalments::entries(context, group.first(), read, purchase.is_none()) {
+        entries.push(entry(context, group.first(), &part, purchase.as_ref())?);
+    }
     Ok(Some(Document {
         values: vec![values],
         partner: supplier.new,
         completion: supplier.completion,
-        build: Some(Box::new(move |workspace| {
-            payables::invoice_changes(workspace, &holder, input.clone(), paid.clone())
-        })),
+        build: Some(build(holder, entries)),
         ..Document::default()
     }))
+}
+
+/// An invoice, with the day and amount of its payment.
+type Entry = (SupplierInvoiceInput, Option<(String, i64)>);
+
+fn build(holder: Subject, entries: Vec<Entry>) -> Build {
+    Box::new(move |workspace| {
+        let mut changes = Vec::new();
+        for (input, paid) in &entries {
+            changes.extend(payables::invoice_changes(
+                workspace,
+                &holder,
+                input.clone(),
+                paid.clone(),
+            )?);
+        }
+        Ok(changes)
+    })
 }
 
 /// The invoice and its payment, which takes the invoice's day.
@@ -171,7 +196,7 @@ fn entry(
     row: &mut RowParser<'_>,
     read: &InvoiceRow,
     purchase: Option<&Subject>,
-) -> Result<(SupplierInvoiceInput, Option<(String, i64)>)> {
+) -> Result<Entry> {
     let total = Money {
         amount: read.total,
         currency: read.currency.clone(),

@@ -1,0 +1,94 @@
+//! Reads the due dates of an invoice's rows. An invoice has only one, so a later instalment can become an entry of its own.
+
+use super::amounts::Amounts;
+use super::invoice::InvoiceRow;
+use crate::files::context::Context;
+use crate::files::groups::RowGroup;
+use crate::files::rows::RowParser;
+use chrono::NaiveDate;
+use formats::answers::question_id;
+use std::collections::{BTreeMap, BTreeSet};
+
+const TOPIC: &str = "instalments";
+/// One answer holds for all invoices.
+const VALUE: &str = "all";
+
+#[derive(Default)]
+pub(in crate::files) struct Instalments {
+    /// Those of settled rows too.
+    days: BTreeSet<NaiveDate>,
+    open: BTreeMap<NaiveDate, i128>,
+}
+
+fn entry_number(invoice: &str, due: NaiveDate) -> String {
+    format!("{invoice} ({due})")
+}
+
+impl Instalments {
+    /// `first` is the due date of the first row. A row without one belongs to the row above.
+    pub(super) fn read(group: &mut RowGroup<'_>, first: NaiveDate, amounts: &Amounts) -> Self {
+        let further = group.rows[1..].iter_mut().map(|row| row.parse_day("due_date"));
+        let mut found = Self::default();
+        let mut current = first;
+        for (index, stated) in [Some(first)].into_iter().chain(further).enumerate() {
+            current = stated.unwrap_or(current);
+            found.days.insert(current);
+            if !amounts.settled_rows[index] && (stated.is_some() || found.open.contains_key(&current)) {
+                *found.open.entry(current).or_default() += amounts.open_rows[index];
+            }
+        }
+        found
+    }
+
+    pub(super) fn first_open(&self) -> Option<NaiveDate> {
+        self.open.keys().next().copied()
+    }
+
+    /// The numbers under which an earlier import may have entered the later instalments.
+    pub(super) fn numbers(&self, invoice: &str) -> Vec<String> {
+        self.days.iter().map(|due| entry_number(invoice, *due)).collect()
+    }
+}
+
+/// The entries of a new invoice. The window asks whether instalments are wanted apart; a script has to say so.
+/// One on a purchase may not be divided, since the supplier's file would state it whole beside its parts.
+pub(super) fn entries(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    mut whole: InvoiceRow,
+    may_divide: bool,
+) -> Vec<InvoiceRow> {
+    let open = std::mem::take(&mut whole.instalments).open;
+    if open.len() < 2 {
+        return vec![whole];
+    }
+    let adds_up =
+        open.values().all(|amount| *amount > 0) && open.values().sum::<i128>() == i128::from(whole.total - whole.paid);
+    let may_ask = context.file.options.ask_columns == Some(true) || row.answers.has_answer(&question_id(TOPIC, VALUE));
+    let is_apart = may_divide
+        && adds_up
+        && may_ask
+        && row.ask("due_date", TOPIC, VALUE, &["apart", "whole"]).as_deref() == Some("apart");
+    if !is_apart {
+        context.note("import.first-due-date", whole.number.clone());
+        return vec![whole];
+    }
+    let mut all = Vec::new();
+    for (due, amount) in open.into_iter().skip(1) {
+        let Ok(total) = i64::try_from(amount) else { continue };
+        let number = entry_number(&whole.number, due);
+        context.note("import.instalments-apart", number.clone());
+        whole.total -= total;
+        all.push(InvoiceRow {
+            number,
+            day: whole.day,
+            due,
+            currency: whole.currency.clone(),
+            total,
+            paid: 0,
+            instalments: Instalments::default(),
+        });
+    }
+    all.insert(0, whole);
+    all
+}
