@@ -229,7 +229,7 @@ impl<'a> Context<'a> {
         answer
     }
 
-    /// The town in a firm's address, else its country.
+    /// The town in a firm's address, else its country by the English name, which pages and papers translate.
     pub(super) fn seat_of(&self, address: Option<&str>, country: &str) -> Option<Place> {
         let town = address.and_then(streets::town_of_address);
         let town = town.filter(|town| town.contains(char::is_alphabetic));
@@ -237,7 +237,7 @@ impl<'a> Context<'a> {
         let name = systems::shared::places::country_name(country)?;
         let mut place = town
             .filter(|town| town.country.as_deref().is_none_or(|found| found == country))
-            .unwrap_or_else(|| places::unlisted_place(in_language(&name, self.language), None));
+            .unwrap_or_else(|| places::unlisted_place(in_language(&name, Language::En), None));
         place.country = Some(country.to_owned());
         Some(place)
     }

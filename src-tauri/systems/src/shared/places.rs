@@ -67,6 +67,10 @@ static COUNTRIES: LazyLock<BTreeMap<&str, [&str; 3]>> = LazyLock::new(|| {
     lines.filter_map(country).collect()
 });
 
+/// By English name, which is what a record has of a place whose town is not known.
+static COUNTRY_CODES: LazyLock<BTreeMap<&str, &str>> =
+    LazyLock::new(|| COUNTRIES.iter().map(|(code, names)| (names[0], *code)).collect());
+
 /// The name of a country in every language by its code (ISO 3166-1 alpha-2); none where there is no such code.
 #[must_use]
 pub fn country_name(code: &str) -> Option<LocalText> {
@@ -78,7 +82,11 @@ pub fn country_name(code: &str) -> Option<LocalText> {
 #[must_use]
 pub fn localised_name(spot: &StoredPlace) -> LocalText {
     let Some(known) = spot.locode.as_deref().and_then(trade_place) else {
-        return LocalText::in_all_languages(&spot.name);
+        let code = COUNTRY_CODES.get(spot.name.as_str()).filter(|_| spot.locode.is_none());
+        return code
+            .copied()
+            .and_then(country_name)
+            .unwrap_or_else(|| LocalText::in_all_languages(&spot.name));
     };
     let [en, zh, de] = known.names.map(|name| Some(name.to_owned()));
     LocalText { en, zh, de }
@@ -112,6 +120,7 @@ mod tests {
         let unknown = stored_place("Somewhere", Some("XXXXX"));
         assert_eq!(localised_name(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
         assert_eq!(localised_name(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
+        assert_eq!(localised_name(&stored_place("China", None)).zh.as_deref(), Some("中国"));
         let vietnam = country_name("VN").unwrap();
         assert_eq!(vietnam.texts().collect::<Vec<_>>(), ["Vietnam", "越南"]);
         assert_eq!(country_name("XX"), None);
