@@ -3,15 +3,16 @@
 
 import { ActionIcon } from "@mantine/core";
 import { IconArrowsMaximize, IconX } from "@tabler/icons-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { useSubject } from "../api/hooks";
 import { EmptyState, IconButton } from "../components/Blocks";
-import { QueryStatus } from "./CallStatus";
+import { LoadingSkeleton, QueryStatus } from "./CallStatus";
 import { SubjectConflicts } from "./EditConflict";
 import { subjectUrl } from "./route";
 import { useSession } from "./session";
+import { useHasJustSigned } from "./signing";
 
 export interface DetailProps {
   detail: Detail;
@@ -23,6 +24,11 @@ export function SubjectLoader(props: { subject: string; children(detail: Detail)
   const { t } = useTranslation();
   const { shared } = useSession();
   const detail = useSubject(props.subject);
+  // A form leaves the reply from before its saving in the cache.
+  const mayBeOutdated = useHasJustSigned() && detail.isFetching;
+  const [isAwaited, setAwaited] = useState(mayBeOutdated);
+  if (isAwaited && !mayBeOutdated) setAwaited(false);
+  if (isAwaited) return <LoadingSkeleton lines={8} />;
   // Validators do not say whether a subject that they withhold exists.
   if (shared && detail.error?.code === "unknown-subject") return <EmptyState>{t("grants.not-shared")}</EmptyState>;
   if (!detail.isSuccess) return <QueryStatus query={detail} lines={8} />;

@@ -129,6 +129,8 @@ export function SigningProvider(props: { children: ReactNode }) {
         if (plan.resubmits)
           await call({ call: "aside-done", pages: FIRST_PAGES, id: plan.resubmits }).catch(() => undefined);
         setConfirmation({ about: { kind: plan.kind }, signed });
+        // The page that opens next must not show what was just changed.
+        client.removeQueries({ predicate: (query) => query.getObserversCount() === 0 });
         client.invalidateQueries();
       },
       announce: (text, signed) => setConfirmation({ about: { text }, signed }),
@@ -138,6 +140,8 @@ export function SigningProvider(props: { children: ReactNode }) {
   );
   return <SigningContext.Provider value={signing}>{props.children}</SigningContext.Provider>;
 }
+
+export const useHasJustSigned = (): boolean => Boolean(useContext(SigningContext)?.confirmation);
 
 export function useSigning(): SigningControls {
   const signing = useContext(SigningContext);
