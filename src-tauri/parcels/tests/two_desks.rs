@@ -209,23 +209,51 @@ fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
     first.wait_until(&scan, "the slip of the copy", |found| found["exact"] == third);
 }
 
+fn book_return(desk: &Machine, number: &str, entry: &Value) {
+    desk.call(json!({ "call": "parcel-return", "order": number, "entry": entry, "booked": 0 }));
+}
+
+/// Waits for an order's return at this index, expects this task, and corrects it. Returns what is then refunded.
+#[track_caller]
+fn correct_return(desk: &Machine, number: &str, index: usize, code: &str, refund: Option<i64>) -> Value {
+    let preview = json!({ "call": "parcel-return-preview", "order": number, "entry": {} });
+    let known = desk.wait_until(&preview, "the return", |reply| reply["booked"][index].is_array());
+    desk.wait_until(&json!({ "call": "home" }), code, |home| home.to_string().contains(code));
+    let record = &known["booked"][index][0];
+    desk.call(json!({ "call": "parcel-return-correct", "order": number, "record": record, "refund": refund }));
+    desk.call(preview)["refunded"].take()
+}
+
 #[test]
-fn a_return_that_both_have_booked_can_be_taken_back_once() {
-    let mut desks = desks(|first| import_orders(first.app(), &export(1..=1), 1));
-    ship(&desks[0], 1..=1);
-    wait_for_stock(&desks[1], 104);
+fn returns_that_cross_a_colleagues_work_are_on_home_until_corrected() {
+    let rows = export(1..=3).replace("#3,paid,unfulfilled", "#3,paid,fulfilled");
+    let mut desks = desks(|first| import_orders(first.app(), &rows, 1));
+    ship(&desks[0], 1..=2);
+    wait_for_stock(&desks[1], 103);
+    let restocked = json!({ "lines": [{ "line": 0, "quantity": 1, "restock": true, "lot": "L2" }] });
     let book = |desk: &Machine| {
-        desk.call(json!({ "call": "parcel-return", "order": "1", "entry": {}, "booked": 0 }));
+        book_return(desk, "1", &json!({}));
+        book_return(desk, "2", &json!({ "lines": [], "refund": 500 }));
     };
-    work_apart(&mut desks, book, book);
+    work_apart(
+        &mut desks,
+        |first| {
+            book(first);
+            settle(first.app(), &json!([order(first.app(), "3")]), "named", &["L2"]);
+        },
+        |second| {
+            book(second);
+            book_return(second, "3", &restocked);
+        },
+    );
     let first = &desks[0];
-    let preview = json!({ "call": "parcel-return-preview", "order": "1", "entry": {} });
-    let both = first.wait_until(&preview, "both returns", |reply| reply["booked"][1].is_array());
-    assert!(home_entry(first, "parcel-returned-twice").is_some());
-    first.call(json!({ "call": "parcel-return-correct", "order": "1", "record": both["booked"][1][0] }));
-    assert_eq!(first.call(preview)["refunded"], 2_400);
+    assert_eq!(correct_return(first, "1", 1, "parcel-returned-twice", None), 2_400);
+    assert_eq!(correct_return(first, "2", 1, "parcel-returned-twice", Some(500)), 1_000);
+    assert_eq!(correct_return(first, "3", 0, "parcel-return-incomplete", None), 0);
+    book_return(first, "3", &restocked);
+    wait_for_stock(first, 104);
     assert_eq!(home_entry(first, "parcel-returned-twice"), None);
-    wait_for_stock(first, 105);
+    assert_eq!(home_entry(first, "parcel-return-incomplete"), None);
 }
 
 fn packing(desk: &Machine, number: &str) -> Value {

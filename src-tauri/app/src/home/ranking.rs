@@ -71,6 +71,7 @@ const URGENT: &[&str] = &[
     "parcel-new-address",
     "shipped-twice",
     "parcel-returned-twice",
+    "parcel-return-incomplete",
     "claim-received",
     // Goods stand still, or must not go on.
     "concern-refusal",

@@ -1,6 +1,7 @@
 //! Returns, refunds, recalls to consumers and erasure.
 
 pub mod calls;
+mod concurrent;
 pub(crate) mod earlier_returns;
 mod erasure;
 mod persons;
@@ -40,7 +41,7 @@ impl BusinessSystem for AfterSale {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         erasure::derive(derivation)?;
         persons::derive(derivation)?;
-        returns::derive(derivation)
+        concurrent::derive(derivation)
     }
 
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {

@@ -17,16 +17,12 @@ use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::money::minor_digits;
 use systems::shared::void::Void;
-use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine, ShopLineCount};
 use trade::consumers::{RETURN_FIELD, elsewhere};
 use trade::dispatches::unknown;
-use workspace::hooks::home_entries::home_entry;
-use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
-use workspace::read_model::Derivation;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::{find_record, read_private_field};
 use workspace::signing::correction::{Correction, Step};
@@ -55,23 +51,10 @@ pub(super) fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(
     Ok(found)
 }
 
-/// Puts an order on Home if the ledger has refused the goods of one of its several returns. Two computers have then
-/// booked a return at the same time, and both refunds count.
-pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    if !derivation.workspace.is_alliance() || !is_consumer_order(derivation) {
-        return Ok(());
-    }
-    if derived_order(derivation)?.is_none_or(|order| order.histories.iter().all(|line| line.returned == 0)) {
-        return Ok(());
-    }
-    let returns = booked(derivation.pending, derivation.subject)?;
-    for id in returns.iter().flat_map(|(_, one)| &one.records) {
-        if returns.len() > 1 && find_record(derivation.workspace, id)?.is_none() {
-            derivation.add_task(HomeColumn::Now, home_entry("parcel-returned-twice", None, None, &[]));
-            break;
-        }
-    }
-    Ok(())
+/// The position of an entry whose author knows of all these.
+fn next_position(booked: &[(Hash, ParcelReturn)]) -> u32 {
+    let last = booked.iter().filter_map(|(_, one)| one.position).max();
+    last.unwrap_or_default().saturating_add(1)
 }
 
 /// The lines of which `sent` gives any pieces, each with its product and what is not back yet. Their lots are left out.
@@ -402,6 +385,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             day: refund_day(pending.workspace, order, entry.day.as_deref())?,
             is_whole: is_whole && !is_lost,
             records: Vec::new(),
+            position: Some(next_position(&booked)),
         },
         is_elsewhere: order.shipment.is_none() && !unknown::of_order(pending, order)?.is_empty(),
         earlier_year: earlier_year(pending.workspace, &booked)?,
@@ -464,6 +448,7 @@ pub(super) fn correct(
             sale.amounts.total - sale.refunded_here + wrong.refund,
             &sale.currency,
         )?;
+        wrong.position = Some(next_position(&booked(&pending, &order)?));
         // A plain void, which leaves the goods where they are.
         steps.add_void(workspace, Void::of(&Step::read(workspace, &id)?.record)?)?;
         steps.add(workspace, vec![details::change(workspace, &order, &wrong)?])?;

@@ -63,6 +63,10 @@ pub struct ParcelReturn {
     /// The records that brought the goods back.
     #[ts(type = "Array<string>")]
     pub records: Vec<Hash>,
+    /// One more than that of any entry that its author knew, so equal ones were made apart.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub position: Option<u32>,
 }
 
 /// A line of the order with goods.
