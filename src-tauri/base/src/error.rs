@@ -661,6 +661,7 @@ error_codes! {
     RejectedNewer = "rejected.newer",
     RejectedRecorded = "rejected.recorded",
     RejectedShopOrder = "rejected.shop-order",
+    RejectedShopOrderVoid = "rejected.shop-order-void",
     RejectedStillValid = "rejected.still-valid",
     RejectedUnproved = "rejected.unproved",
     RejectedWithdrawn = "rejected.withdrawn",

@@ -7,6 +7,8 @@ use crate::testing::{call_error_code, test_profile};
 use crate::tests::import::files::preview::import_with;
 use serde_json::{Value, json};
 use std::ops::RangeInclusive;
+use workspace::records::subjects::creating_record;
+use workspace::signing::correction::Correction;
 
 /// The first computer is the only validator. There are 5 lamps in the older lot L1, and 100 in L2.
 pub(super) fn desks(prepare: impl FnOnce(&Machine)) -> [Machine; 2] {
@@ -207,6 +209,30 @@ fn copies_of_a_shops_orders_are_dropped_and_their_parcels_count() {
     let scan = json!({ "call": "search", "text": printed, "limit": 1 });
     let third = json!(order(first.app(), "3"));
     first.wait_until(&scan, "the slip of the copy", |found| found["exact"] == third);
+}
+
+#[test]
+fn the_parcel_of_a_void_order_counts_once_the_order_is_imported_again() {
+    let mut desks = desks(|first| import_orders(first.app(), &export(1..=2), 1));
+    let void = |first: &Machine| {
+        let workspace = first.app().workspace().unwrap();
+        let entered = creating_record(&workspace, &order(first.app(), "1")).unwrap().unwrap();
+        let mut undo = Correction::begin(None).unwrap();
+        undo.take_back(&workspace, &entered.id()).unwrap();
+        first.call(json!({ "call": "sign", "review": undo.review(&workspace).unwrap().review }));
+    };
+    work_apart(&mut desks, void, |second| assert_eq!(ship(second, 1..=1), 1));
+    let [first, second] = &desks;
+    let again = json!({ "call": "sign-again" });
+    second.wait_until(&again, "the advice", |left| {
+        left.to_string().contains("rejected.shop-order-void")
+    });
+    import_orders(second.app(), &export(1..=2), 1);
+    second.wait_until_sent();
+    second.wait_until(&again, "the parcel", |left| left["records"] == json!([]));
+    second.wait_until_sent();
+    let list = json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 1 });
+    first.wait_until(&list, "the shipped order", |page| page["stages"]["shipped"] == 1);
 }
 
 fn book_return(desk: &Machine, number: &str, entry: &Value) {

@@ -98,12 +98,15 @@ fn allows_next_round(lines: &[SignedAgainLine]) -> bool {
     lines.iter().any(|line| line.problem.is_none()) && problems.any(|problem| problem.code == still_valid)
 }
 
-/// Holds back what the ledger has under the same outside identifier.
+/// Holds back what the ledger has under the same outside identifier, and the parcels of void orders.
 fn copy_problems(workspace: &Workspace, originals: &[Original]) -> Result<plan::Problems> {
     let mut problems = plan::Problems::new();
     for original in originals {
         if let Some(subject) = &original.copy_of {
             let problem = ErrorCode::RejectedShopOrder.with("value", names::number_of(subject));
+            problems.insert(original.id(), problem);
+        } else if let Some(order) = shop_copies::void_order(workspace, original)? {
+            let problem = ErrorCode::RejectedShopOrderVoid.with("value", names::number_of(order));
             problems.insert(original.id(), problem);
         }
     }

@@ -4,6 +4,7 @@
 use super::original::Original;
 use super::{Options, sign_round};
 use base::error::Result;
+use base::logging::warn_on_error;
 use goods::labels::address::base_url;
 use ledger::{Hash, Subject};
 use serde_json::json;
@@ -66,6 +67,19 @@ fn is_redundant(pending: &PendingView<'_>, original: &Original, copied: &BTreeSe
     ))
 }
 
+/// The shop's order for which a record plans a parcel, if a colleague has voided it.
+pub(super) fn void_order<'a>(workspace: &Workspace, original: &'a Original) -> Result<Option<&'a Subject>> {
+    if let Payload::ShipmentPlanned(plan) = &original.payload
+        && original.needs.is_empty()
+        && let Some(order) = plan.orders.iter().flatten().next()
+        && consumers::is_shop_subject(&PendingView::new(workspace), order)?
+        && workspace.pending_state(order)?.is_some_and(|state| state.is_vacant())
+    {
+        return Ok(Some(order));
+    }
+    Ok(None)
+}
+
 /// Makes the QR codes on the copies' packing slips lead to the pages of their orders.
 fn keep_page_addresses(workspace: &Workspace, originals: &[Original]) -> Result<()> {
     let pending = PendingView::new(workspace);
@@ -83,7 +97,11 @@ fn keep_page_addresses(workspace: &Workspace, originals: &[Original]) -> Result<
         }
     }
     for batch in changes.chunks(BATCH_SIZE) {
-        sign_changes(workspace, batch.to_vec())?;
+        // A refusal must not keep the copies under Rejected for good.
+        match sign_changes(workspace, batch.to_vec()) {
+            Err(error) if error.retry => return Err(error),
+            outcome => warn_on_error("keep the addresses of parcel pages", outcome),
+        }
     }
     Ok(())
 }
