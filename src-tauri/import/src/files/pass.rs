@@ -2,6 +2,7 @@
 //! Which columns and rows the reader takes is known only afterwards, so a file with such a question is read twice.
 
 use super::invoices::bare_totals;
+use super::lots::stock_column;
 use super::readings::columns::{hold_unconfirmed, without_ignored};
 use super::types::{CorrectedCell, ImportNote};
 use super::{ImportContent, ImportFile, column_values, totals};
@@ -100,6 +101,8 @@ fn read_and_ask<T>(
             }
         }
     }
+    let stock_note = stock_column::settle(file, sheet, &table, &mut removed, language);
+    open.retain(|suspect| !file.mapping.columns.contains_key(&table.headers[suspect.column]));
     removed
         .iter()
         .for_each(|(row, reason)| file.answers.leave_out(*row, reason));
@@ -119,7 +122,8 @@ fn read_and_ask<T>(
             .retain(|row| left_out.get(row).is_none_or(|reason| *reason == "part"));
         ask_about_column(file, sheet, &table, &suspect);
     }
-    let notes = totals::check(file, sheet, &table, corrections, language);
+    let mut notes = totals::check(file, sheet, &table, corrections, language);
+    notes.extend(stock_note);
     if file.answers.hold_count() > holds {
         drop(outcome);
         outcome = read(file)?;

@@ -133,3 +133,37 @@ fn a_recalled_lot_that_has_left_is_packed_with_a_warning() {
     assert_warned(&run(&app, "packing", file, json!({})), "import.recalled-packed");
     assert_eq!(stock(&app, "2025-03-15"), "A 20");
 }
+
+#[test]
+fn the_window_asks_before_past_business_becomes_stock_or_work() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let lots = "Lot No,Item No,Quantity,In stock,Production date\nA,L-2,500,349,2025-01-15\nB,L-2,20,0,2025-01-15\n";
+    let window = json!({ "ask_columns": true });
+    assert_eq!(look(&app, "lots", lots, window.clone())["report"]["accepted"], 0);
+    assert_accepted(&look(&app, "lots", lots, json!({}))["report"], 2);
+    assert_accepted(
+        &run(
+            &app,
+            "lots",
+            lots,
+            json!({ "answers": { "lot-stock:in stock": "stock" } }),
+        ),
+        1,
+    );
+    assert_eq!(stock(&app, "2025-03-15"), "A 349");
+
+    let mut orders = "Order No,Status,Customer,Item No,Qty,Price,Currency,Incoterm\n".to_owned();
+    let heads = [
+        "A,Fully received",
+        "B,已发货",
+        "C,erledigt",
+        "D,Partly shipped",
+        "E,待发货",
+    ];
+    orders.extend(heads.map(|head| format!("{head},Weber,L-2,5,1,EUR,FOB Ningbo\n")));
+    assert_eq!(look(&app, "orders", &orders, window)["report"]["accepted"], 2);
+    assert_accepted(&look(&app, "orders", &orders, json!({}))["report"], 5);
+    let answered = json!({ "answers": { "finished-orders:all": "skip" } });
+    assert_accepted(&look(&app, "orders", &orders, answered)["report"], 2);
+}

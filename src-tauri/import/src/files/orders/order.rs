@@ -52,6 +52,9 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     };
     let (status, left_out) = Status::read(group);
     if status == Status::Order {
+        if stored.is_none() && super::status::skips_finished(context, group, &left_out) {
+            return Ok(None);
+        }
         for row in &left_out {
             context.file.answers.leave_out(*row, "cancelled");
             context.note("import.lines-left-out", row.to_string());
