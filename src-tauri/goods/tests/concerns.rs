@@ -198,3 +198,42 @@ fn the_review_of_a_payment_shows_the_concerns_of_its_invoice() {
     warnings.retain(|warning| warning.starts_with("consequence.concern"));
     assert_eq!(warnings, ["consequence.concern-failed-inspection Lamp"]);
 }
+
+#[test]
+fn an_invoice_has_the_concerns_of_its_own_shipment() {
+    let firm = solo();
+    product(&firm, "Lamp", None);
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "C", "profile": test_profile() }),
+    );
+    let buyer = json!({ "partner": firm.subject("partner", "C") });
+    let from = place("Ningbo", "CNNBO");
+    let to = place("Hamburg", "DEHAM");
+    let order = json!({ "number": "O", "buyer": buyer, "seller": { "party": firm.party },
+        "lines": [{ "product": firm.subject("product", "Lamp"), "quantity": pieces(2) }],
+        "delivery": { "incoterm": "DAP", "place": to, "by": "2099-01-01T00:00:00.000Z" } });
+    let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [2_000] } });
+    firm.sign("marketplace.order-entered.1", order, prices);
+    for number in ["A", "B"] {
+        let contents = json!([{ "subject": lot(&firm, number, "Lamp", &[]), "quantity": pieces(1) }]);
+        let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": buyer,
+            "legs": [{ "from": from, "to": to, "mode": "vessel" }], "orders": [firm.subject("order", "O")] });
+        sign(&firm, "logistics.shipment-planned", plan);
+        let shipment = firm.subject("shipment", number);
+        let packed = json!({ "shipment": shipment, "place": from, "at": at(&firm, 0),
+            "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+        sign(&firm, "logistics.packed", packed);
+        let review = firm.call(json!({ "call": "billing-review", "input": { "about": shipment, "number": number } }));
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    }
+    let recall = json!({ "about": [firm.subject("lot", "B")], "hazard": "serious", "reason": { "en": "Burns" },
+        "instruction": { "en": "Stop" } });
+    sign(&firm, "supply-chain.recalled", recall);
+    let found = ["A", "B"].map(|number| {
+        let concerns = firm.call(json!({ "call": "concerns", "subject": firm.subject("invoice", number) }));
+        lines(&concerns["found"], "/kind", "/number").concat()
+    });
+    assert_eq!(found, ["", "recall B"]);
+}

@@ -97,12 +97,15 @@ impl<'a> Scope<'a> {
                     self.add_goods(product, None, None);
                 }
             }
-            Some(State::Order(_)) => self.add_order(subject)?,
+            Some(State::Order(_)) => self.add_order(subject, None)?,
             Some(whole @ State::Shipment(shipment)) => self.add_shipment(subject, whole, shipment, day)?,
             Some(State::Filing(filing)) => self.add_filing(subject, &filing.shipment)?,
             Some(State::Invoice(invoice)) => {
-                for order in &invoice.links {
-                    self.add(order, None)?;
+                for order in invoice.links.iter().filter(|link| link.type_name() == "order") {
+                    match current_state(&self.pending, order)? {
+                        Some(_) => self.add_order(order, Some(subject))?,
+                        None => self.findings.unknown.extend(ConcernKind::ALL),
+                    }
                 }
             }
             Some(State::Finance(finance)) => self.add(&finance.invoice, None)?,
@@ -132,13 +135,20 @@ impl<'a> Scope<'a> {
         })
     }
 
-    fn add_order(&mut self, subject: &Subject) -> Result<()> {
+    /// Adds an order, or the part of it that an invoice bills.
+    fn add_order(&mut self, subject: &Subject, invoice: Option<&Subject>) -> Result<()> {
         let Some(View::Order(order)) = self.view(subject)? else {
             self.findings.unknown.extend(ConcernKind::ALL);
             return Ok(());
         };
         let mut lacks_shipment = false;
-        for tracked in &order.shipments {
+        let mut unbilled = Vec::new();
+        if let Some(invoice) = invoice {
+            for system in self.pending.workspace.systems {
+                unbilled.extend(system.shipments_outside_invoice(&self.pending, invoice, &order)?);
+            }
+        }
+        for tracked in order.shipments.iter().filter(|one| !unbilled.contains(&one.subject)) {
             let shipment = parse_subject(&tracked.subject)?;
             lacks_shipment |= current_state(&self.pending, &shipment)?.is_none();
             self.add(&shipment, None)?;

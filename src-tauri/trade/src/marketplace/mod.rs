@@ -8,6 +8,7 @@ mod cargo;
 mod claim_warnings;
 pub mod dates;
 mod derive;
+mod invoiced_shipments;
 mod payer;
 mod pictures;
 mod rejected_billing;
@@ -23,7 +24,7 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
 use systems::Payload;
-use systems::view::Row;
+use systems::view::{OrderView, Row};
 use unread_amount::{incomplete_balance_warning, unread_amount_error};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
@@ -69,6 +70,15 @@ impl BusinessSystem for Marketplace {
             }
             _ => Ok(()),
         }
+    }
+
+    fn shipments_outside_invoice(
+        &self,
+        pending: &PendingView<'_>,
+        invoice: &Subject,
+        order: &OrderView,
+    ) -> Result<Vec<String>> {
+        invoiced_shipments::others(pending, invoice, order)
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {

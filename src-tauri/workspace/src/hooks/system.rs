@@ -15,7 +15,7 @@ use base::convert::parse_party;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject, Time};
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::view::Row;
+use systems::view::{OrderView, Row};
 use systems::{KindId, Payload};
 
 /// The hooks of a business system into the general pages and the signing flow. Every method is called on every system,
@@ -117,6 +117,16 @@ pub trait BusinessSystem: Sync {
 
     /// The lots that may hold recalled goods and about which nobody has decided, each with the time of the recall.
     fn suspected_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+        Ok(Vec::new())
+    }
+
+    /// The shipments of an order that are known to carry none of an invoice's goods.
+    fn shipments_outside_invoice(
+        &self,
+        pending: &PendingView<'_>,
+        invoice: &Subject,
+        order: &OrderView,
+    ) -> Result<Vec<String>> {
         Ok(Vec::new())
     }
 
