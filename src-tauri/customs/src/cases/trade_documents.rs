@@ -163,13 +163,11 @@ impl Cargo {
             assumed = goods::left_of_orders(pending, &subject, &orders)?;
             goods = goods::lines_from_assumed(pending, &assumed)?;
         }
-        let values = if_here(values::of_goods(
-            pending,
-            &subject,
-            &orders,
-            &source::quantities(&goods)?,
-        ))?
-        .flatten();
+        let quantities = source::quantities(&goods)?;
+        let values = match values::by_billed(enclosed.invoices(workspace, &orders)?.iter(), &subject, &quantities)? {
+            None => if_here(values::of_goods(pending, &subject, &orders, &quantities))?.flatten(),
+            invoiced => invoiced,
+        };
         if let Some(prices) = values.as_ref().and_then(|values| source::line_prices(values, &goods)) {
             for (packed, value) in documents.packed.iter_mut().zip(&prices.lines) {
                 packed.value = Some(money_decimal(*value, &prices.currency));
@@ -309,16 +307,24 @@ pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> 
 }
 
 /// What the readable invoices of an order take off its prices.
-fn invoiced_discount(workspace: &Workspace, order: &OrderView, currency: &str) -> Result<i64> {
+fn invoiced_discount(
+    workspace: &Workspace,
+    order: &OrderView,
+    currency: &str,
+    enclosed: &EnclosedFields,
+) -> Result<i64> {
     let pending = PendingView::new(workspace);
     let mut discount = 0_i64;
+    let mut invoices = enclosed.invoices(workspace, std::slice::from_ref(order))?;
     for invoice in &order.invoices {
         let sheet = if_here(billing::query::read_invoice(
             &pending,
             &parse_subject(&invoice.subject)?,
         ))?;
-        let billed = sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed);
-        if let Some(billed) = billed.filter(|billed| billed.currency == currency) {
+        invoices.extend(sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed));
+    }
+    for billed in invoices {
+        if billed.currency == currency {
             discount = discount.saturating_sub(billed.part_of(&order.subject).map_or(0, |part| part.adjustment));
         }
     }
@@ -357,7 +363,7 @@ fn order_document(
     let tax = priced.total - priced.net;
     let freight = priced.fees_of(FeeKind::Freight) + priced.fees_of(FeeKind::Insurance);
     let total = if is_priced {
-        priced.total - invoiced_discount(pending.workspace, order, &priced.currency)?
+        priced.total - invoiced_discount(pending.workspace, order, &priced.currency, enclosed)?
     } else {
         0
     };

@@ -358,3 +358,25 @@ fn duty_and_data_elements_use_value_at_border() {
     let wanted = json!(["DAP", [{ "cost": "on-carriage", "amount": "-95.6" }], "6100"]);
     assert_eq!(json!(["incoterm", "adjustments", "customs_value"].map(element)), wanted);
 }
+
+#[test]
+fn customs_accept_the_discount_of_an_enclosed_invoice() {
+    let trade = TradeFixture::new();
+    let authority = party_with_role(&trade.app, "authority");
+    let mut draft = ship_and_draft(&trade, "LESS", &create_goods(&trade), Some("FOB"), "eu-h1");
+    let input = json!({ "about": draft["body"]["shipment"], "number": "LESS", "reduction": 8_000, "reason": "Late" });
+    let review = call_ok(&trade.app, json!({ "call": "billing-review", "input": input }));
+    call_ok(
+        &trade.app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    draft["body"]["declaration"]["authority"] = json!(authority);
+    for (value, is_found) in [(32_000, false), (20_000, true)] {
+        draft["body"]["number"] = json!(format!("LESS-{value}"));
+        draft["private"]["values"]["lines"][0] = json!(value);
+        let filing = submit_filing(&trade, &draft);
+        call_ok(&trade.app, json!({ "call": "step-into", "party": authority }));
+        let found = finding_names(&customs_case(&trade, &filing)).join(", ");
+        assert_eq!(found.contains("amount declaration.lines.0.total"), is_found, "{found}");
+    }
+}

@@ -196,10 +196,18 @@ fn verified_value(forwarded: &Opening, origin: &Record) -> Option<Value> {
     Some(PrivateValue::from_opening(forwarded).filter(|_| is_committed)?.value)
 }
 
+/// An opening that would nest too deeply is enclosed as its JSON text.
+fn enclosed_opening(item: &Value) -> Option<Opening> {
+    match item {
+        Value::String(text) => forwarded_opening(&serde_json::from_str(text).ok()?),
+        _ => forwarded_opening(item),
+    }
+}
+
 /// The valid forwarded fields of a list: record → name → value.
 fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Value {
     let mut found: BTreeMap<Hash, PrivateValues> = BTreeMap::new();
-    for forwarded in list.as_array().into_iter().flatten().filter_map(forwarded_opening) {
+    for forwarded in list.as_array().into_iter().flatten().filter_map(enclosed_opening) {
         if let Some(value) = find(&forwarded.record).and_then(|origin| verified_value(&forwarded, &origin)) {
             found.entry(forwarded.record).or_default().insert(forwarded.name, value);
         }

@@ -27,7 +27,7 @@ use workspace::records::private::readable_fields;
 /// The private field with the sum that an invoice, credit note or payment is for.
 pub const AMOUNT_FIELD: &str = "amount";
 /// The private field with an invoice's [`Billed`].
-pub(crate) const BILLED_FIELD: &str = "billed";
+pub const BILLED_FIELD: &str = "billed";
 /// The private field with a credit note's [`Billed`].
 pub(crate) const CREDITED_FIELD: &str = "credited";
 /// The private field with a payment's [`BankTransfer`].
@@ -61,6 +61,13 @@ fn take_billed(fields: &mut PrivateValues, name: &str, money: &Money) -> Option<
             && (billed.payable(), &billed.currency) == (money.amount, &money.currency)
             && billed.adds_up()
     })
+}
+
+/// What an invoice bills, by private fields that another firm has forwarded.
+#[must_use]
+pub fn forwarded_billed(mut fields: PrivateValues) -> Option<Billed> {
+    let money = take_money(&mut fields)?;
+    take_billed(&mut fields, BILLED_FIELD, &money)
 }
 
 /// Whether a record commits to an amount that this device does not hold.

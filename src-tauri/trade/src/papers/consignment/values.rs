@@ -57,7 +57,7 @@ fn charged_in(billed: &Billed, shipment: &Subject) -> Result<Charged> {
     Ok((part, share))
 }
 
-pub(super) fn invoices_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<InvoiceSheet>> {
+pub fn invoices_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<InvoiceSheet>> {
     let invoices = billing::query::invoices_of_shipment(pending.workspace, shipment)?;
     invoices
         .iter()
@@ -72,6 +72,17 @@ pub(super) fn by_invoices(
     goods: &Quantities,
 ) -> Result<Option<GoodsValues>> {
     let billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
+    let first = invoices.iter().find(|invoice| invoice.billed.is_some());
+    let invoice = first.and_then(|invoice| invoice.record.parse().ok());
+    Ok(by_billed(billed, shipment, goods)?.map(|values| GoodsValues { invoice, ..values }))
+}
+
+/// Likewise, from what they bill.
+pub fn by_billed<'a>(
+    billed: impl Iterator<Item = &'a Billed>,
+    shipment: &Subject,
+    goods: &Quantities,
+) -> Result<Option<GoodsValues>> {
     let charged = billed
         .map(|billed| charged_in(billed, shipment))
         .collect::<Result<Vec<_>>>()?;
@@ -80,11 +91,7 @@ pub(super) fn by_invoices(
         &sum_by_product(lines.map(|line| (&line.product, &line.quantity))),
         goods,
     );
-    let first = invoices.iter().find(|invoice| invoice.billed.is_some());
-    let invoice = first.and_then(|invoice| invoice.record.parse().ok());
-    Ok(add_up(&charged)
-        .filter(|_| is_exact)
-        .map(|values| GoodsValues { invoice, ..values }))
+    Ok(add_up(&charged).filter(|_| is_exact))
 }
 
 /// What an invoice for these goods would charge after the earlier ones. Tonnes may be ordered and kilograms packed.
