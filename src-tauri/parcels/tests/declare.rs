@@ -187,6 +187,29 @@ fn goods_from_a_warehouse_in_the_eu_are_not_declared() {
 }
 
 #[test]
+fn a_parcel_from_china_keeps_its_declarations_when_the_firm_moves_its_stock() {
+    let shop = ShopFixture::new();
+    let profile = json!({ "name": { "en": "Luma Trading", "zh": "深圳路马贸易有限公司" }, "country": "DE",
+        "address": "8 Keji Road, 518057 Shenzhen", "identifiers": [], "roles": ["exporter"] });
+    crate::testing::sign(
+        &shop.app,
+        json!({ "kind": "parties.updated.1", "body": { "profile": profile } }),
+    );
+    let us = Subject::party(&shop.workspace().party());
+    set(&shop, &us, "exporter_country", "CN");
+    let orders = ship(&shop, &[shop.sale("#1", &[("LAMP", 1)])]);
+    fill_gaps(&shop);
+    set(&shop, &us, "exporter_country", "DE");
+    let reply = write(&shop, &orders, "new");
+    assert_eq!(
+        [&reply["exports"], &reply["imports"]],
+        [1, 1],
+        "{}",
+        reply["exceptions"]
+    );
+}
+
+#[test]
 fn two_shops_never_share_an_order_number() {
     let mut shop = ShopFixture::new();
     let mut orders = vec![shop.order("1001", &[("LAMP", 1)])];

@@ -37,6 +37,21 @@ pub(super) struct Header {
     pub(super) is_faulty: bool,
 }
 
+/// The entered country, unless a firm in the EU now sends from there and these parcels came from abroad.
+fn dispatch_country(form: &mut Form<'_>, sent_from: &str) -> Result<String> {
+    let firm = form.firm(ParcelEntryGroup::Import);
+    let entered = form.value(&firm.about, "exporter_country", sent_from)?;
+    let sends_inland = is_in_eu(&entered) && is_in_eu(&super::route::home_country(&form.pending)?);
+    Ok(if sends_inland { sent_from.to_owned() } else { entered })
+}
+
+fn with_exporter_country<'a>(mut values: Vec<(&'a str, String)>, country: &str) -> Vec<(&'a str, String)> {
+    for (_, value) in values.iter_mut().filter(|(name, _)| *name == "exporter_country") {
+        country.clone_into(value);
+    }
+    values
+}
+
 impl Header {
     pub(super) fn ask(form: &mut Form<'_>, us: &NamedParty, sent_from: &str, packs: &Packs) -> Result<Self> {
         let firm = form.firm(ParcelEntryGroup::Import);
@@ -73,7 +88,8 @@ impl Header {
                 form.value(&firm.about, &entry_name(name), proposed.unwrap_or_default())?,
             ));
         }
-        let elements = elements(values.clone());
+        let dispatch_country = dispatch_country(form, sent_from)?;
+        let elements = elements(with_exporter_country(values.clone(), &dispatch_country));
         let reviewed = review_header(elements.clone(), packs);
         for (name, value) in &values {
             let found = reviewed.iter().find(|element| element.name == *name);
@@ -83,7 +99,9 @@ impl Header {
                 .map(String::as_str)
                 .collect();
             form.show(&firm, &entry_name(name), value, &codes, || match *name {
-                "exporter_country" if is_in_eu(value) => Some(ErrorCode::DeclarationInsideEu.with("value", value)),
+                "exporter_country" if is_in_eu(&dispatch_country) => {
+                    Some(ErrorCode::DeclarationInsideEu.with("value", value))
+                }
                 // It follows the office, and is no second gap.
                 "location" if is_at_office && *value == office => None,
                 _ => not_latin(value).or_else(|| found?.problem.clone()),
@@ -92,7 +110,7 @@ impl Header {
         Ok(Self {
             elements,
             office,
-            dispatch_country: form.value(&firm.about, "exporter_country", sent_from)?,
+            dispatch_country,
             format: if is_danish {
                 FilingFormat::Dms
             } else {

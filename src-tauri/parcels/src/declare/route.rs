@@ -11,11 +11,13 @@ use goods::concerns::read_lot_details;
 use ledger::Subject;
 use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::Place;
+use systems::shared::places::country_name;
 use systems::{Payload, State};
 use trade::consumers::types::ConsumerOrder;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
+use workspace::reads::if_here;
 
 /// Country and start of the postcode of places outside the EU's VAT area (Directive 2006/112/EC, Article 6). Shops
 /// name some of them by a country code of their own.
@@ -184,14 +186,16 @@ pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Resu
     Ok(country.filter(|country| is_in_eu(country) && !is_suppliers_place))
 }
 
-/// The country in which these lots are packed: `home`, unless that is outside the EU and all of them lie inside.
+/// The country in which these lots are packed: our usual one, unless we are outside the EU and all of them lie inside.
 pub(crate) fn packing_country<'a>(
     pending: &PendingView<'_>,
     home: &str,
     lots: impl Iterator<Item = &'a Subject>,
 ) -> Result<String> {
     if is_in_eu(home) {
-        return Ok(home.to_owned());
+        // The packing keeps it, so that a later change of our details leaves this parcel its declarations.
+        let usual = if_here(usual_dispatch_country(pending))?.filter(|country| country_name(country).is_some());
+        return Ok(usual.unwrap_or_else(|| home.to_owned()));
     }
     let warehouse = common_warehouse(lots, &|lot| eu_warehouse(pending, lot))?;
     Ok(warehouse.unwrap_or_else(|| home.to_owned()))
