@@ -163,6 +163,6 @@ fn take_file(
 pub fn take_unattended(workspace: &Workspace, name: &str, bytes: Vec<u8>) -> Result<Option<PartnerFileReport>> {
     let choices = PartnerFileChoices::default();
     let planned = preview(workspace, bytes.clone(), &choices)?;
-    let is_clear = planned.pinned && planned.conflict.is_none() && planned.warnings.iter().all(products::is_difference);
+    let is_clear = planned.pinned && planned.conflict.is_none() && planned.warnings.is_empty();
     is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
 }

@@ -1,6 +1,7 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
 use super::advice::Lot;
+use super::customs_data::CustomsData;
 use super::late_lots::LateLots;
 use super::types::PartnerCopy;
 use base::error::Result;
@@ -52,6 +53,9 @@ pub(super) struct Link {
     /// The expiry date of a lot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires: Option<String>,
+    /// Its data of a product, if they contradicted ours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customs_data: Option<CustomsData>,
     /// The runs of serial numbers in a lot.
     pub serials: Vec<(String, u32)>,
     /// The hash of its goods receipt.

@@ -2,16 +2,16 @@
 
 use super::advice::Product;
 use super::intake::Intake;
-use super::share_a_name;
 use super::types::PartnerFileProduct;
-use base::error::{ErrorCode, Result, UserError};
+use super::{customs_data, share_a_name};
+use base::error::{ErrorCode, Result};
 use goods::supply_chain::articles::units_fit;
 use goods::supply_chain::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
+use systems::Payload;
 use systems::shared::amendment::Lifecycle;
 use systems::supply_chain::records::ProductDefined;
-use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{amendment, names};
@@ -61,34 +61,6 @@ fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<
     )
 }
 
-/// Where a supplier's customs data contradict ours. A file never changes our product.
-fn differences(workspace: &Workspace, theirs: &Product, number: &str) -> Result<Vec<UserError>> {
-    let state = workspace.pending_state(&own_subject(workspace, "product", number)?)?;
-    let Some(State::Product(ours)) = state.as_deref() else {
-        return Ok(Vec::new());
-    };
-    let mut found = Vec::new();
-    if let Some((stated, own)) = theirs.hs.as_ref().zip(ours.hs.as_ref())
-        && stated != own
-    {
-        let warning = ErrorCode::PartnerFileProductCode.with("number", number);
-        found.push(warning.with("value", stated).with("ours", own));
-    }
-    if let Some((stated, own)) = theirs.net_grams.zip(ours.net_grams)
-        && stated != own
-        && theirs.unit == ours.unit
-    {
-        let warning = ErrorCode::PartnerFileProductMass.with("number", number);
-        found.push(warning.with("value", stated).with("ours", own));
-    }
-    Ok(found)
-}
-
-/// Whether a warning is one of [`differences`]. These return with every file, so they do not hold one up.
-pub(super) fn is_difference(warning: &UserError) -> bool {
-    warning.code == ErrorCode::PartnerFileProductCode || warning.code == ErrorCode::PartnerFileProductMass
-}
-
 pub(super) fn take(
     intake: &mut Intake<'_>,
     mut ours: Vec<CatalogProduct>,
@@ -126,7 +98,7 @@ pub(super) fn take(
                 (definition(workspace, product, &number)?, PrivateValues::new()),
             );
         } else if is_supplier {
-            intake.report.warnings.extend(differences(workspace, product, &number)?);
+            customs_data::compare(intake, product, &number)?;
         }
         intake
             .products

@@ -123,7 +123,7 @@ impl Deal {
 
     fn is_taken_unattended(&self, file: &Value) -> bool {
         let bytes = decode_base64(file.as_str().unwrap(), "file").unwrap();
-        let taken = ::partner_files::take_unattended(&self.buyer.app().workspace().unwrap(), "mail", bytes);
+        let taken = ::partner_files::take_unattended(&self.buyer.app().workspace().unwrap(), "mail", bytes, false);
         taken.unwrap().is_some()
     }
 

@@ -568,4 +568,5 @@ fn a_file_names_customs_data_that_contradict_ours() {
         outcome.ends_with("partner-file.product-code, partner-file.product-mass"),
         "{outcome}"
     );
+    assert_eq!(sale.update(), "shipment same, lot same");
 }

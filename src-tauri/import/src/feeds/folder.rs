@@ -199,7 +199,7 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp, confirme
     let mut questions = 0;
     let content = match read_file(path) {
         Ok(bytes) if partner_files::file::is_partner_file(&bytes) => {
-            return import_partner_file(workspace, name, bytes, stamp);
+            return import_partner_file(workspace, name, bytes, stamp, confirmed_only);
         }
         content => content,
     };
@@ -241,10 +241,16 @@ fn is_pdf(name: &str) -> bool {
     name.to_lowercase().ends_with(".pdf")
 }
 
-fn import_partner_file(workspace: &Workspace, name: &str, bytes: Vec<u8>, stamp: Stamp) -> SeenFile {
+fn import_partner_file(
+    workspace: &Workspace,
+    name: &str,
+    bytes: Vec<u8>,
+    stamp: Stamp,
+    confirmed_only: bool,
+) -> SeenFile {
     let mut run = new_run(workspace);
     let mut questions = 0;
-    match partner_files::take_unattended(workspace, name, bytes) {
+    match partner_files::take_unattended(workspace, name, bytes, confirmed_only) {
         Ok(Some(report)) => {
             for entry in &report.entries {
                 match entry.outcome {

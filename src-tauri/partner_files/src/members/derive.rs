@@ -130,12 +130,13 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
 
 impl BusinessSystem for Twins {
     fn derived_types(&self) -> &'static [&'static str] {
-        &["order", "shipment", "invoice", "partner"]
+        &["order", "shipment", "invoice", "partner", "product"]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         match derivation.subject.type_name() {
             _ if !derivation.is_ours() => Ok(()),
+            "product" => crate::customs_data::derive(derivation),
             "shipment" => derive_business(derivation),
             _ if !derivation.workspace.is_alliance() => Ok(()),
             "partner" => derive_partner(derivation),

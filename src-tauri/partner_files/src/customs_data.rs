@@ -1,0 +1,101 @@
+//! Warns where a supplier's HS code or net mass contradicts ours. A file never changes our product.
+
+use super::advice::Product;
+use super::intake::Intake;
+use super::links::Links;
+use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::suppliers::own_subject;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::State;
+use systems::shared::goods::Unit;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
+use workspace::query::names::number_of;
+use workspace::read_model::Derivation;
+use workspace::reads::if_here;
+
+/// Ours may differ on purpose, so Home does not say it for good.
+const ON_HOME_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+
+/// What a supplier states of a product.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct CustomsData {
+    hs: Option<String>,
+    net_grams: Option<i64>,
+    unit: Unit,
+}
+
+impl CustomsData {
+    fn differences(&self, product: &Subject, state: Option<&State>) -> Vec<UserError> {
+        let Some(State::Product(ours)) = state else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        if let Some((stated, own)) = self.hs.as_ref().zip(ours.hs.as_ref())
+            && stated != own
+        {
+            let warning = ErrorCode::PartnerFileProductCode.with("number", number_of(product));
+            found.push(warning.with("value", stated).with("ours", own));
+        }
+        if let Some((stated, own)) = self.net_grams.zip(ours.net_grams)
+            && stated != own
+            && self.unit == ours.unit
+        {
+            let warning = ErrorCode::PartnerFileProductMass.with("number", number_of(product));
+            found.push(warning.with("value", stated).with("ours", own));
+        }
+        found
+    }
+}
+
+/// Warns once of each differing statement, and keeps it for Home.
+pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -> Result<()> {
+    let ours = own_subject(intake.workspace, "product", number)?;
+    let stated = CustomsData {
+        hs: theirs.hs.clone(),
+        net_grams: theirs.net_grams,
+        unit: theirs.unit,
+    };
+    let found = stated.differences(&ours, intake.workspace.pending_state(&ours)?.as_deref());
+    let differing = (!found.is_empty()).then_some(stated);
+    let mut link = intake.stored_link(&ours)?;
+    if link.customs_data == differing {
+        return Ok(());
+    }
+    intake.report.warnings.extend(found);
+    link.customs_data = differing;
+    link.as_of = Some(intake.workspace.clock.now());
+    intake.store_link(&ours, link, None)
+}
+
+/// Whether a warning is one of [`compare`]. Home repeats these, so they need not hold up a file.
+pub(super) fn is_difference(warning: &UserError) -> bool {
+    warning.code == ErrorCode::PartnerFileProductCode || warning.code == ErrorCode::PartnerFileProductMass
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let links = if_here(Links::read(derivation.workspace, derivation.subject))?.unwrap_or_default();
+    for (stated, since) in links
+        .by
+        .into_values()
+        .filter_map(|link| link.customs_data.zip(link.as_of))
+    {
+        if derivation.is_past(since.plus_millis(ON_HOME_MILLIS)) {
+            continue;
+        }
+        let state = derivation.pending.signed_state(derivation.subject)?;
+        for difference in stated.differences(derivation.subject, state.as_deref()) {
+            let is_code = difference.code == ErrorCode::PartnerFileProductCode;
+            let code = if is_code {
+                "supplier-hs-code"
+            } else {
+                "supplier-net-mass"
+            };
+            let mut entry = home_entry(code, None, Some(since.to_string()), &[]);
+            entry.values = difference.values;
+            derivation.add_news(HomeColumn::Watch, entry);
+        }
+    }
+    Ok(())
+}
