@@ -1,7 +1,8 @@
 //! Plans all records of a partner's file as one sequence, which the preview and the import share.
 
-use super::advice::{Ids, Side};
+use super::advice::{Ids, Order, Side};
 use super::file::{PartnerFile, sender_code};
+use super::late_orders::{self, LateOrder};
 use super::links::{Link, Links, Target};
 use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
 use super::{answers, lots, notices, orders, products, senders, shipments};
@@ -36,6 +37,8 @@ pub(super) struct Intake<'a> {
     pub events: [Vec<StatusEvent>; 2],
     /// The sender's counts of our orders; signed after the statuses.
     pub receipts: Vec<Received>,
+    /// Signed last, each as a correction of its own.
+    pub late_orders: Vec<LateOrder>,
     pub report: PartnerFileReport,
 }
 
@@ -89,6 +92,7 @@ impl<'a> Intake<'a> {
             plan,
             events: Default::default(),
             receipts: Vec::new(),
+            late_orders: Vec::new(),
             report,
         };
         if intake.report.conflict.is_some() && choices.replace != Some(true) {
@@ -96,7 +100,7 @@ impl<'a> Intake<'a> {
         }
         products::take(&mut intake, ours, &choices.products.clone().unwrap_or_default())?;
         if let Some(order) = &advice.order {
-            orders::take(&mut intake, order)?;
+            intake.take_order(order)?;
         }
         lots::choose_numbers(&mut intake, choices.own_lot_numbers)?;
         if let Some(shipment) = &advice.shipment {
@@ -112,6 +116,15 @@ impl<'a> Intake<'a> {
             intake.report.invoice_differences = invoice_match::warnings(workspace, &parse_subject(&invoice.id)?)?;
         }
         Ok(intake)
+    }
+
+    fn take_order(&mut self, order: &Order) -> Result<()> {
+        let is_first = self.find(&order.ids)?.is_none();
+        orders::take(self, order)?;
+        if is_first && !order.cancelled {
+            late_orders::plan(self, &order.ids)?;
+        }
+        Ok(())
     }
 
     pub fn add(&mut self, payload: Payload) -> Result<()> {

@@ -15,11 +15,13 @@ mod attested;
 pub mod calls;
 pub mod contents;
 pub mod copies;
+mod customs_data;
 pub mod describe;
 pub mod file;
 mod intake;
 mod invoices;
 mod late_lots;
+mod late_orders;
 mod late_shipments;
 pub mod links;
 mod lots;
@@ -120,6 +122,7 @@ fn take_file(
         mut report,
         events,
         receipts,
+        late_orders,
         ..
     } = Intake::plan(workspace, &mut plan, file, choices)?;
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
@@ -147,9 +150,15 @@ fn take_file(
                 .warnings
                 .extend((open > 0).then(|| ErrorCode::PartnerFileStatuses.with("value", open)));
         }
-        for receipt in receipts {
-            let kept = ErrorCode::PartnerFileKept.with("number", names::number_of(&receipt.order));
-            match receipts::sign(workspace, receipt) {
+        let received = receipts
+            .into_iter()
+            .map(|receipt| (names::number_of(&receipt.order), receipts::sign(workspace, receipt)));
+        let linked = late_orders
+            .into_iter()
+            .map(|late| (names::number_of(&late.shipment), late_orders::sign(workspace, late)));
+        for (number, signed) in received.chain(linked) {
+            let kept = ErrorCode::PartnerFileKept.with("number", number);
+            match signed {
                 Err(error) if error.is_storage_failure() => return Err(error),
                 Err(error) => report.warnings.extend([kept, error]),
                 Ok(()) => {}
@@ -160,9 +169,18 @@ fn take_file(
 }
 
 /// Takes a file of the watched folder. Returns none, and signs nothing, if a person must look at it first.
-pub fn take_unattended(workspace: &Workspace, name: &str, bytes: Vec<u8>) -> Result<Option<PartnerFileReport>> {
+pub fn take_unattended(
+    workspace: &Workspace,
+    name: &str,
+    bytes: Vec<u8>,
+    confirmed_only: bool,
+) -> Result<Option<PartnerFileReport>> {
     let choices = PartnerFileChoices::default();
     let planned = preview(workspace, bytes.clone(), &choices)?;
-    let is_clear = planned.pinned && planned.conflict.is_none() && planned.warnings.is_empty();
+    let can_pass = planned
+        .warnings
+        .iter()
+        .all(|warning| !confirmed_only && customs_data::is_difference(warning));
+    let is_clear = planned.pinned && planned.conflict.is_none() && can_pass;
     is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
 }

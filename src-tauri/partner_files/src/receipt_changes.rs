@@ -83,6 +83,7 @@ fn apply_again(
         plan,
         events: Default::default(),
         receipts: Vec::new(),
+        late_orders: Vec::new(),
         report: PartnerFileReport::default(),
     };
     lots::choose_numbers(&mut intake, None)?;

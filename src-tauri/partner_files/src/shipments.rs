@@ -8,7 +8,7 @@ use super::late_lots::Cause;
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{late_lots, late_shipments, lots, numbers, order_threads, receipts, third_firms};
+use super::{late_lots, late_orders, late_shipments, lots, numbers, order_threads, receipts, third_firms};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -104,6 +104,7 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
                     .report
                     .warnings
                     .push(ErrorCode::PartnerFileOrderMissing.with("number", names::number_of(&order.id)));
+                late_orders::note_missing(intake, &order.id, &shipment.ids.id)?;
             }
             None => {}
         }

@@ -568,5 +568,28 @@ fn a_file_names_customs_data_that_contradict_ours() {
         outcome.ends_with("partner-file.product-code, partner-file.product-mass"),
         "{outcome}"
     );
+    let watched = sale.buyer.call(json!({ "call": "home" }))["watch"].to_string();
+    assert!(
+        watched.contains("940529") && watched.contains("supplier-net-mass"),
+        "{watched}"
+    );
     assert_eq!(sale.update(), "shipment same, lot same");
+}
+
+#[test]
+fn an_order_that_comes_after_its_shipment_is_linked_to_it() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    make(&seller, "KQ-771", &product(&seller, "LAMP", "Lamp"), 200);
+    let order = super::trade::order(&seller, "sale", &to_buyer, "LAMP");
+    let shipment = plan(&seller, "S-1", &to_buyer, Some(&order));
+    pack(&seller, &shipment, &[("KQ-771", 60)]);
+    let file = send(&seller, &json!(shipment), &to_buyer);
+    take(&buyer, &file);
+    let report = take(&buyer, &send(&seller, &order, &to_buyer));
+    assert_eq!(outcomes(&report), "purchase new, partner-file.links-shipment");
+    let purchase = open(&buyer, &report["entries"][0]["id"]);
+    assert_eq!(purchase["view"]["shipments"][0]["holds"], json!([pieces(60)]));
+    assert_eq!(outcomes(&take(&buyer, &file)), "shipment same, lot same");
 }
