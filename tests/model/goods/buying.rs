@@ -183,7 +183,27 @@ impl Clerk {
         self.office.sign(request).map(drop)
     }
 
+    /// A supplier by file hears of the receipt and then of its void. It hears of no other receipt.
     pub fn void_receipt(&mut self, delivery: usize, book: &Book) -> Outcome {
+        let purchase = book.deliveries[delivery].purchase;
+        let has_file = book.purchases[purchase].channel == Channel::File && !book.deliveries[delivery].is_file_late;
+        let Some(shipment) = self.received.get(&delivery).filter(|_| has_file).cloned() else {
+            return self.sign_receipt_void(delivery, book);
+        };
+        self.office
+            .mail(&shipment, "File", self.supplier_of(delivery, book), &json!({}))?;
+        self.sign_receipt_void(delivery, book)?;
+        let supplier = self.supplier_of(delivery, book);
+        self.office.mail(&shipment, "File", supplier, &json!({}))?;
+        let sale = supplier.call(json!({ "call": "open", "subject": self.suppliers_orders[purchase] }))?;
+        same(
+            "received at the supplier",
+            whole(&sale["view"]["lines"][0]["received"]["value"]),
+            0,
+        )
+    }
+
+    fn sign_receipt_void(&mut self, delivery: usize, book: &Book) -> Outcome {
         let order = self.purchase_of(delivery, book);
         let shipment = self.received.remove(&delivery);
         let request = json!({ "call": "review-goods-receipt-void", "order": order, "shipment": shipment });
