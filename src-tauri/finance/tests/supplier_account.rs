@@ -439,3 +439,23 @@ fn a_purchase_is_paid_once_all_of_it_is_invoiced_and_paid() {
         assert_eq!(settlement()["is_paid"], uninvoiced == 0);
     }
 }
+
+#[test]
+fn one_refund_settles_several_credits_and_is_corrected_as_one() {
+    let folder = TestFolder::new();
+    let app = &app_with_firm(&folder);
+    let account = Account::with_partner(app);
+    account.invoice(&account.supplier, "RE-1", "2020-02-01", -3_000);
+    account.invoice(&account.supplier, "RE-2", "2020-03-01", -2_000);
+    let refund = |amount: i64| {
+        let input = json!({ "about": account.supplier, "currency": "USD", "amount": -amount, "reference": "back" });
+        on_supplier_side("payment-review", input)
+    };
+    assert_eq!(call_error_code(app, refund(5_001)), "billing.refund-too-much");
+    account.sign(refund(4_000));
+    assert_eq!(account.open(), [0, -1_000]);
+    account.sign(correcting(&account.id("back"), refund(5_000)));
+    assert_eq!(account.open(), [0, 0]);
+    account.sign(void(&account.id("back")));
+    assert_eq!(account.open(), [-3_000, -2_000]);
+}

@@ -9,6 +9,7 @@ use super::{earlier_years, money_text, payment};
 use crate::payables;
 use crate::payables::types::{PlacedLine, SupplierLine, SupplierLineKind};
 use base::error::{ErrorCode, Result};
+use ledger::Subject;
 use print::values;
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -217,16 +218,40 @@ fn outcome(workspace: &Workspace, found: &payables::Item, currency: &str) -> Res
     Ok(effect.with_value("number", number.unwrap_or_default()))
 }
 
-/// Reviews money that a supplier has paid back: from its account, of a deposit, or of an invoice.
+/// The supplier's invoices that may be in our favour once the corrected refund is taken back, the oldest first. None
+/// unless the refund is about the supplier itself.
+fn credited_invoices(workspace: &Workspace, about: &str, corrects: Option<&Correcting>) -> Result<Vec<String>> {
+    let is_invoice = |item: &str| item.contains('\n');
+    let subject = about.parse::<Subject>().ok().filter(|_| !is_invoice(about));
+    let Some(supplier) = subject.filter(|subject| firm_of(subject).is_ok()) else {
+        return Ok(Vec::new());
+    };
+    let mut items = Vec::new();
+    if let Some(corrects) = corrects {
+        let mut replaced = parts(workspace, &corrects.record)?;
+        replaced.retain(|part| part.supplier == about && is_invoice(&part.item));
+        items.extend(replaced.into_iter().map(|part| part.item));
+    }
+    for credit in payables::credits(workspace, &supplier)? {
+        if !items.contains(&credit.subject) {
+            items.push(credit.subject);
+        }
+    }
+    Ok(items)
+}
+
+/// Reviews money that a supplier has paid back: of a deposit, of an invoice, or from its account and then of the
+/// invoices in our favour.
 pub(super) fn review_refund(
     workspace: &Workspace,
     input: &PaymentInput,
     corrects: Option<&Correcting>,
 ) -> Result<Review> {
-    let transfer = payment::checked_transfer(workspace, input)?;
+    let mut transfer = payment::checked_transfer(workspace, input)?;
     if input.amount >= 0 {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
+    let credited = credited_invoices(workspace, &input.about, corrects)?;
     let mut plan = PaymentPlan::begin(workspace, corrects)?;
     let found = payables::item(workspace, &input.about)?;
     let usual = found.payable_item().map(|item| item.currency);
@@ -235,9 +260,23 @@ pub(super) fn review_refund(
     // A refund may come before its credit note.
     let invoice = found.invoice.as_ref().filter(|invoice| invoice.currency == currency);
     let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency)) + found.unrecorded_refunds;
-    let gross = -input.amount - transfer.charges;
-    payment::require_at_most(gross, most, ErrorCode::BillingRefundTooMuch, &currency)?;
-    plan.add(&input.about, &currency, input.amount, transfer)?;
+    let mut sources = vec![(input.about.clone(), most)];
+    for item in credited {
+        let free = find_item(workspace, &item)?.map_or(0, |credit| credit.free_in(&currency));
+        sources.push((item, free));
+    }
+    let mut left = -input.amount - transfer.charges;
+    let refundable: i64 = sources.iter().map(|(_, free)| free).sum();
+    payment::require_at_most(left, refundable, ErrorCode::BillingRefundTooMuch, &currency)?;
+    for (item, free) in sources {
+        let share = left.min(free);
+        if share > 0 {
+            plan.add(&item, &currency, -share - transfer.charges, transfer.clone())?;
+            // The first part carries them.
+            transfer.charges = 0;
+            left -= share;
+        }
+    }
     let amount = values::money(&Money {
         amount: -input.amount,
         currency,

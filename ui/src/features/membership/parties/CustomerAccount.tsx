@@ -241,7 +241,7 @@ export function SupplierAccountSection({ subject }: { subject: string }) {
         <ButtonRow>
           <MoneyButton side={side} form="receipt" about={subject} />
           {holdsMoney && <MoneyButton side={side} form="move" about={subject} />}
-          {holdsMoney && <MoneyButton side={side} form="refund" about={subject} />}
+          {(holdsMoney || account.credits) && <MoneyButton side={side} form="refund" about={subject} />}
           <StatementButton side={side} customer={subject} />
         </ButtonRow>
         {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}

@@ -1,6 +1,6 @@
 // The page of a payment to a supplier, of its refund or of a reallocation, and of their correction.
 
-import type { PayableBook, PlacedLine } from "../../../api/generated";
+import type { CustomerAccount, PayableBook, PlacedLine } from "../../../api/generated";
 import { useCall, useCallMutation, useHasLoaded, useSubject } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
@@ -21,12 +21,20 @@ interface Props extends FormPageProps {
 }
 
 /** What the supplier holds of ours on an item, the largest first. */
-function refundable(book: PayableBook | null, item: string): Claim[] {
+function refundable(book: PayableBook | null, item: string, account?: CustomerAccount): Claim[] {
   const invoice = book?.invoices.find(
     ({ id, source, subject }) => id === item || (source === "ledger" && subject === item),
   );
   if (invoice) return [{ currency: invoice.currency, open: Math.max(-invoice.open, 0), reports: [] }];
-  const claims = (book?.advances ?? []).map(({ currency, free }) => ({ currency, open: free, reports: [] }));
+  const ofAccount = account?.balances.map(({ currency, on_account = 0 }) => ({
+    currency,
+    free: on_account + (account.credits?.[currency] ?? 0),
+  }));
+  const claims = (ofAccount ?? book?.advances ?? []).map(({ currency, free }) => ({
+    currency,
+    open: free,
+    reports: [],
+  }));
   return claims.sort((a, b) => b.open - a.open);
 }
 
@@ -35,10 +43,15 @@ function Refund({ replaced, ...props }: Props & { replaced?: PlacedLine }) {
   const book = useCall({ call: "payable-book", subject: props.about });
   const { f } = useLocale();
   const firm = useSubject(book.data?.supplier).data?.row;
+  const item = replaced?.item ?? props.supplier.item ?? props.about;
+  const enabled = !replaced && item === props.about && /^part(y|ner):/.test(item);
+  const account = useCall({ call: "customer-account", subject: item, side: "supplier", limit: 1 }, { enabled });
   if (!detail.data) return <QueryStatus query={detail} />;
   if (!book.isSuccess) return <QueryStatus query={book} />;
-  const item = replaced?.item ?? props.supplier.item ?? props.about;
-  const choices = replaced ? [{ currency: replaced.line.currency, open: 0, reports: [] }] : refundable(book.data, item);
+  if (account.isLoading || account.isError) return <QueryStatus query={account} />;
+  const choices = replaced
+    ? [{ currency: replaced.line.currency, open: 0, reports: [] }]
+    : refundable(book.data, item, account.data);
   const [claim] = choices;
   if (!claim) return <ErrorBanner error={{ code: "billing.refund-too-much", values: { expected: "0" } }} />;
   const supplier = { ...props.supplier, item };
@@ -47,6 +60,12 @@ function Refund({ replaced, ...props }: Props & { replaced?: PlacedLine }) {
   return (
     <PaymentForm {...props} {...{ claim, choices, supplier, subtitle }} detail={detail.data} earlier={replaced?.line} />
   );
+}
+
+/** The transfer that the parts make up. With several, it concerns the supplier's whole account. */
+function joined(whole: PlacedLine, { line, supplier }: PlacedLine): PlacedLine {
+  const transfer = { ...whole.line.transfer, charges: whole.line.transfer.charges + line.transfer.charges };
+  return { ...whole, item: supplier, line: { ...whole.line, amount: whole.line.amount + line.amount, transfer } };
 }
 
 function Correction({ payment, ...props }: Props & { payment: string }) {
@@ -59,9 +78,9 @@ function Correction({ payment, ...props }: Props & { payment: string }) {
     const signing = { review: review.data, kind: "marketplace.voided", after: ["subject", props.about], draft };
     return <ReviewScreen {...signing} names={{}} summary={<span />} onBack={review.reset} />;
   }
-  const first = parts.data?.[0];
-  if (!first || !hasLoaded) return <QueryStatus query={parts} />;
-  const { amount, transfer } = first.line;
+  const whole = parts.data?.length ? parts.data.reduce(joined) : undefined;
+  if (!whole || !hasLoaded) return <QueryStatus query={parts} />;
+  const { amount, transfer } = whole.line;
   const title = joinParts(t("correct.action"), f.date(transfer.day), transfer.reference);
   return (
     <>
@@ -76,7 +95,7 @@ function Correction({ payment, ...props }: Props & { payment: string }) {
         </SecondaryButton>
       </section>
       <ErrorBanner error={review.error} />
-      {amount < 0 && !transfer.moved ? <Refund {...props} replaced={first} /> : <ReceiptForm {...props} />}
+      {amount < 0 && !transfer.moved ? <Refund {...props} replaced={whole} /> : <ReceiptForm {...props} />}
     </>
   );
 }
