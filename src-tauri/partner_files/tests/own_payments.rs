@@ -142,6 +142,16 @@ fn a_payment_that_the_supplier_books_in_another_currency_counts_once() {
     firms.seller_signs(json!({ "call": "receipt-review", "input": input }));
     firms.send("O-2");
     assert_eq!(firms.owed(), json!({ "I-1": 70_000, "I-2": TOTAL }));
+
+    let is_asked = || {
+        let home = firms.buyer.call(json!({ "call": "home" }));
+        home.to_string().contains("supplier-booking-doubtful")
+    };
+    assert!(!is_asked());
+    firms.post(first, "I-1", "payment", 10_000);
+    firms.book("invoice", "I-2", 11_000);
+    firms.send("O-2");
+    assert!(is_asked(), "neither side states both amounts");
 }
 
 #[test]

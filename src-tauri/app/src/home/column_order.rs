@@ -32,7 +32,14 @@ const FIRST_CODES: [&str; 18] = [
 ];
 
 /// Codes that the releases did not have, and that must not displace their entries.
-const LAST_CODES: &[&str] = &["parcels-recalled", "order-to-ship", "cancelled-order-packed"];
+const LAST_CODES: &[&str] = &[
+    "parcels-recalled",
+    "order-to-ship",
+    "cancelled-order-packed",
+    "supplier-booking-doubtful",
+    "supplier-hs-code",
+    "supplier-net-mass",
+];
 
 /// Sorts the groups of a column by their names.
 pub(super) fn group_key(name: &str) -> (bool, usize, Reverse<Option<String>>) {

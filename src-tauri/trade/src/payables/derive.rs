@@ -155,6 +155,9 @@ impl Account<'_> {
             self.add_lines(&payable.id, &payable.number, &invoice.lines)?;
             self.remind(invoice, payable)?;
             self.report_unmatched(invoice, &balance)?;
+            if !balance.surplus.is_empty() {
+                self.ask_about_booking(&payable.id, &payable.number, &payable.currency)?;
+            }
         }
         for deposit in self.reader.deposits(holder)?.iter() {
             self.add_deposit(deposit, &sources)?;
@@ -312,6 +315,15 @@ impl Account<'_> {
         Ok(())
     }
 
+    fn ask_about_booking(&self, item: &str, number: &str, currency: &str) -> Result<()> {
+        let amount = reconcile::doubtful(self.derivation.workspace, item)?;
+        if amount > 0 {
+            let entry = self.reminder("supplier-booking-doubtful", number, amount, currency)?;
+            self.derivation.add_task(HomeColumn::Now, entry);
+        }
+        Ok(())
+    }
+
     fn report_unmatched(&mut self, invoice: &Invoice, balance: &Balance) -> Result<()> {
         let payable = &balance.payable;
         let as_of = invoice.document().map_or(0, |document| document.as_of);
@@ -371,6 +383,9 @@ impl Account<'_> {
         {
             let entry = self.reminder("supplier-deposit-held", "", advance.free, &advance.currency)?;
             self.derivation.add_task(HomeColumn::Waiting, entry);
+        }
+        if !deposit.surplus.is_empty() {
+            self.ask_about_booking(&advance.id, "", &advance.currency)?;
         }
         let is_current = sources.is_on_ledger || !is_purchase;
         let unmatched = Unmatched {

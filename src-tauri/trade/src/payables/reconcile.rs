@@ -6,7 +6,7 @@
 
 use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
-use super::tally::{day_number, is_near};
+use super::tally::{DATE_TOLERANCE, day_number, is_near};
 use super::types::SupplierLineKind;
 use crate::billing::query::pro_rata;
 use crate::billing::roles::MONEY_HOLDERS;
@@ -26,6 +26,8 @@ use workspace::read_model::{self, Derivation, Role};
 const HOLDERS: &str = "payable-holders";
 /// Local store namespace of [`recorded_elsewhere`], by item.
 const ELSEWHERE: &str = "payable-elsewhere";
+/// Local store namespace of [`doubtful`], by item.
+const DOUBTFUL: &str = "payable-doubtful";
 /// Under a holder and a stem key, which a line break separates, until [`HOLDERS`] has them.
 const UNLISTED: Role = Role::new("payable-unlisted", MONEY_HOLDERS);
 /// What only the supplier has booked, by supplier, ranked by day. Its data is the [`Unmatched`].
@@ -147,6 +149,12 @@ pub(super) fn recorded_elsewhere(workspace: &Workspace, item: &str) -> Result<i6
     Ok(workspace.local_store.get_as(ELSEWHERE, item)?.unwrap_or_default())
 }
 
+/// What only the supplier has booked on an item, just after an unconfirmed payment of ours in another currency. Neither
+/// side has stated a rate, so only a person can tell whether they are the same money.
+pub(super) fn doubtful(workspace: &Workspace, item: &str) -> Result<i64> {
+    Ok(workspace.local_store.get_as(DOUBTFUL, item)?.unwrap_or_default())
+}
+
 pub(super) fn report_holders(derivation: &Derivation<'_>, holders: &BTreeSet<(String, Subject)>) -> Result<()> {
     for (stem, holder) in holders {
         if !holders_of(derivation.workspace, stem)?.contains(holder) {
@@ -187,7 +195,14 @@ fn read_unmatched(model: ReadModel<'_>, role: Role, account: &str, from: i64) ->
     Ok(found)
 }
 
-fn match_account(model: ReadModel<'_>, account: &str, matched: &mut BTreeMap<String, i64>) -> Result<()> {
+/// Amounts by item.
+#[derive(Default)]
+struct Matches {
+    elsewhere: BTreeMap<String, i64>,
+    doubtful: BTreeMap<String, i64>,
+}
+
+fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Result<()> {
     let mut ours = read_unmatched(model, UNCONFIRMED, account, 0)?;
     let Some(&(first, _)) = ours.first() else { return Ok(()) };
     let mut theirs = read_unmatched(model, SURPLUS, account, first)?;
@@ -207,9 +222,16 @@ fn match_account(model: ReadModel<'_>, account: &str, matched: &mut BTreeMap<Str
                     let common = own.min(stated);
                     payment.take(common, own);
                     let amount = surplus.take(common, stated);
-                    *matched.entry(surplus.item.clone()).or_default() += amount;
+                    *found.elsewhere.entry(surplus.item.clone()).or_default() += amount;
                 }
             }
+        }
+    }
+    for (booked, surplus) in theirs.iter().filter(|(_, surplus)| surplus.amount > 0) {
+        let start = ours.partition_point(|(paid, _)| paid + DATE_TOLERANCE < *booked);
+        let mut recent = ours.iter().skip(start).take_while(|(paid, _)| paid <= booked);
+        if recent.any(|(_, payment)| payment.amount > 0 && payment.comparable(surplus).is_none()) {
+            *found.doubtful.entry(surplus.item.clone()).or_default() += surplus.amount;
         }
     }
     Ok(())
@@ -217,13 +239,20 @@ fn match_account(model: ReadModel<'_>, account: &str, matched: &mut BTreeMap<Str
 
 /// Returns whether anything has changed.
 fn match_payments(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
-    let mut matched = BTreeMap::new();
+    let mut found = Matches::default();
     for (account, _) in model.targets(SURPLUS.name, "")? {
-        match_account(model, &account, &mut matched)?;
+        match_account(model, &account, &mut found)?;
     }
+    let has_new_matches = store_amounts(workspace, ELSEWHERE, found.elsewhere)?;
+    let has_new_doubts = store_amounts(workspace, DOUBTFUL, found.doubtful)?;
+    Ok(has_new_matches || has_new_doubts)
+}
+
+/// Replaces the amounts of a namespace, and returns whether any has changed.
+fn store_amounts(workspace: &Workspace, namespace: &'static str, mut matched: BTreeMap<String, i64>) -> Result<bool> {
     let store = &workspace.local_store;
     let mut outdated = Vec::new();
-    for (item, amount) in store.list_with_damaged::<i64>(ELSEWHERE)? {
+    for (item, amount) in store.list_with_damaged::<i64>(namespace)? {
         if !matched.contains_key(&item) {
             outdated.push(item);
         } else if matched.get(&item) == amount.as_ref() {
@@ -233,9 +262,9 @@ fn match_payments(workspace: &Workspace, model: ReadModel<'_>) -> Result<bool> {
     if matched.is_empty() && outdated.is_empty() {
         return Ok(false);
     }
-    store.delete_all(ELSEWHERE, outdated.into_iter())?;
+    store.delete_all(namespace, outdated.into_iter())?;
     store.put_all(
-        ELSEWHERE,
+        namespace,
         matched.into_iter().map(|(item, amount)| (item, json!(amount))),
     )?;
     Ok(true)

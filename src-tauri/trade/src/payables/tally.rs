@@ -10,7 +10,7 @@ use chrono::{Datelike as _, NaiveDate};
 /// Banks keep at most a twentieth of a transfer.
 const FEE_DIVISOR: i64 = 20;
 /// By how many days two people's dates for one payment may differ.
-const DATE_TOLERANCE: i64 = 5;
+pub(super) const DATE_TOLERANCE: i64 = 5;
 
 pub(super) fn day_number(day: &str) -> i64 {
     day.parse().map_or(0, |day: NaiveDate| day.num_days_from_ce().into())
