@@ -458,4 +458,20 @@ fn one_refund_settles_several_credits_and_is_corrected_as_one() {
     assert_eq!(account.open(), [0, 0]);
     account.sign(void(&account.id("back")));
     assert_eq!(account.open(), [-3_000, -2_000]);
+
+    let history = call_ok(
+        app,
+        json!({ "call": "payable-history", "subject": account.supplier, "number": "RE-2" }),
+    );
+    let events = history.as_array().unwrap().iter().rev();
+    assert_eq!(
+        Value::from_iter(events.map(|event| json!([event["action"], event["amount"]["amount"]]))),
+        json!([
+            ["entered", -2_000],
+            ["refunded", -1_000],
+            ["taken-back", -1_000],
+            ["refunded", -2_000],
+            ["taken-back", -2_000]
+        ])
+    );
 }

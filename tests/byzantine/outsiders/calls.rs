@@ -293,6 +293,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "supplier-invoices", "order": subject, "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "payable-book", "subject": subject }),
+            json!({ "call": "payable-history", "subject": subject }),
             json!({ "call": "payables", "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "supplier-returnable", "order": subject }),
             json!({ "call": "review-supplier-return", "order": subject }),

@@ -387,6 +387,8 @@ function cannedGoodsReply(request: Call): unknown {
     case "payable-book":
     case "invoice-match":
       return null;
+    case "payable-history":
+      return [];
     case "payables":
       return { rows: [], total: 0, open: [] };
     case "supplier-articles":

@@ -1,5 +1,6 @@
 //! The calls of `payables`.
 
+use super::history::{PayableEvent, history};
 use super::types::{PayableBook, PayableFilter, PayablePage, Posting, SupplierInvoiceInput, SupplierInvoicePage};
 use crate::purchases::settlement::settlement;
 use base::convert::check_limit;
@@ -34,6 +35,19 @@ calls!(
             without_members: false,
         };
         super::page(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)
+    }
+
+    /// Who has entered, corrected or removed a supplier's invoices and our payments, the newest first.
+    fn payable_history(
+        workspace: &Workspace,
+        /// As for `payable-book`.
+        #[ts(type = "string")]
+        subject: ledger::Subject,
+        /// Only the invoice with this number.
+        #[ts(optional)]
+        number: Option<String>,
+    ) -> Result<Vec<PayableEvent>> {
+        history(workspace, &subject, number.as_deref())
     }
 
     /// What we owe and have paid on a subject; null if it has no supplier, or this computer reads no prices.

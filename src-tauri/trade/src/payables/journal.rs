@@ -88,6 +88,8 @@ pub(super) struct JournalEntry {
     /// The purchase, member's invoice or supplier, which tells whose invoice it is.
     pub holder: Subject,
     pub fact: Fact,
+    #[serde(skip)]
+    pub record: Option<ledger::Hash>,
 }
 
 impl Details for JournalEntry {
@@ -101,6 +103,7 @@ impl Fact {
         JournalEntry {
             holder: holder.clone(),
             fact: self,
+            record: None,
         }
     }
 
@@ -159,6 +162,7 @@ pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<Jou
                 own.record = Some(record.id());
                 own.signed = days::signed_at(&decoded.stored).millis();
             }
+            entry.record = Some(record.id());
             entries.push(entry);
         } else if !workspace.private.is_erased(&record.id(), JournalEntry::NAME)? {
             return Err(ErrorCode::DetailsNotHere.into());

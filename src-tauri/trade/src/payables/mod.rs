@@ -11,6 +11,7 @@ mod derive;
 mod documents;
 mod entering;
 mod grouping;
+mod history;
 mod journal;
 mod numbers;
 mod paying;

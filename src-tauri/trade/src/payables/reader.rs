@@ -59,7 +59,7 @@ pub(super) struct Reader<'a> {
     pub unlisted: BTreeSet<(String, Subject)>,
     pub deposits: BTreeMap<Subject, Rc<Vec<Deposit>>>,
     sources: BTreeMap<Subject, Option<Rc<Sources>>>,
-    journals: BTreeMap<Subject, Rc<Vec<JournalEntry>>>,
+    pub journals: BTreeMap<Subject, Rc<Vec<JournalEntry>>>,
     invoices: BTreeMap<Subject, Rc<Vec<Invoice>>>,
 }
 

@@ -22,6 +22,7 @@ import { useLocale } from "../../../shared/format";
 import { replaceRoute, subjectUrl } from "../../../shared/route";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { CreditNoteButton } from "./CreditNoteForm";
+import { PayableHistory } from "./History";
 import { OwnLines } from "./Lines";
 import { CorrectInvoiceButton } from "./SupplierChoice";
 
@@ -125,6 +126,7 @@ export function SupplierInvoicePage({ subject, number }: { subject: string; numb
         {invoice.source === "file" && <Hint>{t("payables.from-file")}</Hint>}
       </div>
       <PayableMoney invoice={invoice} />
+      <PayableHistory subject={invoice.subject} number={number} />
     </PageFrame>
   ));
 }

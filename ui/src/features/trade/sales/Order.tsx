@@ -22,6 +22,7 @@ import {
   useAwaitsDeposit,
   useIsBilledOut,
 } from "../billing/OrderBilling";
+import { PayableHistory } from "../payables/History";
 import { PurchaseReceipts } from "../purchases/Receipts";
 import { OrderFigures } from "./Figures";
 import { LeftoverShipments, OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
@@ -203,6 +204,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderReturns detail={detail} view={view} />
       <ConversationSection detail={detail} />
       <TimelineSection detail={detail} />
+      {role === "buying" && <PayableHistory subject={view.subject} />}
     </DetailPage>
   );
 }
