@@ -78,6 +78,12 @@ fn purchase_pages(link: &Link<'_>, book: &Book) -> Outcome {
             .office
             .call(json!({ "call": "payable-book", "subject": subject }))?;
         let invoices = (0..book.invoices.len()).filter(|at| book.invoices[*at].purchase == purchase);
+        let open: i64 = invoices.clone().map(|at| book.open(at)).sum();
+        same(
+            ("open on purchase", purchase),
+            whole(&page["settlement"]["open"][0]["amount"]),
+            open,
+        )?;
         same_invoices("purchase", &page["invoices"], invoices, book)?;
         let shown = ["paid", "free"].map(|name| whole(&page["advances"][0][name]));
         let modelled = [book.paid(Holder::Deposit(purchase)), book.unused_deposit(purchase)];
