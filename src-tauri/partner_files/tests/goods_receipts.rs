@@ -49,6 +49,12 @@ impl Purchase {
 
     /// With the seller, whose shipment has left Ningbo.
     fn from_member(network: &TestNetwork, incoterm: &str, named_place: &Value) -> (Self, Machine) {
+        let (purchase, seller) = Self::agreed_with_member(network, incoterm, named_place);
+        purchase.ship(&seller);
+        (purchase, seller)
+    }
+
+    fn agreed_with_member(network: &TestNetwork, incoterm: &str, named_place: &Value) -> (Self, Machine) {
         let seller = network.join("Ningbo Lamps", "CN", "exporter");
         let buyer = network.join("Rhein Import", "DE", "buyer");
         let product = product(&seller, "LAMP", "Lamp");
@@ -69,25 +75,27 @@ impl Purchase {
             json!({}),
         );
         let draft = json!({ "call": "goods-receipt-draft", "order": order });
-        assert_eq!(
-            buyer.app().call(draft.clone()).unwrap_err()["code"],
-            "purchase.not-shipped"
-        );
+        assert_eq!(buyer.app().call(draft).unwrap_err()["code"], "purchase.not-shipped");
+        (Self { buyer, order, product }, seller)
+    }
+
+    fn ship(&self, seller: &Machine) {
+        let Self { buyer, order, .. } = self;
+        let draft = json!({ "call": "goods-receipt-draft", "order": order });
         let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
         let planned = json!({ "number": "S-1", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
             "orders": [order], "legs": [leg] });
         seller.sign("logistics.shipment-planned.1", planned, json!({}));
         let shipment = seller.subject("shipment", "S-1");
-        pack_lots(&seller, &shipment);
+        pack_lots(seller, &shipment);
         event(
-            &seller,
+            seller,
             "logistics.departed.1",
             json!({ "shipment": shipment, "mode": "vessel" }),
         );
         let page = json!({ "call": "open", "subject": shipment });
         buyer.wait_until(&page, "the departure", |page| page["view"]["stage"] == "under-way");
         buyer.wait_until(&draft, "both lots", |draft| draft["lines"][1]["number"] == "YB");
-        (Self { buyer, order, product }, seller)
     }
 
     fn receipts(&self) -> Value {
@@ -211,6 +219,36 @@ fn advised_lots_follow_the_receipt_and_are_under_way_after_its_void() {
         .buyer
         .call(json!({ "call": "stock-on-hand", "subject": purchase.product }));
     assert_eq!(stock["under_way"], json!([pieces(100)]));
+}
+
+#[test]
+fn goods_that_are_received_before_a_member_packs_count_once_and_follow_its_lots() {
+    let network = TestNetwork::new(1);
+    let (purchase, seller) = Purchase::agreed_with_member(&network, "FOB", &place("Ningbo", "CNNBO"));
+    let buyer = &purchase.buyer;
+    let page = json!({ "call": "open", "subject": purchase.order });
+    buyer.wait_until(&page, "the acceptance", |page| page["view"]["stage"] == "agreed");
+    let mut request = purchase.request(&[("YA", 60, 0), ("YB", 40, 0)]);
+    request["input"]["ahead"] = json!(true);
+    assert!(has_effect(&purchase.submit(request), "ahead"));
+    assert_eq!(purchase.books(), [100, 0, 100]);
+
+    purchase.ship(&seller);
+    buyer.wait_until(&json!({ "call": "home" }), "the question", |home| {
+        home.to_string().contains("receipt-ahead")
+    });
+    let of_late_shipment = |count: i64| {
+        let mut request = purchase.request(&[("YA", count, 0), ("YB", 0, 0)]);
+        request["input"]["shipment"] = json!(seller.subject("shipment", "S-1"));
+        request
+    };
+    assert!(has_effect(&buyer.call(of_late_shipment(60)), "after-ahead"));
+    purchase.submit(of_late_shipment(0));
+    assert_eq!(purchase.books(), [100, 0, 100]);
+    assert!(!purchase.is_on_home("receipt-ahead"));
+    let recall = json!({ "call": "recall-impact", "scope": { "subjects": [seller.subject("lot", "YA")] } });
+    assert_eq!(buyer.call(recall.clone())["balances"][0]["on_hand"], pieces(60));
+    assert_eq!(seller.call(recall)["balances"][0]["with_customers"], pieces(60));
 }
 
 #[test]

@@ -34,9 +34,13 @@ const FIRST_CODES: [&str; 18] = [
 /// Codes that the releases did not have, and that must not displace their entries.
 const LAST_CODES: &[&str] = &[
     "parcels-recalled",
+    "parcel-returned-twice",
+    "parcel-return-incomplete",
     "order-to-ship",
     "cancelled-order-packed",
     "supplier-booking-doubtful",
+    "recall-late-holder",
+    "receipt-ahead",
     "supplier-hs-code",
     "supplier-net-mass",
 ];

@@ -26,6 +26,10 @@ fn received(
             let Payload::GoodsReceived(receipt) = &payload else {
                 continue;
             };
+            // What the buyer has received ahead, in a shipment of its own, is left out of its count of ours.
+            if receipt.shipment.owner() != shipment.owner() {
+                return Ok(BTreeMap::new());
+            }
             if receipt.shipment != *shipment || receipt.order != *order {
                 continue;
             }

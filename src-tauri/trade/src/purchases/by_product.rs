@@ -6,7 +6,7 @@ use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Purchase, is_purchase};
 use super::types::{LotSource, ReceiptStock};
-use super::{draft, receipt, warnings};
+use super::{ahead, draft, receipt, warnings};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -193,7 +193,7 @@ pub fn complete_counts(
         let is_shared = |product| purchases.iter().filter(|one| one.article(product).is_some()).count() > 1;
         let is_guessed = (delivery.lots.iter()).any(|lot| lot.source == LotSource::Advised && is_shared(&lot.product));
         let lines = draft::proposed_lines(workspace, &delivery)?;
-        if !is_guessed && !lines.is_empty() {
+        if !is_guessed && !lines.is_empty() && ahead::repeated_by(workspace, purchase, shipment)?.is_none() {
             counts.extend(purchase.count_record(shipment, at, |article| total(&lines, article)));
         }
     }

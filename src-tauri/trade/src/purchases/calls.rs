@@ -22,8 +22,11 @@ calls!(
         /// Without it, the next delivery.
         #[ts(optional, type = "string")]
         shipment: Option<Subject>,
+        /// Propose a receipt even if a member has packed nothing yet.
+        #[ts(optional)]
+        ahead: Option<bool>,
     ) -> Result<GoodsReceiptDraft> {
-        draft::draft(workspace, &order, shipment.as_ref())
+        draft::draft(workspace, &order, shipment.as_ref(), ahead == Some(true))
     }
 
     /// What the deliveries of a purchase have brought, by lot.

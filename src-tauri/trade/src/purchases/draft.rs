@@ -54,18 +54,19 @@ pub(super) fn open_shipments(workspace: &Workspace, purchase: &Purchase) -> Resu
     Ok(open)
 }
 
-/// Refuses another order's shipment, and a member's goods without one.
+/// Refuses another order's shipment, and a member's goods without one unless they are received ahead.
 pub(super) fn checked_shipment(
     workspace: &Workspace,
     purchase: &Purchase,
     shipment: Option<&Subject>,
+    is_ahead: bool,
 ) -> Result<Option<Subject>> {
     match shipment {
         Some(shipment) if !purchase.shipments.contains(shipment) => Err(ErrorCode::PurchaseOtherShipment
             .at("shipment")
             .with("value", number_of(shipment))),
         Some(shipment) if can_be_received(workspace, shipment)? => Ok(Some(shipment.clone())),
-        None if !purchase.is_from_member() => Ok(None),
+        None if is_ahead || !purchase.is_from_member() => Ok(None),
         _ => Err(ErrorCode::PurchaseNotShipped.with("value", &purchase.view.number)),
     }
 }
@@ -268,7 +269,12 @@ fn of_shipment(
 }
 
 /// The receipt of a shipment. Without one: a receipt that the order can count now, or else the next delivery.
-pub(super) fn draft(workspace: &Workspace, order: &Subject, shipment: Option<&Subject>) -> Result<GoodsReceiptDraft> {
+pub(super) fn draft(
+    workspace: &Workspace,
+    order: &Subject,
+    shipment: Option<&Subject>,
+    is_ahead: bool,
+) -> Result<GoodsReceiptDraft> {
     let purchase = Purchase::load(workspace, order)?;
     let blank = blank(workspace, &purchase)?;
     let mut tracked = purchase.view.shipments.iter().zip(&purchase.shipments);
@@ -277,6 +283,7 @@ pub(super) fn draft(workspace: &Workspace, order: &Subject, shipment: Option<&Su
         workspace,
         &purchase,
         shipment.or(to_count).or(blank.open_shipments.first()),
+        is_ahead,
     )? {
         Some(shipment) => of_shipment(workspace, &purchase, &shipment, blank),
         None => Ok(blank),

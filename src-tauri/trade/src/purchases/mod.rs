@@ -1,5 +1,6 @@
 //! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
 
+mod ahead;
 pub(crate) mod arrival;
 pub mod articles;
 mod billable;

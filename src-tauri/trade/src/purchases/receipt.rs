@@ -5,7 +5,7 @@ use super::delivery::Delivery;
 use super::entry::{Entry, Line, total};
 use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
-use super::{draft, expected, input, lots, warnings};
+use super::{ahead, draft, expected, input, lots, warnings};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::counts::lot_state;
 use goods::supply_chain::receipts::{self, Receipt};
@@ -116,13 +116,14 @@ fn clear_dates(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery
 }
 
 /// The shipment that an input is about; none if one must be made.
-fn choose_shipment(workspace: &Workspace, purchase: &Purchase, named: Option<&Subject>) -> Result<Option<Subject>> {
+fn choose_shipment(workspace: &Workspace, purchase: &Purchase, input: &GoodsReceiptInput) -> Result<Option<Subject>> {
+    let named = input.shipment.as_ref();
     let open = draft::open_shipments(workspace, purchase)?;
     if named.is_none() && open.len() > 1 {
         let numbers = formats::table::join_names(open.iter().map(number_of));
         return Err(ErrorCode::PurchaseWhichShipment.at("shipment").with("value", numbers));
     }
-    draft::checked_shipment(workspace, purchase, named.or(open.first()))
+    draft::checked_shipment(workspace, purchase, named.or(open.first()), input.ahead == Some(true))
 }
 
 /// The steps of a receipt by lot. The records that the rules accept only once come first, so that all of a second
@@ -133,7 +134,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Correction> 
         return Err(ErrorCode::PurchaseReceivedMeanwhile.with("value", &purchase.view.number));
     }
     let packages = input::packages(input)?;
-    let known = choose_shipment(workspace, &purchase, input.shipment.as_ref())?;
+    let known = choose_shipment(workspace, &purchase, input)?;
     let mut plan = Correction::begin(None)?;
     let shipment = match &known {
         Some(shipment) => shipment.clone(),
@@ -149,6 +150,12 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Correction> 
         find_overdrawn(workspace, &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
     }
     entry.has_made_shipment |= known.is_none();
+    if known.is_none() && purchase.is_from_member() {
+        explain(&mut plan, "consequence.purchase-ahead", &shipment);
+    }
+    if !is_empty && let Some(earlier) = ahead::repeated_by(workspace, &purchase, &shipment)? {
+        explain(&mut plan, "consequence.purchase-after-ahead", &earlier);
+    }
     warnings::explain_shortages(&mut plan, &delivery, &entry);
     warnings::explain_doubts(&mut plan, &delivery, &entry);
     if entry.at.as_ref() != delivery.arrived() {

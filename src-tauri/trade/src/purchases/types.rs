@@ -39,6 +39,8 @@ pub struct GoodsReceiptInput {
     /// Without it: the purchase's open shipment, or else a new one.
     #[ts(optional, type = "string")]
     pub shipment: Option<Subject>,
+    /// Lets it make a shipment and lots for the goods of a member that has packed nothing yet.
+    pub ahead: Option<bool>,
     /// When the goods arrived. Without it: today, or the day of the receipt that is corrected.
     pub day: Option<String>,
     /// The country of origin of new lots.

@@ -2,11 +2,11 @@
 
 use super::arrival::explain;
 use super::delivery::Delivery;
-use super::draft;
 use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
+use super::{ahead, draft};
 use base::error::{ErrorCode, Result};
 use formats::table::join_names;
 use goods::supply_chain::booking::booking_day;
@@ -246,8 +246,13 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         let Some(delivery) = if_here(Delivery::load(workspace, &purchase, shipment))? else {
             continue;
         };
-        let Some(at) = delivery.arrived() else { continue };
         let task = |code| home_entry(code, None, None, &[("shipment", number_of(shipment))]);
+        let Some(at) = delivery.arrived() else {
+            if !delivery.lots.is_empty() && ahead::repeated_by(workspace, &purchase, shipment)?.is_some() {
+                derivation.add_task(HomeColumn::Now, task("receipt-ahead"));
+            }
+            continue;
+        };
         if if_here(differences(workspace, &delivery))?.is_some_and(|found| !found.is_empty()) {
             derivation.add_task(HomeColumn::Now, task("receipt-differs"));
         } else if !sent.to_count && draft::status(workspace, &delivery)? == GoodsReceiptStatus::ToComplete {

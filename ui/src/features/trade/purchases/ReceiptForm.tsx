@@ -34,6 +34,8 @@ interface Start {
   shipment?: string;
   saved?: ReceiptValues;
   prepared?: Prepared;
+  /** A member has packed nothing yet. */
+  ahead?: boolean;
 }
 
 function startOf({ savedDraft, prefill }: FormPageProps): Start {
@@ -72,7 +74,10 @@ function DeliveryChoice({ page, detail }: { page: FormPageProps; detail: Detail 
   const { t } = useLocale();
   const order = detail.row.subject;
   const [start, setStart] = useState(() => startOf(page));
-  const asked = useCall({ call: "goods-receipt-draft", order, shipment: start.shipment }, { fresh: true });
+  const asked = useCall(
+    { call: "goods-receipt-draft", order, shipment: start.shipment, ahead: start.ahead },
+    { fresh: true },
+  );
   // A refusal leaves the cached draft of an earlier delivery in `data`. A later one must not close the form.
   const [hasAnswer, setHasAnswer] = useState(false);
   if (!hasAnswer && asked.isFetchedAfterMount && asked.isSuccess) setHasAnswer(true);
@@ -84,7 +89,15 @@ function DeliveryChoice({ page, detail }: { page: FormPageProps; detail: Detail 
     return asked.isError ? <QueryError query={asked} /> : <LoadingSkeleton />;
   return (
     <Banner tone="late" title={errorMessage(t, asked.error)} id="not-shipped">
-      <SecondaryButton onClick={() => replaceRoute(["subject", order])}>{t("common.back")}</SecondaryButton>
+      <ButtonRow>
+        <SecondaryButton onClick={() => replaceRoute(["subject", order])}>{t("common.back")}</SecondaryButton>
+        <SecondaryButton
+          onClick={() => setStart({ ...start, shipment: undefined, ahead: true })}
+          data-testid="receive-ahead"
+        >
+          {t("goods-receipt.ahead")}
+        </SecondaryButton>
+      </ButtonRow>
     </Banner>
   );
 }
@@ -195,7 +208,8 @@ function ReceiptForm({ page, detail, start, latest, choose }: ReceiptFormProps) 
   const set = (change: Partial<ReceiptValues>) => form.change((before) => ({ ...before, ...change }));
   const onReview = () =>
     form.submit(async () => {
-      if (typos.length === 0) setReview(await call({ call: "review-goods-receipt", input }));
+      if (typos.length === 0)
+        setReview(await call({ call: "review-goods-receipt", input: { ...input, ahead: start.ahead } }));
       return [];
     });
   useShortcuts({ "ctrl+enter": onReview }, !review);

@@ -92,7 +92,14 @@ it("corrects a lot's number, and shows a refusal at its line", async () => {
 
 it("says what to do if a member has shipped nothing", async () => {
   const refusal = { code: "purchase.not-shipped", field: null, values: { value: "PO-1" }, retry: false };
-  renderPurchase(NEW, { "goods-receipt-draft": () => Promise.reject(refusal) });
+  const transport = renderPurchase(NEW, {
+    "goods-receipt-draft": ({ ahead }: { ahead?: boolean }) => (ahead ? NEW : Promise.reject(refusal)),
+  });
   await click("action-marketplace.received");
   expect(await screen.findByTestId("not-shipped")).toHaveTextContent("Ask the supplier");
+  await click("receive-ahead");
+  await click("review");
+  await waitFor(() =>
+    expect(requestsOf(transport, "review-goods-receipt")).toMatchObject([{ input: { ahead: true } }]),
+  );
 });
