@@ -7,12 +7,20 @@ use std::collections::BTreeSet;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
+/// An export may add a title, turn the words round, or mask a name as `张*`.
+fn is_same_name(one: &str, other: &str) -> bool {
+    let is_within = |short: &str, long: &str| {
+        let words = BTreeSet::from_iter(tokenize(long));
+        short.contains('*') || tokenize(short).iter().all(|word| words.contains(word))
+    };
+    spelling_key(one) == spelling_key(other) || is_within(one, other) || is_within(other, one)
+}
+
 impl ConsumerAddress {
     /// Whether both reach the same person at the same place. Exports differ in how they write one address.
     pub fn is_like(&self, other: &Self) -> bool {
         let place = |one: &Self| [&one.street.concat(), &one.postcode, &one.country].map(|part| spelling_key(part));
-        let name = |one: &Self| BTreeSet::from_iter(tokenize(&one.name));
-        place(self) == place(other) && name(self) == name(other)
+        place(self) == place(other) && is_same_name(&self.name, &other.name)
     }
 }
 
@@ -113,4 +121,17 @@ pub fn readdress_further(
         changes.extend(super::update(pending, &further, &sale, Some(&recipient))?);
     }
     Ok(changes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_same_name;
+
+    #[test]
+    fn another_spelling_is_no_other_recipient() {
+        for (one, other) in [("张 伟", "张伟"), ("张伟", "张*"), ("Roth, Ada", "Dr. Ada Roth")] {
+            assert!(is_same_name(one, other), "{one}");
+        }
+        assert!(!is_same_name("Ada Roth", "Ada Lang"));
+    }
 }
