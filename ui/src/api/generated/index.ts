@@ -1323,6 +1323,10 @@ export type BillingPage = {
  */
 order: OrderBalance | null, 
 /**
+ * Of an order: how far it is paid by the seller's books, unless this device lacks an amount.
+ */
+settlement?: OrderSettlement, 
+/**
  * Its invoices, oldest first; of an invoice, itself. Only that one has its lines.
  */
 invoices: Array<InvoiceSheet>, 
@@ -1554,7 +1558,11 @@ note: string,
 /**
  * Days by which each shipment's own ETA moves, at most 365.
  */
-days?: number, };
+days?: number, 
+/**
+ * The delayed vessel. Where some containers were rolled onto it, only their ETAs move.
+ */
+rolled_onto?: string, };
 
 export type BulkDraft = { 
 /**
@@ -1615,6 +1623,10 @@ bill_of_lading?: string,
  * The customer's reference.
  */
 reference?: string, 
+/**
+ * The vessel that `eta` is for. Where some containers were rolled onto it, only these get the ETA.
+ */
+rolled_onto?: string, 
 /**
  * Sealed numbers and terms.
  */
@@ -1695,7 +1707,11 @@ fingerprint: string,
 /**
  * What stands against the goods, as a review warns of it.
  */
-concerns?: Array<SigningEffect>, };
+concerns?: Array<SigningEffect>, 
+/**
+ * Likewise the firms that resemble an entry of a sanctions list.
+ */
+sanctions?: Array<SigningEffect>, };
 
 export type BulkResult = { 
 /**
@@ -2401,6 +2417,7 @@ place: string,
  */
 to: string | null, }
 | { "call": "daily-backup", }
+| { "call": "keep-main-computer", }
 | { "call": "set-daily-backup", 
 /**
  * An absolute path; null stops them.
@@ -2931,7 +2948,11 @@ with_spent?: boolean,
 /**
  * Products to skip.
  */
-offset?: number, }
+offset?: number, 
+/**
+ * A part of the number or name of the products.
+ */
+search?: string, }
 | { "call": "stock-on-hand", 
 /**
  * A product or lot.
@@ -3547,6 +3568,15 @@ offset: number,
  * 1–500.
  */
 limit: number, }
+| { "call": "payable-history", 
+/**
+ * As for `payable-book`.
+ */
+subject: string, 
+/**
+ * Only the invoice with this number.
+ */
+number?: string, }
 | { "call": "payable-book", 
 /**
  * Our purchase, a member's invoice to us, or a supplier for what belongs to no purchase.
@@ -7413,6 +7443,10 @@ share: Bps,
  * Its status.
  */
 stage: ClaimStage, 
+/**
+ * While it is open or disputed: the part of `share` that earlier claims have made due, unless that is met.
+ */
+due_before?: Bps, 
 /**
  * Both settled on it.
  */
@@ -11445,7 +11479,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder";
 
 export type GeneratedFile = { 
 /**
@@ -12355,7 +12389,11 @@ shown: number,
  */
 ranks: Array<number>, 
 /**
- * That of its first entry.
+ * The urgency of each of them.
+ */
+urgencies: Array<Urgency>, 
+/**
+ * That of its most urgent entry.
  */
 urgency: Urgency, };
 
@@ -13322,7 +13360,11 @@ bank: BankNotice | null,
 /**
  * Set if this device lacks its amount, or that of a payment or credit note, so that `balance` may be wrong.
  */
-is_incomplete?: boolean, };
+is_incomplete?: boolean, 
+/**
+ * Set if a part of it is paid, the rest is open, and no dispute or unconfirmed payment says more.
+ */
+is_part_paid?: boolean, };
 
 export type InvoiceSplit = { 
 /**
@@ -13543,6 +13585,10 @@ holder: Holder | null,
  * Its display name; empty for root keys.
  */
 label: string, 
+/**
+ * A numbered label, such as "Computer 2", in the user's language.
+ */
+translated_label?: string, 
 /**
  * The person who works with it.
  */
@@ -16543,6 +16589,28 @@ shipments: Array<ReturnShipment>,
  */
 to_credit: Array<string>, };
 
+export type OrderSettlement = { 
+/**
+ * Its share of what is open of its invoices, in each of their currencies.
+ */
+open: Array<Money>, 
+/**
+ * The numbers of the invoices of which something is open.
+ */
+unpaid: Array<string>, 
+/**
+ * One of those is past its due date.
+ */
+is_overdue: boolean, 
+/**
+ * What is left to invoice, in the order's currency; null if that cannot be told.
+ */
+uninvoiced: number | null, 
+/**
+ * It is invoiced in full, and nothing is left to pay.
+ */
+is_paid: boolean, };
+
 export type OrderSheet = { 
 /**
  * When it was ordered, or else last quoted.
@@ -17667,7 +17735,7 @@ code: PaperGapCode,
  */
 subject: string, };
 
-export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin" | "vat-treatment" | "vat-rate" | "vat-exemption" | "buyer-vat-number" | "departure";
+export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin" | "vat-treatment" | "vat-rate" | "vat-exemption" | "vat-currency" | "buyer-vat-number" | "departure";
 
 export type PaperGoods = { 
 /**
@@ -18391,7 +18459,11 @@ is_whole: boolean,
 /**
  * The records that brought the goods back.
  */
-records: Array<string>, };
+records: Array<string>, 
+/**
+ * One more than that of any entry that its author knew, so equal ones were made apart.
+ */
+position?: number, };
 
 export type ParcelReturnEntry = { reason?: ParcelReturnReason, 
 /**
@@ -18471,7 +18543,11 @@ booked: Array<[string, ParcelReturn]>, next: ParcelReturn,
 /**
  * The delivery costs, duties and fees that are due with `next`.
  */
-delivery: number, };
+delivery: number, 
+/**
+ * The year of the last booked return, if it is over: a correction changes its net sales.
+ */
+earlier_year?: number, };
 
 export type ParcelRole = "part" | "replacement" | "replaced";
 
@@ -19262,7 +19338,37 @@ invoices: Array<Payable>,
 /**
  * By currency; that of a purchase first.
  */
-advances: Array<SupplierAdvance>, };
+advances: Array<SupplierAdvance>, 
+/**
+ * Of a purchase: how far it is invoiced and paid, unless this device lacks an amount.
+ */
+settlement?: OrderSettlement, };
+
+export type PayableEvent = { 
+/**
+ * Its RecordId.
+ */
+record: string, 
+/**
+ * When it was signed, RFC 3339.
+ */
+time: string, 
+/**
+ * The colleague who signed it, if the firm has several computers.
+ */
+clerk: string | null, 
+/**
+ * `entered`, `corrected`, `removed`, `paid`, `credited`, `refunded`, `moved`, `taken-back`, `marked` or `unmarked`.
+ */
+action: string, 
+/**
+ * The invoice's number at that time; empty for a deposit.
+ */
+number: string, 
+/**
+ * The invoice's total, or the amount of the payment.
+ */
+amount: Money | null, };
 
 export type PayableItem = { 
 /**
@@ -20183,7 +20289,15 @@ export type ProductStock = { product: string, number: string, name: LocalText,
 /**
  * The sum of its lots, once for each unit that cannot be converted.
  */
-on_hand: Array<Quantity>, lots: Array<ListedLot>, };
+on_hand: Array<Quantity>, 
+/**
+ * Our single items that are with us today, which `on_hand` leaves out.
+ */
+items?: Array<Quantity>, 
+/**
+ * At most this much of today's stock has left according to EPCIS events.
+ */
+shipped_by_events?: Array<Quantity>, lots: Array<ListedLot>, };
 
 export type ProductView = { 
 /**
@@ -20610,7 +20724,7 @@ quorum_weight: number,
  */
 total_weight: number, };
 
-export type ReadinessStatus = "ready" | "offline" | "halted" | "no-quorum" | "not-voting" | "stale";
+export type ReadinessStatus = "ready" | "offline" | "halted" | "no-quorum" | "not-voting" | "stale" | "not-a-validator";
 
 export type Reading = { 
 /**
@@ -21649,6 +21763,7 @@ export type Replies = {
 "documents": DocumentsPage,
 "document-save": GeneratedFile,
 "daily-backup": DailyBackup,
+"keep-main-computer": DailyBackup,
 "set-daily-backup": DailyBackup,
 "saved-views": Array<SavedView>,
 "save-view": Array<SavedView>,
@@ -21793,6 +21908,7 @@ export type Replies = {
 "review-supplier-return": Review,
 "review-rejected-scrap": Review,
 "payables": PayablePage,
+"payable-history": Array<PayableEvent>,
 "payable-book": PayableBook | null,
 "supplier-lines-confirm": SignResult,
 "supplier-invoices": SupplierInvoicePage,
@@ -22197,6 +22313,10 @@ number_letter?: string,
  */
 time_zone?: string, 
 /**
+ * True if this computer's role may not change it.
+ */
+time_zone_fixed?: boolean, 
+/**
  * did:key of the key in use.
  */
 key: string | null, 
@@ -22274,17 +22394,21 @@ language: string,
  */
 halted: string | null, 
 /**
- * Present while the clock of a solo ledger is implausible.
+ * Present while the clock of a solo ledger or of a sole validator is implausible.
  */
 clock_jump?: ClockJump, 
 /**
- * On a solo ledger: whether a jump of the clock stops signing.
+ * On a solo ledger or a sole validator: whether a jump of the clock stops signing.
  */
 checks_clock?: boolean, 
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */
 exposed_folder?: string, 
+/**
+ * The data folder, if it is in a synchronised folder or on a network drive.
+ */
+synchronised_folder?: string, 
 /**
  * Present after the firm's main computer was restored from a backup, until the user closes it.
  */
@@ -23765,6 +23889,10 @@ number_letter?: string,
  */
 time_zone?: string, 
 /**
+ * True if this computer's role may not change it.
+ */
+time_zone_fixed?: boolean, 
+/**
  * did:key of the key in use.
  */
 key: string | null, 
@@ -23842,17 +23970,21 @@ language: string,
  */
 halted: string | null, 
 /**
- * Present while the clock of a solo ledger is implausible.
+ * Present while the clock of a solo ledger or of a sole validator is implausible.
  */
 clock_jump?: ClockJump, 
 /**
- * On a solo ledger: whether a jump of the clock stops signing.
+ * On a solo ledger or a sole validator: whether a jump of the clock stops signing.
  */
 checks_clock?: boolean, 
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */
 exposed_folder?: string, 
+/**
+ * The data folder, if it is in a synchronised folder or on a network drive.
+ */
+synchronised_folder?: string, 
 /**
  * Present after the firm's main computer was restored from a backup, until the user closes it.
  */
@@ -24392,7 +24524,11 @@ count: number,
 /**
  * Each a serial number, or `FIRST..LAST`.
  */
-runs: Array<string>, };
+runs: Array<string>, 
+/**
+ * The numbers of the other shipments that have some of them, each with the first of these.
+ */
+also_in?: Array<[string, string]>, };
 
 export type Shop = { name: string, 
 /**
@@ -24539,6 +24675,10 @@ is_on_hold?: boolean,
  * The shop had shipped it before we had a parcel, so it is no work.
  */
 is_shipped_elsewhere: boolean, 
+/**
+ * The day on which it was shipped elsewhere, if the export states it.
+ */
+shipped_on?: string, 
 /**
  * All that the shop's newest export calls refunded.
  */
@@ -25190,6 +25330,14 @@ blocked?: Array<Quantity>,
  * The part of `totals` that a recall blocks, ours or a supplier's.
  */
 recalled?: Array<Quantity>, 
+/**
+ * Our single items that are with us today, which `totals` leaves out.
+ */
+items?: Array<Quantity>, 
+/**
+ * At most this much of today's stock has left according to EPCIS events.
+ */
+shipped_by_events?: Array<Quantity>, 
 /**
  * How many stocks match the search.
  */
@@ -26142,6 +26290,10 @@ expires?: string,
  */
 with_rejections?: boolean, 
 /**
+ * True for an open invoice of which a part is paid.
+ */
+is_part_paid?: boolean, 
+/**
  * The day on which a shipment departed.
  */
 departed?: string, 
@@ -26343,6 +26495,10 @@ kept_total: number,
  * How many answers were given for it, which undoing forgets.
  */
 answers?: number, 
+/**
+ * In a preview: the first year before this one whose invoices or sales it removes.
+ */
+earlier_year?: number, 
 /**
  * Why it failed.
  */
