@@ -52,6 +52,17 @@ fn a_file_gives_each_shipment_its_own_goods() {
     assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
     assert_declares(&deal.buyer, &second["entries"][0]["id"], 500);
 
+    let mut amendment = open(&deal.buyer, &json!(deal.buyer.subject("product", "HK-100")))["amendment"].take();
+    amendment["body"]["details"]["hs"] = json!("761510");
+    amendment["body"]["details"]["tariff"] = json!("76151080900");
+    deal.buyer.sign(
+        amendment["kind"].as_str().unwrap(),
+        amendment["body"].clone(),
+        json!({}),
+    );
+    let draft = deal.buyer.call(request(&second["entries"][0]["id"]));
+    assert_eq!(draft["body"]["declaration"]["lines"][0]["tariff"], "7615108090");
+
     let short = &first["entries"][0]["id"];
     deal.receive(Some(short), &[("YA", 400), ("YB", 280)]);
     assert_declares(&deal.buyer, short, 680);

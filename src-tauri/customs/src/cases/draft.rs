@@ -112,7 +112,7 @@ pub(crate) fn prefill(
     let persons = builder.draft_persons(&previous)?;
     let values = builder.line_prices();
     let authorities = border_authorities(workspace, &us, side)?;
-    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs);
+    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs)?;
     let entries = (side == BorderSide::Europe)
         .then(|| import_form::propose(workspace, &builder.cargo, regime, &persons, &own_filings));
     let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
@@ -307,11 +307,11 @@ impl DraftBuilder<'_> {
         prices
     }
 
-    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party], packs: &Packs) -> Value {
+    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party], packs: &Packs) -> Result<Value> {
         let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
         let lines: Vec<Value> = (0..self.cargo.goods.len())
             .map(|at| self.draft_line(at, ioss))
-            .collect();
+            .collect::<Result<_>>()?;
         let packed: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
         let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed);
         self.track_cell("transport_document", waybill.record, waybill.number.is_some());
@@ -322,7 +322,7 @@ impl DraftBuilder<'_> {
             [only] => Some(only.to_string()),
             _ => None,
         };
-        json!({
+        Ok(json!({
             "number": self.unused_reference(us),
             "shipment": self.cargo.shipment.subject,
             "declaration": {
@@ -334,10 +334,10 @@ impl DraftBuilder<'_> {
                 "lines": lines,
                 "rules": packs.edition(self.regime, Day::local(self.workspace.clock.now())),
             },
-        })
+        }))
     }
 
-    fn draft_line(&mut self, at: usize, ioss: bool) -> Value {
+    fn draft_line(&mut self, at: usize, ioss: bool) -> Result<Value> {
         let line = &self.cargo.goods[at];
         let product = &line.product.view;
         let page = line.product.listing_page.as_ref();
@@ -358,8 +358,12 @@ impl DraftBuilder<'_> {
         let defined = line.product.record;
         let listed = page.map(|(record, _)| *record);
         let produced = line.record;
+        let tariff = match self.regime {
+            Regime::EuH1 => line.product.eu_tariff(&self.pending)?,
+            _ => product.hs.clone(),
+        };
         let cells = [
-            ("tariff", defined, product.hs.is_some()),
+            ("tariff", defined, tariff.is_some()),
             ("description", defined, !description.is_empty()),
             ("origin", produced.or(listed), line.origin.is_some()),
             ("quantity", self.packing.or(produced), true),
@@ -370,7 +374,7 @@ impl DraftBuilder<'_> {
         ];
         let body = json!({
             "product": product.subject,
-            "tariff": product.hs,
+            "tariff": tariff,
             "description": description,
             "origin": line.origin,
             "quantity": line.quantity,
@@ -383,7 +387,7 @@ impl DraftBuilder<'_> {
         for (name, record, known) in cells {
             self.track_cell(&format!("lines.{at}.{name}"), record, known);
         }
-        body
+        Ok(body)
     }
 
     /// An unused reference derived from the shipment's number.

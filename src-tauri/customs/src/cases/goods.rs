@@ -1,10 +1,11 @@
 //! Groups the goods of a shipment into customs declaration lines, by product and country of origin.
 
 use super::types::AssumedGoods;
-use ::goods::supply_chain::articles::{shipped_product, units_fit};
+use ::goods::supply_chain::articles::{our_product, shipped_product, units_fit};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::known_country;
+use formats::tax_numbers::is_eu_member;
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::{Content, Package};
@@ -15,10 +16,13 @@ use systems::{Payload, State};
 use trade::packing::types::PackedLine;
 use trade::papers::consignment::carried::left_for;
 use trade::purchases::expected::{SentGoods, arrived_goods, goods_of};
-use workspace::query::names::number_of;
+use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
+
+/// Further digits are those of a member state.
+const TARIC_DIGITS: usize = 10;
 
 /// A product with the records that describe it.
 pub(crate) struct Product {
@@ -77,6 +81,22 @@ impl Product {
             record: creating_record_id(pending, &subject)?,
             view,
         }))
+    }
+
+    /// The code for an import into the EU, by our own article if it has one. Digits beyond the sixth are those of the
+    /// owner's tariff, so they count only if the owner is in the EU.
+    pub(super) fn eu_tariff(&self, pending: &PendingView<'_>) -> Result<Option<String>> {
+        let article = our_product(pending, &parse_subject(&self.view.subject)?)?;
+        let Some((View::Product(view), owner)) = pending.signed_view(&article)?.zip(article.owner()) else {
+            return Ok(self.view.hs.clone());
+        };
+        if let Some(tariff) = &view.tariff
+            && let Some(owner) = if_here(names::row(pending.workspace, &Subject::party(&owner)))?
+            && owner.country.as_deref().is_some_and(is_eu_member)
+        {
+            return Ok(Some(tariff.chars().take(TARIC_DIGITS).collect()));
+        }
+        Ok(view.hs.or_else(|| self.view.hs.clone()))
     }
 
     /// Net mass of a quantity in grams.
