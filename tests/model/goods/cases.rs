@@ -1,14 +1,15 @@
-//! Five short stories in which a recall easily misses a holder. They use only the calls of release 0.2.0.
+//! Short stories in which a recall easily misses a holder. They use only the calls of release 0.2.0.
 
 use super::answers;
 use super::book::{Book, Channel, Delivery, Load, Lot, Purchase, Sale, TODAY};
 use super::clerk::Clerk;
 use super::steps::Step;
-use crate::office::Office;
+use crate::answers::whole;
+use crate::office::{Office, items};
 use serde_json::json;
 
 /// Buys 60 pieces of lot 0, takes the steps, and recalls that lot by the address on its first labels.
-fn recall_after(office: Office, channel: Channel, steps: &[Step]) {
+fn recall_after(office: Office, channel: Channel, steps: &[Step]) -> Clerk {
     let mut clerk = Clerk::new(office).unwrap();
     let mut book = Book::default();
     let lot = Lot {
@@ -34,6 +35,7 @@ fn recall_after(office: Office, channel: Channel, steps: &[Step]) {
     }
     let impact = answers::impact(&clerk, 0, &json!(clerk.office.subject("lot", 0))).unwrap();
     answers::holders(&clerk, &book, 0, &impact).unwrap();
+    clerk
 }
 
 fn dispatch(new_lots: Vec<Lot>, pieces: i64, is_file_late: bool) -> Step {
@@ -76,6 +78,26 @@ fn a_recall_finds_goods_that_were_sold_before_their_file_came() {
         Office::alone(),
         Channel::File,
         &[sell(0, 50), Step::LateFile(0), Step::SupplierRecall(0)],
+    );
+}
+
+#[test]
+fn a_return_that_is_sold_again_is_affected_once_and_not_recovered() {
+    let steps = [sell(0, 50), Step::TakeBack { sale: 0, pieces: 10 }, sell(1, 16)];
+    let clerk = recall_after(Office::alone(), Channel::Typed, &steps);
+    let scope = json!({ "subjects": [clerk.office.subject("lot", 0)] });
+    let preview = clerk
+        .office
+        .call(json!({ "call": "recall-preview", "scope": scope }))
+        .unwrap();
+    let holders = items(&preview["customers"]).chain([&preview["own"]]);
+    let affected: i64 = holders
+        .map(|holder| whole(&holder["amounts"][0]["affected"]["value"]))
+        .sum();
+    assert_eq!(affected, 60);
+    assert_eq!(
+        whole(&preview["customers"][0]["amounts"][0]["recovered"]["value"]),
+        whole(&preview["own"]["amounts"][0]["taken_back"]["value"])
     );
 }
 

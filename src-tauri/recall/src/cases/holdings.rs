@@ -82,7 +82,7 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
             continue;
         }
         *held = held.saturating_add(line.quantity.millionths_in(unit));
-        *returned = returned.saturating_add(line.returned.millionths_in(unit));
+        *returned = returned.saturating_add(line.returned.millionths_in(unit) - line.reused);
     }
     let all = sums.into_iter().map(
         |((article, product, unit), (line, [held, returned, taken_back]))| RecallAmount {

@@ -27,7 +27,7 @@ pub struct RecallAmount {
     pub article: String,
     /// Its name.
     pub name: LocalText,
-    /// What the holder has or is about to get, and what it has sent back.
+    /// What the holder has or is about to get, and what it has sent back unless we have sold or processed that.
     pub affected: Quantity,
     /// What we have entered, and at least what recorded shipments took back.
     pub recovered: Quantity,

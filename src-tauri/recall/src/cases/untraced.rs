@@ -39,6 +39,7 @@ fn line(goods: ImpactGoods) -> ImpactLine {
         shipment: None,
         received: none(),
         returned: none(),
+        reused: 0,
         passed_on: none(),
         used: none(),
         written_off: None,

@@ -32,6 +32,10 @@ pub(super) const PIECE: i64 = 1_000_000;
 pub(super) struct Account {
     pub(super) received: i64,
     pub(super) returned: i64,
+    /// The part of `returned` that we have sold again or processed.
+    pub(super) reused: i64,
+    /// Of a return to us: the shipments whose goods it brings back, with the amounts.
+    returned_from: Vec<(Subject, i64)>,
     pub(super) passed_on: i64,
     pub(super) used: i64,
     /// Scrapped, or missing at a count.
@@ -300,6 +304,9 @@ impl Balance {
             account.received = account.received.saturating_add(transfer.amount);
             account.items_in.extend(transfer.items.iter().cloned());
             account.is_return |= comes_back;
+            if comes_back && let Some(from) = from {
+                account.returned_from.push((from.clone(), transfer.amount));
+            }
         }
         for ((lot, from, to), transfer) in transfers {
             let comes_back = self.comes_back(snapshot, &lot, from.as_ref(), &to);
@@ -327,6 +334,26 @@ impl Balance {
             }
         }
         Ok(())
+    }
+
+    /// Notes for each customer how much of its returns has left us again.
+    fn book_reuse(&mut self) {
+        for booked in self.lots.values_mut() {
+            let mut shares = Vec::new();
+            for account in booked.accounts.values() {
+                let mut left = account.passed_on.saturating_add(account.used);
+                for (shipment, amount) in &account.returned_from {
+                    let share = left.min(*amount);
+                    left -= share;
+                    shares.push((shipment.clone(), share));
+                }
+            }
+            for (shipment, share) in shares {
+                if let Some(source) = booked.accounts.get_mut(&Some(shipment)) {
+                    source.reused += share;
+                }
+            }
+        }
     }
 
     /// Books our counts and scrap of goods that were delivered to us.
@@ -441,5 +468,6 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     balance.book_shortages(snapshot, reach)?;
     balance.book_inputs(snapshot, reach)?;
     balance.book_receipts(snapshot, reach)?;
+    balance.book_reuse();
     Ok(balance)
 }

@@ -107,6 +107,7 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
         }),
         received: quantity.clone(),
         returned: none.clone(),
+        reused: 0,
         passed_on: none.clone(),
         used: none,
         written_off: None,
@@ -328,7 +329,8 @@ impl<'a> Report<'a> {
         }
     }
 
-    fn add_line(&mut self, holder: PartyRef, line: ImpactLine) {
+    fn add_line(&mut self, lot: &Subject, holder: PartyRef, mut line: ImpactLine) {
+        self.remove_event_serials(lot, &mut line);
         // An empty shelf of our own is not worth a line.
         if line.quantity.value > 0 || !self.snapshot.is_us(&holder) {
             let (lines, is_customer) = self.lines.entry(holder).or_default();
@@ -368,13 +370,14 @@ impl<'a> Report<'a> {
             sent -= gone;
             let is_awaited = shipment.is_none() && held > 0 && inbound::awaited_in(&self.pending, subject)?.is_some();
             let stage = if is_awaited { ImpactStage::InTransit } else { stage };
-            let mut line = ImpactLine {
+            let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
                 is_return: account.is_return,
                 shipment: shipment.as_ref().and_then(|one| self.shipments.get(one)).cloned(),
                 received: quantity(account.received),
                 returned: quantity(account.returned),
+                reused: account.reused,
                 passed_on: quantity(account.passed_on + gone),
                 used: quantity(account.used),
                 written_off: (lost > 0).then(|| quantity(lost)),
@@ -387,8 +390,7 @@ impl<'a> Report<'a> {
             written_off = written_off.saturating_add(lost);
             parts.extend(self.parts_of(shipment.as_ref(), account, stage, held));
             units += line.serials.len() as u64;
-            self.remove_event_serials(subject, &mut line);
-            self.add_line(holder, line);
+            self.add_line(subject, holder, line);
         }
         self.sums.add(&goods, lot.tier, unit, parts);
         let at_stage = |stage| quantity(at.get(&stage).copied().unwrap_or_default());

@@ -200,6 +200,10 @@ pub struct ImpactLine {
     pub received: Quantity,
     /// Of that, sent back.
     pub returned: Quantity,
+    /// The millionths of `returned` that we have sold again or processed, and that count there.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub reused: i64,
     /// Sent on to another holder.
     pub passed_on: Quantity,
     /// Processed.

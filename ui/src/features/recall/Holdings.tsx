@@ -69,7 +69,7 @@ function Lines({ holder }: { holder: RecallHolding }) {
   );
 }
 
-/** With what customers have returned, and without what has `gone` back to the supplier. */
+/** With what customers have returned, and without what has `gone` back to its sender. */
 function withReturns({ affected, taken_back }: RecallAmount, gone?: Quantity): Quantity {
   const scale = Math.max(affected.scale, taken_back?.scale ?? 0, gone?.scale ?? 0);
   const scaled = (part?: Quantity | null) => (part ? part.value * 10 ** (scale - part.scale) : 0);
@@ -114,9 +114,7 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
             )}
           </td>
           <td className="sr-recall-figure">
-            <strong>
-              {amount && f.quantity(withReturns(amount, isOwn && !actions ? amount.recovered : undefined))}
-            </strong>
+            <strong>{amount && f.quantity(withReturns(amount, actions ? undefined : amount.recovered))}</strong>
           </td>
           {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
           {actions && n === 0 && (
