@@ -171,7 +171,7 @@ fn a_dated_count_leaves_later_movements_and_counts_right() {
     let rows = Vec::from_iter(sheet.rows().map(|row| format!("{} {} {}", row[1], row[5], row[3])));
     assert_eq!(rows, ["Artikelnummer Charge Auf Lager", "P-0 A 80"]);
     let recalled = Vec::from_iter(sheet.rows().map(|row| row[10].to_string()));
-    assert_eq!(recalled, ["Heute wegen Rückruf gesperrt", "0"]);
+    assert_eq!(recalled, ["Davon von aktuellem Rückruf betroffen", "0"]);
 }
 
 #[test]
