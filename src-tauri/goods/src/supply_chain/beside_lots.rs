@@ -8,9 +8,10 @@ use crate::events::links::EventLinks;
 use base::error::Result;
 use ledger::Subject;
 use node::model::StockBalance;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
 use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::reservation::expand;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Role;
@@ -41,13 +42,32 @@ fn is_with_us(pending: &PendingView<'_>, item: &Subject) -> Result<bool> {
     Ok(matches!(shipment.as_deref(), Some(State::Shipment(sent)) if sent.consignee == us && sent.is_with_consignee()))
 }
 
-/// In millionths, as all amounts here.
+/// In millionths, as all amounts here. The shipments tell which items have left, so only those that were ever sent to us
+/// are read one by one.
 fn items_on_hand(pending: &PendingView<'_>, lot: &Subject) -> Result<i64> {
-    let mut sum = 0;
-    for derived in pending.workspace.node.derived_from(lot)? {
-        if derived.type_name() == "item" && is_with_us(pending, &derived)? {
-            sum += PIECE;
+    let node = &pending.workspace.node;
+    let us = PartyRef::Party(pending.workspace.party());
+    let mut sent_out = HashSet::<Subject>::new();
+    let mut sent_to_us = HashSet::<Subject>::new();
+    for shipment in node.shipments_of_items(lot)? {
+        let Some(state) = pending.signed_state(&shipment)? else {
+            continue;
+        };
+        let contents = expand(&state, |part| pending.signed_state(part))?.links;
+        if state.shipment().is_some_and(|facts| *facts.consignee == us) {
+            sent_to_us.extend(contents);
+        } else {
+            sent_out.extend(contents);
         }
+    }
+    let mut sum = 0;
+    for item in node.derived_from(lot)?.iter().filter(|one| one.type_name() == "item") {
+        let is_held = if sent_to_us.contains(item) {
+            is_with_us(pending, item)?
+        } else {
+            !sent_out.contains(item)
+        };
+        sum += PIECE * i64::from(is_held);
     }
     Ok(sum)
 }
