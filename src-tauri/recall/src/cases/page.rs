@@ -76,7 +76,7 @@ pub(super) fn impact_with_notice(
 }
 
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
-    customers::remember(workspace, &case.details.id, || {
+    customers::remember(workspace, case, || {
         // What was entered about a duplicate before it was merged must stay in sight.
         let apart = Vec::from_iter(case.progress.keys());
         let mut impact = impact_with_notice(workspace, &scope_of(case, notices), notice_of(case, notices), &apart)?;
@@ -89,7 +89,7 @@ fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Recal
 }
 
 pub(super) fn present_customers(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Vec<String>> {
-    if let Some(known) = customers::remembered(workspace, &case.details.id)? {
+    if let Some(known) = customers::remembered(workspace, case)? {
         return Ok(known);
     }
     // A recall that cannot be traced stays on Home with its stored customers; its page shows the error.
