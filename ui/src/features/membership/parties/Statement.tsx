@@ -40,7 +40,7 @@ function StatementDialog({ customer, side, onClose }: { customer: string; side?:
       }
       data-testid={`statement-${format}`}
     >
-      {t(`account.save-${format}`)}
+      {t(format === "pdf" ? "account.save-pdf" : "lists.export.xlsx")}
     </Button>
   );
   return (
