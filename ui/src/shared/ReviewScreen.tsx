@@ -94,6 +94,7 @@ export function SigningEffects(props: { effects: SigningEffect[] }) {
               {t([`consequences.${c.code.replace(/^consequence\./, "")}`, "consequences.other"], {
                 ...f.values(c),
                 ...formatTimestamps(c),
+                ...(/^\d{4}-\d\d-\d\d$/.test(c.values.day ?? "") && { day: f.date(c.values.day) }),
                 ...(c.values.date && { date: f.date(c.values.date) }),
                 code: c.code,
               })}
