@@ -42,6 +42,7 @@ import {
   lotWarnings,
   recallWarnings,
   SIGN_KEY_QUIET_MS,
+  saleWarnings,
   sanctionsWarnings,
   useSigning,
 } from "./signing";
@@ -354,7 +355,7 @@ export function ReviewScreen(props: ReviewProps) {
           {t("stock.under-way-advice")}
         </Banner>
       ))}
-      {containerWarnings(review).map((effect, n) => (
+      {[...containerWarnings(review), ...saleWarnings(review)].map((effect, n) => (
         <Banner key={n} tone="late" title={t(effect.code.replace("consequence.", "consequences."), f.values(effect))} />
       ))}
       <InvoiceDifferences effects={review.records.flatMap((one) => one.consequences).filter(isInvoiceDifference)} />

@@ -53,6 +53,12 @@ export function containerWarnings(review: Review) {
   return effects.filter(({ code }) => /^consequence\.(container-elsewhere|delivers-)/.test(code));
 }
 
+/** The warnings of a sale that may be entered twice, or with the wrong Incoterm. */
+export function saleWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => /^consequence\.sale-(repeated|starts-abroad)$/.test(code));
+}
+
 /** What a review says of doubtful lots that it takes, and of stock that it leaves out. */
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);

@@ -7,7 +7,7 @@ use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, ter
 use super::types::{
     CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
 };
-use super::{customer_articles, met};
+use super::{customer_articles, met, warnings};
 use crate::purchases::articles::{self, ChosenArticles};
 use crate::series;
 use base::convert::parse_subject;
@@ -114,33 +114,52 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
 pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen: &ChosenArticles) -> Result<Review> {
     met::address_purchase(workspace, &mut input)?;
     let translation = articles::translate(workspace, &mut input, chosen)?;
-    let remembered = remembered_terms(workspace, &input).ok().flatten();
+    // An order that cannot be read is refused below, with its field.
+    let customer = customer_of(workspace, &input).ok().flatten();
     let mut changes = translation.changes;
-    changes.extend(order_changes(workspace, input)?);
-    if let Some(remembered) = remembered {
-        let review = review_changes(workspace, changes.iter().cloned().chain([remembered]).collect())?;
+    changes.extend(order_changes(workspace, input.clone())?);
+    let mut effects = translation.effects;
+    let mut remembered = None;
+    if let Some(customer) = &customer {
+        effects.extend(if_here(warnings::of_sale(workspace, customer, &input))?.unwrap_or_default());
+        remembered = remembered_terms(workspace, customer, &input).ok().flatten();
+    }
+    let mut review = review_with_terms(workspace, changes, remembered)?;
+    if let Some(record) = review
+        .records
+        .iter_mut()
+        .rfind(|record| record.payload.annotation().is_none())
+    {
+        record.consequences.extend(effects);
+    }
+    Ok(review)
+}
+
+fn review_with_terms(workspace: &Workspace, changes: Vec<Change>, terms: Option<Change>) -> Result<Review> {
+    if let Some(terms) = terms {
+        let review = review_changes(workspace, changes.iter().cloned().chain([terms]).collect())?;
         // A key that may sign orders but no annotations still signs the order.
         if review.problems.is_empty() {
             return Ok(review);
         }
     }
-    let mut review = review_changes(workspace, changes)?;
-    if let Some(record) = review.records.last_mut() {
-        record.consequences.extend(translation.effects);
-    }
-    Ok(review)
+    review_changes(workspace, changes)
 }
 
-fn remembered_terms(workspace: &Workspace, input: &OrderInput) -> Result<Option<Change>> {
+/// The customer of a new sale or quotation.
+fn customer_of(workspace: &Workspace, input: &OrderInput) -> Result<Option<PartyRef>> {
     let party = match &input.order {
         Some(order) => Some(other_side(workspace, &load_order(workspace, order)?)),
         None => input.party.clone(),
     };
-    let sells = matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation);
-    let Some(party) = party.filter(|_| sells && has_details(workspace)) else {
+    Ok(party.filter(|_| matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation)))
+}
+
+fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput) -> Result<Option<Change>> {
+    if !has_details(workspace) {
         return Ok(None);
-    };
-    let known = customer_terms(workspace, &party)?.unwrap_or_default();
+    }
+    let known = customer_terms(workspace, party)?.unwrap_or_default();
     let old = known.clone();
     let new = input.terms.clone().unwrap_or_default();
     let delivery = input.delivery.clone().filter(|_| old.incoterm.is_none());
@@ -165,7 +184,7 @@ fn remembered_terms(workspace: &Workspace, input: &OrderInput) -> Result<Option<
         ship_to: with_address(old.ship_to, new.ship_to),
         notify: with_address(old.notify, new.notify),
     };
-    let change = (terms != known).then(|| terms_change(workspace, &names::subject_of(&party), &terms));
+    let change = (terms != known).then(|| terms_change(workspace, &names::subject_of(party), &terms));
     change.transpose()
 }
 

@@ -1,11 +1,13 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
 
 use super::outstanding::{PURCHASES, SALES, remind_of_cancelled_goods};
+use super::warnings::{CUSTOMER_REFERENCE, reference_key};
 use super::{customer_articles, deadline, facts};
 use crate::billing::query::book::sides_of;
 use crate::consumers::roles::ORDER_KIND;
 use base::convert::parse_subject;
 use base::error::Result;
+use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::names::subject_of;
@@ -53,6 +55,12 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
         derivation.relate(OWN_SALE, "");
     }
     let reference = facts.reference.clone();
+    if let Some(number) = reference
+        .as_deref()
+        .filter(|_| sells && view.stage == OrderStage::Agreed)
+    {
+        derivation.relate(CUSTOMER_REFERENCE, &reference_key(&subject_of(&buyer), number));
+    }
     derivation.set_facts(facts, derivation.or_mark(deadline::derive(derivation, view))?.flatten());
     Ok(reference)
 }

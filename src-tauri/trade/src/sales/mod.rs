@@ -17,6 +17,7 @@ mod return_voids;
 mod returned_goods;
 pub mod terms;
 pub mod types;
+mod warnings;
 
 use customers::{order_draft, price_lists, review_order, save_price_list, save_terms};
 use workspace::records::details::Declaration;

@@ -250,3 +250,20 @@ fn vat_in_dollars_is_a_gap_until_the_note_states_it_in_euros() {
     let invoice = replace(&export, &invoice, json!({ "note": "USt. 175,20€" }));
     assert_eq!(gaps(&export, &invoice), json!([]));
 }
+
+#[test]
+fn a_sale_warns_of_a_repeated_customer_number_and_of_a_start_at_the_customer() {
+    let export = seller();
+    let request = |number: &str, customer: &str, reference: &str| {
+        let mut input = sale(&export, number, customer, 100, None);
+        input["terms"] = json!({ "reference": reference });
+        json!({ "call": "order-review", "input": input })
+    };
+    let review = |call: Value| export.firm.call(call).to_string();
+    export.sign(request("A", "FR", "PO-4471"));
+    assert!(review(request("B", "FR", "po4471")).contains("consequence.sale-repeated"));
+    assert!(!review(request("B", "DE", "PO-4471")).contains("consequence.sale-"));
+    let mut from_lille = request("B", "FR", "PO-4472");
+    from_lille["input"]["delivery"]["place"] = place("Lille", "FRLLE");
+    assert!(review(from_lille).contains("consequence.sale-starts-abroad"));
+}

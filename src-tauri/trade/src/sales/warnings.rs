@@ -1,0 +1,56 @@
+//! Warns of the likely mistakes in a sale that no rule refuses.
+
+use super::types::{OrderInput, OrderPurpose};
+use base::error::Result;
+use formats::gazetteer::known_country;
+use formats::incoterms::names_origin;
+use formats::spelling::spelling_key;
+use ledger::Subject;
+use systems::shared::goods::PartyRef;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, parties};
+use workspace::read_model::Role;
+use workspace::signing::types::SigningEffect;
+
+/// Our agreed sales by their [`reference_key`].
+pub(super) const CUSTOMER_REFERENCE: Role = Role::new("customer-reference", &["order"]);
+
+pub(super) fn reference_key(customer: &Subject, reference: &str) -> String {
+    format!("{customer}\n{}", spelling_key(reference))
+}
+
+/// Names an order that has the same number of the customer's.
+fn repeated(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> Result<Option<SigningEffect>> {
+    let stated = input.terms.as_ref().and_then(|terms| terms.reference.as_deref());
+    let Some(reference) = stated.filter(|_| input.purpose == OrderPurpose::Sale) else {
+        return Ok(None);
+    };
+    for alias in parties::aliases(workspace, customer)? {
+        if let Some(order) = CUSTOMER_REFERENCE.first(workspace, &reference_key(&alias, reference))? {
+            let warning = effect_message("consequence.sale-repeated", []).with_value("reference", reference);
+            return Ok(Some(warning.with_value("number", names::number_of(&order))));
+        }
+    }
+    Ok(None)
+}
+
+/// A customer's town under FOB would start the route abroad, and take the invoice out of our VAT.
+fn starts_at_customer(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> Result<Option<SigningEffect>> {
+    let Some(delivery) = input.delivery.as_ref().filter(|terms| names_origin(terms.incoterm)) else {
+        return Ok(None);
+    };
+    let start = known_country(&delivery.place);
+    let is_doubtful = start.is_some()
+        && start == names::row(workspace, &names::subject_of(customer))?.country
+        && start != names::row(workspace, &Subject::party(&workspace.party()))?.country;
+    let warning = effect_message("consequence.sale-starts-abroad", []);
+    Ok(is_doubtful.then(|| warning.with_value("place", &delivery.place.name)))
+}
+
+pub(super) fn of_sale(workspace: &Workspace, customer: &PartyRef, input: &OrderInput) -> Result<Vec<SigningEffect>> {
+    let mut warnings = Vec::new();
+    warnings.extend(repeated(workspace, customer, input)?);
+    warnings.extend(starts_at_customer(workspace, customer, input)?);
+    Ok(warnings)
+}
