@@ -65,6 +65,7 @@ pub(crate) fn home_page(
     trade::payables::current(workspace)?;
     read_model::without_collecting(|| add_sections(workspace, &mut home))?;
     groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded, by_cost)?;
+    trade::sales::outstanding::mark_recalled_orders(workspace, &mut home.now);
     let entries = home.now.iter_mut().chain(&mut home.waiting).chain(&mut home.watch);
     let rows = entries.filter_map(|entry| entry.row.as_mut());
     working_status::rows::show_in_all(&PendingView::new(workspace), rows)?;

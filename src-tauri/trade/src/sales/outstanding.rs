@@ -9,6 +9,8 @@ use crate::packing::types::Shipped;
 use crate::{consumers, purchases};
 use base::error::{ErrorCode, Result};
 use chrono::Days;
+use goods::concerns::Finder;
+use goods::concerns::types::{Concern, ConcernKind};
 use goods::supply_chain::stock_totals::sum_by_unit;
 use ledger::Subject;
 use serde_json::json;
@@ -19,6 +21,7 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::Money;
 use systems::view::{OrderView, Row};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
+use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -100,6 +103,25 @@ fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView) {
             HomeColumn::Now,
             entry_with_party("order-to-ship", row, Some(view.by.clone()), buyer),
         );
+    }
+}
+
+/// Keeps Home from urging to ship recalled goods. Only the shown tasks are checked, and only beside a recall: as a
+/// derivation, each order would depend on every movement of its lots. Unreadable goods have an entry of their own.
+pub fn mark_recalled_orders(workspace: &Workspace, tasks: &mut [HomeEntry]) {
+    if !tasks.iter().any(|task| task.code.contains("recall")) {
+        return;
+    }
+    let mut finder = Finder::new(workspace);
+    let is_recall = |concern: &Concern| matches!(concern.kind, ConcernKind::Recall | ConcernKind::MaterialRecall);
+    for task in tasks.iter_mut().filter(|task| task.code == "order-to-ship") {
+        if let Some(order) = task.subject.as_deref().and_then(|text| text.parse::<Subject>().ok())
+            && finder
+                .of(&order)
+                .is_ok_and(|concerns| concerns.found.iter().any(is_recall))
+        {
+            "order-with-recall".clone_into(&mut task.code);
+        }
     }
 }
 

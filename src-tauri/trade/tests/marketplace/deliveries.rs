@@ -142,6 +142,20 @@ fn home_calls_only_the_overdue_order_delayed() {
     assert_eq!(to_ship.unwrap()["urgencies"], json!(["late", "due"]));
 }
 
+#[test]
+fn home_does_not_urge_to_ship_recalled_goods() {
+    let factory = &Factory::solo(1);
+    ship(factory, &[&sell(factory, "A", 6)], |_| ());
+    let recall = json!({ "about": [factory.lots[0]], "hazard": "serious", "reason": { "en": "Cable" },
+        "instruction": { "en": "Return it" } });
+    factory.firm.sign("supply-chain.recalled.1", recall, json!({}));
+    let tasks = factory.firm.call(json!({ "call": "home" }))["now"].to_string();
+    assert!(
+        tasks.contains("order-with-recall") && !tasks.contains("order-to-ship"),
+        "{tasks}"
+    );
+}
+
 fn delivered_order() -> (Factory, String) {
     let factory = Factory::solo(1);
     let order = sell(&factory, "A", 10);
