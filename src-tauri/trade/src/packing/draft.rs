@@ -89,13 +89,13 @@ fn propose_route(
     delivery: Option<&Delivery>,
     last: &[Leg],
     is_same_customer: bool,
-    is_domestic: bool,
+    is_by_road: bool,
     draft: &mut PackingDraft,
 ) {
     draft.from = last.first().map(|leg| leg.from.clone());
     draft.to = last.last().filter(|_| is_same_customer).map(|leg| leg.to.clone());
     let last_mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
-    let mut mode = if is_domestic { Mode::Truck } else { last_mode };
+    let mut mode = if is_by_road { Mode::Truck } else { last_mode };
     let mut fits = is_same_customer;
     if let Some(Delivery { incoterm, place, .. }) = delivery {
         let starts = names_origin(*incoterm);
@@ -189,8 +189,10 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         let country = |firm: &PartyRef| names::row(workspace, &names::subject_of(firm)).map(|row| row.country);
         let stated = delivery.filter(|delivery| !names_origin(delivery.incoterm));
         let stated = stated.and_then(|delivery| delivery.place.country.clone());
-        let is_domestic = stated.or(country(&target.consignee)?) == country(&PartyRef::Party(workspace.party()))?;
-        propose_route(delivery, legs, to_customer.is_some(), is_domestic, draft);
+        let destination = stated.or(country(&target.consignee)?);
+        let home = country(&PartyRef::Party(workspace.party()))?;
+        let is_by_road = sales::overland::is_overland(home.as_deref(), destination.as_deref());
+        propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
     }
     let references = order_references(workspace, &target.order_subjects()?)?;
     let reference = order.and(references.first());

@@ -2,6 +2,7 @@
 
 use super::derive::OWN_SALE;
 use super::order::{load_order, order_changes, other_side, series_of};
+use super::overland::is_overland;
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
 use super::types::{
@@ -47,10 +48,13 @@ pub(crate) fn order_draft(
         Some(terms) => terms,
         None => last_terms(workspace)?,
     };
-    // The terms of sea freight, which are proposed otherwise, do not fit a sale at home.
+    // The terms of sea freight, which are proposed otherwise, do not fit a sale by road.
     if let Some(customer) = party.filter(|_| is_sale(purpose) && !has_own_delivery)
         && !matches!(usual.incoterm, Some(Incoterm::EXW | Incoterm::FCA))
-        && is_domestic(workspace, customer)?
+        && is_overland(
+            home_country(workspace)?.as_deref(),
+            country_of(workspace, customer)?.as_deref(),
+        )
     {
         (usual.incoterm, usual.place) = (Some(Incoterm::DAP), None);
     }
@@ -84,9 +88,17 @@ pub(crate) fn order_draft(
     })
 }
 
-fn is_domestic(workspace: &Workspace, customer: &PartyRef) -> Result<bool> {
-    let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
-    Ok(home.is_some() && home == names::row(workspace, &names::subject_of(customer))?.country)
+pub(super) fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
+    Ok(names::row(workspace, &names::subject_of(firm))?.country)
+}
+
+pub(super) fn home_country(workspace: &Workspace) -> Result<Option<String>> {
+    country_of(workspace, &PartyRef::Party(workspace.party()))
+}
+
+fn is_domestic(workspace: &Workspace, firm: &PartyRef) -> Result<bool> {
+    let home = home_country(workspace)?;
+    Ok(home.is_some() && home == country_of(workspace, firm)?)
 }
 
 const fn is_sale(purpose: OrderPurpose) -> bool {

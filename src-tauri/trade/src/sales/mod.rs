@@ -11,6 +11,7 @@ pub mod facts;
 mod met;
 pub mod order;
 pub mod outstanding;
+pub(crate) mod overland;
 pub mod payment_terms;
 pub mod query;
 mod return_voids;

@@ -1,5 +1,6 @@
 //! Warns of the likely mistakes in a sale that no rule refuses.
 
+use super::customers::{country_of, home_country};
 use super::types::{OrderInput, OrderPurpose};
 use base::error::Result;
 use formats::gazetteer::known_country;
@@ -41,9 +42,7 @@ fn starts_at_customer(workspace: &Workspace, customer: &PartyRef, input: &OrderI
         return Ok(None);
     };
     let start = known_country(&delivery.place);
-    let is_doubtful = start.is_some()
-        && start == names::row(workspace, &names::subject_of(customer))?.country
-        && start != names::row(workspace, &Subject::party(&workspace.party()))?.country;
+    let is_doubtful = start.is_some() && start == country_of(workspace, customer)? && start != home_country(workspace)?;
     let warning = effect_message("consequence.sale-starts-abroad", []);
     Ok(is_doubtful.then(|| warning.with_value("place", &delivery.place.name)))
 }
