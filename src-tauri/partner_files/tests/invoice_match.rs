@@ -1,7 +1,7 @@
 //! A supplier's invoices against a purchase of 100 lamps for USD 1,262.50, of which 50 are freight.
 
 use super::entered_invoices::entry;
-use super::trade::order;
+use super::trade::{order, order_input};
 use super::*;
 
 /// The kind of each difference with its figures, in the order of their names.
@@ -93,4 +93,30 @@ fn the_preview_of_a_file_compares_its_invoice_with_the_receipt() {
         ["above-received 252.50 1,010.00", "sent 80 100"]
     );
     assert_eq!(preview["warnings"], json!([]));
+}
+
+#[test]
+fn an_unordered_surplus_does_not_hide_a_shortage() {
+    let buyer = &firm("Rhein Import", "DE");
+    let supplier = partner(buyer, "S", "Ningbo Lamps", "CN");
+    let mut ordered = Vec::new();
+    let mut received = Vec::new();
+    for (number, count) in [("LAMP", 70), ("BULB", 124)] {
+        let article = product(buyer, number, number);
+        ordered.push(json!({ "product": { "known": article }, "quantity": pieces(100), "price": 10_000 }));
+        received
+            .push(json!({ "product": article, "number": number, "received": pieces(count), "rejected": pieces(0) }));
+    }
+    let input = json!({ "purpose": "purchase", "number": "P", "party": { "partner": supplier }, "currency": "USD",
+        "lines": ordered, "delivery": order_input(buyer, "purchase", "LAMP", 100)["delivery"] });
+    sign(buyer, &buyer.call(json!({ "call": "order-review", "input": input })));
+    let purchase = buyer.subject("order", "P");
+    let input = json!({ "order": purchase, "origin": "CN", "lines": received });
+    sign(
+        buyer,
+        &buyer.call(json!({ "call": "review-goods-receipt", "input": input })),
+    );
+    let entered = json!({ "amount": 20_000, "currency": "USD" });
+    let found = buyer.call(json!({ "call": "invoice-match", "order": purchase, "entered": entered }));
+    assert_eq!(differences(&found["differences"])[0], "above-received 30.00 170.00");
 }

@@ -133,10 +133,12 @@ impl Billable {
         let mut ordered = Quantities::new();
         let mut accepted = Quantities::new();
         let mut expected = Quantities::new();
+        // Without lines, an unordered surplus of one product would hide the shortage of another.
+        let has_shortage = purchase.articles.iter().any(|article| article.open() > 0);
         for article in &purchase.articles {
             let progress = progress_of(purchase, article, &cargo, &returned);
             let invoiced = billed.map(|billed| billed.get(&article.product).copied().unwrap_or(0));
-            let most = invoiced.unwrap_or(i64::MAX);
+            let most = invoiced.unwrap_or(if has_shortage { article.ordered } else { i64::MAX });
             let coming = progress.accepted.saturating_add(progress.under_way);
             let wanted = if has_ended { coming } else { article.ordered };
             ordered.insert(article.product.clone(), wanted.min(most));
