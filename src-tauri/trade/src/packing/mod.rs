@@ -173,11 +173,17 @@ pub(crate) fn review(
         Some(corrects) => repack::review(workspace, target, (input, &packing), corrects)?,
         None => {
             let mut planned = changes::plan(workspace, &mut target, input, &packing)?;
-            if planned.changes.is_empty() {
+            if !planned.changes.is_empty() {
+                let review = review_changes(workspace, std::mem::take(&mut planned.changes))?;
+                (planned, review)
+            } else if let Some(corrects) = corrects
+                && target.follow_customer(workspace)?
+            {
+                // Goods may go to a third firm on purpose, so no other correction changes the consignee.
+                repack::review(workspace, target, (input, &packing), corrects)?
+            } else {
                 return Err(ErrorCode::PackingUnchanged.into());
             }
-            let review = review_changes(workspace, std::mem::take(&mut planned.changes))?;
-            (planned, review)
         }
     };
     review.warn(planned.left_out);

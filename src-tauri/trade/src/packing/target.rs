@@ -57,7 +57,7 @@ pub(super) struct Target {
     /// The packing list that the input corrects.
     pub(super) corrected: Option<PackingList>,
     pub(super) orders: Vec<OrderView>,
-    /// Whether they are not those of the existing shipment.
+    /// Whether they, or the consignee, are not those of the existing shipment.
     pub(super) is_moved: bool,
     /// Whether expired and possibly recalled lots fill what the others leave short.
     pub(super) takes_doubtful: bool,
@@ -135,6 +135,28 @@ impl Target {
             }
         }
         Ok(())
+    }
+
+    /// Addresses the shipment to the customer of its orders, and returns whether that is another firm than before.
+    pub(super) fn follow_customer(&mut self, workspace: &Workspace) -> Result<bool> {
+        let Some(first) = self.orders.first() else {
+            return Ok(false);
+        };
+        let customer = names::resolve(workspace, &first.buyer)?;
+        for order in &self.orders {
+            if order.seller != PartyRef::Party(workspace.party())
+                || names::resolve(workspace, &order.buyer)? != customer
+            {
+                return Ok(false);
+            }
+        }
+        // A return goes to the seller.
+        if self.consignee == first.seller || names::resolve(workspace, &self.consignee)? == customer {
+            return Ok(false);
+        }
+        self.consignee = first.buyer.clone();
+        self.is_moved = true;
+        Ok(true)
     }
 
     pub(super) fn order_subjects(&self) -> Result<Vec<Subject>> {

@@ -27,6 +27,8 @@ use workspace::query::pending::PendingView;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::SigningEffect;
 
+const SHIPMENTS_STAY: &str = "consequence.order-shipments-stay";
+
 /// Corrections of quotations, orders and returns.
 pub struct OrderCorrections;
 
@@ -168,11 +170,17 @@ fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step
         }
         Change::Partner(_) => {
             effects.push(party_effect(workspace, "consequence.order-new-partner", &other)?);
-            effects.extend(shipments_stay(view)?);
+            let is_sale = other == view.buyer;
+            let code = if is_sale {
+                "consequence.order-shipments-readdress"
+            } else {
+                SHIPMENTS_STAY
+            };
+            effects.extend(list_shipments(code, view)?);
         }
         Change::Cancel {} => {
             effects.push(effect_message("consequence.order-cancelled", []));
-            effects.extend(shipments_stay(view)?);
+            effects.extend(list_shipments(SHIPMENTS_STAY, view)?);
             effects.extend(invoices_stay(view));
             effects.extend(deposit_stays(workspace, view)?);
         }
@@ -223,15 +231,12 @@ fn listing(code: &str, numbers: &[String]) -> Option<SigningEffect> {
     (!numbers.is_empty()).then(|| effect_message(code, []).with_value("numbers", numbers.join(", ")))
 }
 
-fn shipments_stay(view: &OrderView) -> Result<Option<SigningEffect>> {
+fn list_shipments(code: &str, view: &OrderView) -> Result<Option<SigningEffect>> {
     let numbers = view
         .shipments
         .iter()
         .map(|shipment| Ok(names::number_of(&parse_subject(&shipment.subject)?)));
-    Ok(listing(
-        "consequence.order-shipments-stay",
-        &numbers.collect::<Result<Vec<_>>>()?,
-    ))
+    Ok(listing(code, &numbers.collect::<Result<Vec<_>>>()?))
 }
 
 fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {

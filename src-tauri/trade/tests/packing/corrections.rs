@@ -343,3 +343,31 @@ fn a_packing_before_the_recall_takes_the_lot_only_by_name() {
     assert!(review.to_string().contains("consequence.concern-recall"));
     assert_eq!(factory.recalled_from_customers("BAD"), json!([20]));
 }
+
+#[test]
+fn a_departed_shipment_follows_the_corrected_customer_of_its_order() {
+    let factory = Factory::new(1);
+    factory.lot("L", "P1", 100, 1);
+    factory.ship_as("S", factory.order("SO-1", &[100]));
+    factory.sail();
+    let sign = |kind: &str, body: Value| factory.sign(json!([record(kind, body)]), json!([]));
+    let order = factory.own("order", "SO-1");
+    let right = json!({ "partner": factory.own("partner", "BV") });
+    sign(
+        "parties.partner-named",
+        json!({ "number": "BV", "profile": test_profile() }),
+    );
+    sign("marketplace.change-offered", json!({ "order": order, "change": right }));
+    let offer = factory.newest("order", "SO-1", "marketplace.change-offered");
+    sign(
+        "marketplace.change-answered",
+        json!({ "order": order, "offer": offer, "agreed": right }),
+    );
+
+    let review = factory.repack(|_| ());
+    let moved = factory.call(json!({ "call": "open", "subject": review["shipment"] }))["view"].take();
+    assert_eq!(moved["consignee"], right);
+    assert_eq!(column(&moved["movements"], "/at"), json!([1, 2, 20].map(day)));
+    assert_eq!(factory.unshipped("SO-1"), 0);
+    assert_eq!(review["made"], json!([]));
+}
