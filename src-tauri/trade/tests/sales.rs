@@ -238,3 +238,27 @@ fn buyer_in_an_alliance_reads_the_quoted_terms_and_not_the_sellers_notes_on_it()
         json!({})
     );
 }
+
+#[test]
+fn usual_terms_follow_the_correction_of_the_only_order() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let customer = customer(&app);
+    sign(&app, product_payload("A"));
+    let lines = vec![line(json!({ "known": own(&app, "product", "A") }), 10, 10_000)];
+    for (number, wrong, currency) in [("S-1", "USD", "EUR"), ("S-2", "EUR", "GBP")] {
+        let mut sale = input("sale", &customer, lines.clone());
+        sale["number"] = json!(number);
+        sale["currency"] = json!(wrong);
+        submit(&app, &sale);
+        let mut change = input("change", &customer, lines.clone());
+        change["order"] = json!(own(&app, "order", number));
+        change["currency"] = json!(currency);
+        let review = call_ok(&app, json!({ "call": "order-correction-review", "input": change }));
+        call_ok(
+            &app,
+            json!({ "call": "sign", "review": review["review"], "draft": null }),
+        );
+        assert_eq!(draft(&app, "sale", &customer)["usual"]["currency"], "EUR");
+    }
+}

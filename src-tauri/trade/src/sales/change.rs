@@ -189,6 +189,7 @@ pub(super) fn review_correction(
     if other.is_none() && input.purpose != OrderPurpose::Change {
         return super::review_order(workspace, input, chosen);
     }
+    let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| other.is_none());
     let translation = articles::translate(workspace, &mut input, chosen)?;
     let mut correction = Correction::begin(None)?;
     correction.add(workspace, translation.changes)?;
@@ -213,6 +214,9 @@ pub(super) fn review_correction(
     }
     if correction.added.is_empty() {
         return Err(ErrorCode::SalesUnchanged.into());
+    }
+    if let Some(terms) = usual {
+        correction.add(workspace, vec![terms])?;
     }
     correction.review(workspace)
 }

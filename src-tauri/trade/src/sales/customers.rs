@@ -6,7 +6,7 @@ use super::overland::is_overland;
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
 use super::types::{
-    CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
+    CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, OrderSheet, PriceList, PriceLists,
 };
 use super::{customer_articles, met, warnings};
 use crate::purchases::articles::{self, ChosenArticles};
@@ -23,6 +23,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names};
+use workspace::read_model::roles::SOLD_TO;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::{review_changes, sign_changes};
@@ -198,6 +199,41 @@ fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput)
     };
     let change = (terms != known).then(|| terms_change(workspace, &names::subject_of(party), &terms));
     change.transpose()
+}
+
+/// The record by which a partner's usual terms follow the correction of the only order that they were learnt from.
+pub(super) fn corrected_terms(workspace: &Workspace, was: &OrderSheet, input: &OrderInput) -> Result<Option<Change>> {
+    let PartyRef::Partner(customer) = &was.view.buyer else {
+        return Ok(None);
+    };
+    let Some(known) = if_here(customer_terms(workspace, &was.view.buyer))?.flatten() else {
+        return Ok(None);
+    };
+    let mut terms = known.clone();
+    if terms.currency == was.currency && input.currency.is_some() {
+        terms.currency.clone_from(&input.currency);
+    }
+    if let Some((old, new)) = was.view.delivery.as_ref().zip(input.delivery.as_ref())
+        && terms.incoterm == Some(old.incoterm)
+        && terms.place.as_ref() == Some(&old.place)
+    {
+        terms.incoterm = Some(new.incoterm);
+        terms.place = Some(new.place.clone());
+    }
+    if let Some(new) = &input.terms
+        && terms.schedule == was.terms.schedule
+        && terms.payment_text == was.terms.payment_text
+    {
+        terms.schedule.clone_from(&new.schedule);
+        terms.payment_text.clone_from(&new.payment_text);
+    }
+    if terms == known || SOLD_TO.page(workspace, customer.as_str(), 0, 1)?.total != 1 {
+        return Ok(None);
+    }
+    let change = terms_change(workspace, customer, &terms)?;
+    // A key that may sign orders but no annotations still corrects the order.
+    let may_sign = review_changes(workspace, vec![change.clone()]).is_ok_and(|review| review.problems.is_empty());
+    Ok(may_sign.then_some(change))
 }
 
 fn with_address(known: Option<Vec<NamedAddress>>, used: Option<NamedAddress>) -> Option<Vec<NamedAddress>> {
