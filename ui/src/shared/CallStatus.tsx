@@ -23,7 +23,10 @@ export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
       <RestatedLink problem={error} />
       {error.values.blocker && (
         <Link href={recordUrl(error.values.blocker)} data-testid="blocker">
-          {t("correct.blocker", { kind: t(`kinds.${error.values.blocker_kind}`), number: error.values.blocker_number })}
+          {t("correct.blocker", {
+            kind: t(`kinds.${error.code === "sales.deposit-held" ? "billing.deposit" : error.values.blocker_kind}`),
+            number: error.values.blocker_number,
+          })}
         </Link>
       )}
       {props.onRetry && error.retry && (
