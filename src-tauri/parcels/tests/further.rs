@@ -76,4 +76,7 @@ fn goods_are_neither_forgotten_nor_sent_twice_unannounced() {
     let replacements = further(&firm, &json!([{ "order": rest }]), true);
     firm.call(json!({ "call": "parcels-set-status", "orders": [rest], "status": "delivered" }));
     assert!(ship(&firm, &replacements[0]).contains("delivered after all"));
+    assert!(has_task(&firm, "parcel-original-arrived", &replacements[0]));
+    firm.call(json!({ "call": "parcels-set-status", "orders": replacements, "status": "in-transit" }));
+    assert!(!has_task(&firm, "parcel-original-arrived", &replacements[0]));
 }

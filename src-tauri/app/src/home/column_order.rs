@@ -36,6 +36,7 @@ const LAST_CODES: &[&str] = &[
     "parcels-recalled",
     "parcel-returned-twice",
     "parcel-return-incomplete",
+    "parcel-original-arrived",
     "order-to-ship",
     "cancelled-order-packed",
     "supplier-booking-doubtful",

@@ -72,6 +72,7 @@ const URGENT: &[&str] = &[
     "shipped-twice",
     "parcel-returned-twice",
     "parcel-return-incomplete",
+    "parcel-original-arrived",
     "claim-received",
     // Goods stand still, or must not go on.
     "concern-refusal",

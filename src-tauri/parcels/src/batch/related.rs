@@ -37,6 +37,20 @@ pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     }
 }
 
+/// Whether it replaces a parcel that was delivered after all.
+pub(crate) fn has_original_arrived(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    let Some(follows) = order.sale.follows.as_ref().filter(|follows| follows.is_replacement) else {
+        return Ok(false);
+    };
+    let Some(source) = consumers::read(pending, &follows.source)? else {
+        return Ok(false);
+    };
+    let events = crate::tracking::events(pending, &source)?;
+    let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
+    let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
+    Ok(delivery.is_some_and(|event| was_lost || event.at > order.entered_at))
+}
+
 /// The message key of why a part or replacement may no longer be wanted as it is.
 pub(super) fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'static str>> {
     let Some(follows) = &order.sale.follows else {
@@ -46,11 +60,7 @@ pub(super) fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<
         return Ok(Some("parcel-batch.part-outdated"));
     };
     if follows.is_replacement {
-        let events = crate::tracking::events(pending, &source)?;
-        let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
-        let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
-        let has_turned_up = delivery.is_some_and(|event| was_lost || event.at > order.entered_at);
-        return Ok(has_turned_up.then_some("parcel-batch.replaced-arrived"));
+        return Ok(has_original_arrived(pending, order)?.then_some("parcel-batch.replaced-arrived"));
     }
     if source.stage == ParcelStage::ShippedElsewhere {
         return Ok(Some("parcel-batch.part-sent-elsewhere"));

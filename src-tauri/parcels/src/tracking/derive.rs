@@ -3,13 +3,14 @@
 use super::history::History;
 use super::misread::PARCEL_READING;
 use super::{DAY_MILLIS, recalled, status_name};
+use crate::batch::related::has_original_arrived;
 use crate::papers::unprinted::lacks_papers;
 use base::error::Result;
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
@@ -57,10 +58,23 @@ impl BusinessSystem for ParcelTracking {
             if let Some(concern) = concern(derivation, &order, &history, &events) {
                 derivation.relate(PARCEL_STATUS, concern);
             }
+            if has_original_arrived(derivation.pending, &order)? && is_still_here(derivation, &order, &events) {
+                derivation.add_task(HomeColumn::Now, home_entry("parcel-original-arrived", None, None, &[]));
+            }
             recalled::derive(derivation, &order, events.last())?;
         }
         Ok(())
     }
+}
+
+/// Whether a parcel is yet to be packed, or probably waits for the carrier.
+fn is_still_here(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> bool {
+    let Some(shipped) = order.shipped_at else {
+        return order.stage == ParcelStage::ToShip;
+    };
+    order.stage == ParcelStage::Shipped
+        && events.iter().all(|event| event.status == ParcelStatus::Announced)
+        && !derivation.is_past(shipped.plus_millis(SILENT_DAYS * DAY_MILLIS))
 }
 
 /// Refunds name no parcel, so one of several counts as refunded once they cover its goods.
