@@ -3,13 +3,13 @@
 
 use super::ready::{DraftedRow, ReadyRow, ReadyRows};
 use super::row_problem;
-use super::rows::{self, ValidRow};
+use super::rows::{self, Remark, ValidRow};
 use super::types::RowProblem;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{self, Language};
 use ledger::{Party, PublicKey, Record, RecordDraft};
 use parking_lot::Mutex;
-use shipping::logistics::busy_containers;
+use shipping::logistics::{busy_containers, repeated_jobs};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
@@ -127,16 +127,20 @@ impl<'a> Checker<'a> {
                 private: row.private,
             });
         }
-        checked.doubtful.extend(self.container_warnings(&checked.ready)?);
+        checked.doubtful.extend(self.shipment_warnings(&checked.ready)?);
         checked.packed = ReadyRows::pack(drafted)?;
         Ok(checked)
     }
 
-    fn container_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
+    fn shipment_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
         let now = self.workspace.clock.now();
         let mut warnings = Vec::new();
         self.workspace.node.with_confirmed(|tables| {
             for row in rows {
+                if let Some(number) = repeated_jobs::find(tables, &row.payload, &self.party)? {
+                    let remark = Remark::new("", &number, "import.job-repeated");
+                    warnings.push(row_problem(row.row, &row.id, &remark, self.language));
+                }
                 for (container, number) in busy_containers::named_by(tables, &row.payload, &self.party, now)? {
                     let values = [("value", container.as_str()), ("number", &number)];
                     warnings.push(RowProblem {

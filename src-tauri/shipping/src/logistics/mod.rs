@@ -8,6 +8,7 @@ pub mod former_readers;
 mod home;
 mod outlook;
 mod package_marks;
+pub mod repeated_jobs;
 mod sign_preview;
 
 use crate::working_status::delivery;
@@ -65,6 +66,7 @@ impl BusinessSystem for Logistics {
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut warnings = busy_containers::warnings(signing)?;
+        warnings.extend(repeated_jobs::warning(signing)?);
         warnings.extend(delivery::warnings(signing)?);
         warnings.extend(crate::containers::replaced::warning(signing)?);
         Ok(warnings)

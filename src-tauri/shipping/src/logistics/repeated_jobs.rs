@@ -1,0 +1,61 @@
+//! Warns of a new shipment that we have already under another number.
+
+use base::error::Result;
+use formats::gazetteer::is_same_place;
+use ledger::Party;
+use node::{NodeError, Tables, number_key};
+use systems::Payload;
+use systems::logistics::records::ShipmentPlanned;
+use systems::view::Row;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::signing::types::SigningEffect;
+
+/// None unless both are stated.
+fn agree(ours: Option<&str>, theirs: Option<&str>) -> Option<bool> {
+    Some(number_key(ours?) == number_key(theirs?))
+}
+
+/// The jobs of a consolidation share container and master B/L, so reference and packages must not differ either.
+fn is_same_job(row: &Row, plan: &ShipmentPlanned) -> bool {
+    let bill = agree(plan.bill_of_lading.as_deref(), row.bill_of_lading.as_deref());
+    let reference = agree(plan.reference.as_deref(), row.reference.as_deref());
+    let counts = plan.cargo.as_ref().zip(row.quantity.as_ref());
+    let ends = plan.legs.last().zip(row.transport.as_ref());
+    row.number != plan.number
+        && row.status != "cancelled"
+        && bill.unwrap_or(reference == Some(true) && row.status != "delivered")
+        && reference != Some(false)
+        && counts.is_none_or(|(cargo, stored)| stored.value == 0 || stored.value == i64::from(cargo.packages))
+        && ends.is_some_and(|(leg, other)| is_same_place(&leg.to, &other.destination))
+}
+
+/// The number of that shipment. One for orders is compared with what these leave open instead.
+pub fn find(tables: &Tables<'_>, payload: &Payload, us: &Party) -> std::result::Result<Option<String>, NodeError> {
+    let Payload::ShipmentPlanned(plan) = payload else {
+        return Ok(None);
+    };
+    let has_orders = plan.orders.iter().flatten().next().is_some();
+    let candidates = match (&plan.container, &plan.bill_of_lading) {
+        (Some(container), _) if !has_orders => tables.shipments_with_container(container, us)?,
+        (None, Some(bill)) if !has_orders => tables
+            .shipments_numbered(bill, us)?
+            .into_iter()
+            .map(|(_, row)| row)
+            .collect(),
+        _ => return Ok(None),
+    };
+    Ok(candidates
+        .into_iter()
+        .find(|row| is_same_job(row, plan))
+        .map(|row| row.number))
+}
+
+pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
+    if !matches!(signing.payload, Payload::ShipmentPlanned(_)) {
+        return Ok(None);
+    }
+    let node = &signing.workspace.node;
+    let number = node.with_confirmed(|tables| find(tables, signing.payload, signing.us))?;
+    Ok(number.map(|number| effect_message("consequence.job-repeated", []).with_value("number", number)))
+}
