@@ -354,9 +354,7 @@ function AllFields({ form, start, values, problems, body, privateBody, checked, 
     <>
       <Layout body={body} privateBody={privateBody} from={start}>
         <Fields {...shared} fields={form.fields} />
-        {form.private && (
-          <PrivateFieldInputs {...shared} fields={form.private} readers={checked.private?.readers ?? []} />
-        )}
+        {form.private && <PrivateFieldInputs {...shared} fields={form.private} checked={checked.private} />}
       </Layout>
       {form.Extra && <form.Extra values={values} from={start} set={set} />}
     </>

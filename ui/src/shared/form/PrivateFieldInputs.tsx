@@ -1,16 +1,18 @@
 // The inputs for a form's private fields, grouped by their readers.
 
-import type { LocalText } from "../../api/generated";
+import type { ReviewPrivateFields } from "../../api/generated";
 import { Hint, Section } from "../../components/Blocks";
 import { InNetwork } from "../alone";
 import { useLocale } from "../format";
 import { Fields, type FieldsProps } from "./Fields";
 import { INTERNAL_NOTE } from "./notes";
 
-/** The readers are known once the form can be checked. */
-export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalText> }) {
+/** The readers are known once the form can be checked and a shared field is filled in. */
+export function PrivateFieldInputs({ checked, ...props }: FieldsProps & { checked?: ReviewPrivateFields | null }) {
   const { t, f } = useLocale();
-  const names = props.readers.map((name) => f.local(name));
+  const names = (checked?.readers ?? []).map((name) => f.local(name));
+  const hasNoReader =
+    names.length === 0 && Object.keys(checked?.fields ?? {}).some((name) => name !== INTERNAL_NOTE.path);
   const shared = props.fields.filter((field) => field !== INTERNAL_NOTE);
   return (
     <>
@@ -22,7 +24,8 @@ export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalTe
           id="private"
         >
           <InNetwork>
-            <Hint>{t(names.length ? "forms.private-why" : "forms.private-why-no-reader")}</Hint>
+            {names.length > 0 && <Hint>{t("forms.private-why")}</Hint>}
+            {hasNoReader && <Hint>{t("forms.private-why-no-reader")}</Hint>}
           </InNetwork>
           <Fields {...props} fields={shared} />
         </Section>
