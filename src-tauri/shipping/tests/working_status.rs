@@ -250,6 +250,8 @@ fn a_container_back_in_the_terminal_alerts_and_keeps_its_free_time() {
     assert_eq!(on_home(&firm, "back-in-terminal"), "TGHU4810748");
     assert_eq!(working(&firm, "JOB1")["code"], "picked-up");
     assert_eq!(demurrage(), json!([day(&firm, -4), 2]));
+    take(&firm, statuses(&firm, &[("TGHU4810373,Empty returned,Hamburg,", -1)]));
+    assert_eq!(under(&firm, "working-arriving"), "JOB2");
 }
 
 #[test]

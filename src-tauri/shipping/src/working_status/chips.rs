@@ -42,7 +42,8 @@ fn correct_positions(derivation: &Derivation<'_>, view: &ShipmentView, freight: 
     };
     let is_kept = transport.keeper == Some(derivation.workspace.party().to_string());
     let is_in_house = is_kept && is_in_house(derivation, view);
-    let is_waiting = (transport.at_destination || is_any_there) && !is_in_house;
+    let is_unpacked = containers.iter().all(|cargo| cargo.status >= CargoStatus::Delivered);
+    let is_waiting = (transport.at_destination || is_any_there) && !is_in_house && !is_unpacked;
     correct(derivation, "working-departing", !has_moved, !has_left);
     correct(
         derivation,
