@@ -183,7 +183,8 @@ fn check_customs_previews(deal: &PreviewFixture) {
         "Orders that wait for these goods: 1.",
     ];
     deal.assert_preview(&authority, "customs.decided", &decided("hold"), &held);
-    let released = ["The goods are released and the case is closed."];
+    let released =
+        ["The goods are released and the case is closed. You cannot hold them under this declaration afterwards."];
     deal.assert_preview(&authority, "customs.decided", &decided("release"), &released);
 }
 
