@@ -201,6 +201,9 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
     let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer["id"], "lender": lender });
     firms.sign_as(seller, "credit.finance-asked", &body, &more);
     firms.sign_as(seller, "credit.finance-accepted", &taken, &json!({}));
+    let input = json!({ "about": format!("party:{}:self", firms.buyer), "amount": 10_000, "currency": "EUR" });
+    let receipt = firms.call_as(seller, json!({ "call": "receipt-draft", "input": input }));
+    assert!(receipt["pledged"].as_str().unwrap().contains("C-R"));
     let second = firms.actions(lender, &format!("finance:{seller}:C-G"));
     assert!(!is_available(&second, "credit.finance-offered"));
     assert!(is_available(&firms.actions(lender, &finance), "credit.finance-drawn"));

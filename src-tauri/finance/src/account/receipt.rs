@@ -9,6 +9,7 @@ use ledger::{Hash, Subject};
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::pro_rata;
+use trade::billing::roles::PLEDGED_AGAINST;
 use trade::billing::supplier_payment::{self, PaymentPlan};
 use trade::billing::types::{AccountSide, PayableItem};
 use trade::billing::{check_amount, check_text, money_text};
@@ -31,6 +32,15 @@ fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> R
         AccountSide::Customer => MoneyHolder::read(pending, &parse_subject(subject)?),
         AccountSide::Supplier => supplier_payment::read_holder(pending.workspace, subject),
     }
+}
+
+/// They take no money here, and would count it twice once the lender confirms what we pass on.
+fn pledged_invoices(workspace: &Workspace, aliases: &[Subject]) -> Result<Option<String>> {
+    let mut invoices = Vec::new();
+    for alias in aliases {
+        invoices.extend(PLEDGED_AGAINST.subjects(workspace, alias.as_str())?);
+    }
+    Ok((!invoices.is_empty()).then(|| formats::table::join_names(invoices.iter().map(names::number_of))))
 }
 
 /// The parts of the receipt that is corrected, the chosen one first.
@@ -408,6 +418,8 @@ impl Basis<'_> {
         self.add_money(&mut draft, &items)?;
         if self.side == AccountSide::Supplier {
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
+        } else if !self.moves() {
+            draft.pledged = pledged_invoices(workspace, &self.aliases)?;
         }
         if !self.moves() && draft.amount > 0 {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
@@ -481,6 +493,9 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
             -draft.difference,
         ),
     };
+    if let Some(numbers) = draft.pledged.as_ref().filter(|_| draft.rest > 0) {
+        correction.explain(effect_message("consequence.receipt-pledged", []).with_value("numbers", numbers));
+    }
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));
     }

@@ -137,6 +137,10 @@ pub struct CashReceiptDraft {
     pub more: u32,
     /// The day of a recorded receipt that looks the same.
     pub repeats: Option<String>,
+    /// The numbers of the customer's open invoices that must be paid to a lender, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub pledged: Option<String>,
     /// Why it cannot be signed.
     pub problems: Vec<UserError>,
     /// Of moved money: the days on which it passed the bank with their amounts, oldest first.

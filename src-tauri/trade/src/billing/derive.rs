@@ -8,7 +8,7 @@ use super::query::order::order_balance;
 use super::query::returned::order_returns;
 use super::roles::{
     IN_CREDIT, INCOMPLETE_SALE, INVOICE_CHIP, INVOICED_TO, MONEY_HOLDERS, NOT_OVERDUE, OVERDUE_FROM, OVERDUE_UNREAD,
-    PAID_BY, PAYABLE_BY, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
+    PAID_BY, PAYABLE_BY, PLEDGED_AGAINST, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
 };
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{repacked, repeated};
@@ -234,6 +234,9 @@ impl Sale<'_> {
         let Some(balance) = balance else { return };
         if sheet.order.is_empty() && !sheet.void {
             derivation.relate_ranked(SOLD_IN, &format!("{buyer}\n{currency}"), 0, None);
+        }
+        if sheet.lender.is_some() && balance.open > 0 {
+            derivation.relate(PLEDGED_AGAINST, buyer);
         }
         if balance.open < 0 {
             derivation.relate_ranked(IN_CREDIT, buyer, -balance.open, Some(currency.to_owned()));

@@ -11,6 +11,8 @@ pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &["invoice"]);
 pub(super) const REPLACES: Role = Role::new("replaces-invoice", &["invoice"]);
 /// Our invoices on which we owe money, ranked by that amount. Its data is the currency.
 pub const IN_CREDIT: Role = Role::new("invoice-in-credit", &["invoice"]);
+/// Our open invoices whose payee is a lender.
+pub const PLEDGED_AGAINST: Role = Role::new("pledged-against", &["invoice"]);
 /// Our paid invoices, ranked by their days late.
 pub const PAID_BY: Role = Role::new("paid-by", &["invoice"]);
 /// Our overdue invoices, ranked by their due day, which counts from the start of the common era.

@@ -27,7 +27,7 @@ import { Payees } from "./Payees";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
 
 const FIELD = /^(amount|charges|fee|day|reference|worth|rate|inverse|allocations\.\d+)$/;
-const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-repeated", "supplier-repeated"];
+const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-pledged", "receipt-repeated", "supplier-repeated"];
 const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing"];
 const RATE_DIGITS = 4;
 
@@ -156,6 +156,7 @@ function ReceiptFields(
       <Conversion {...props} />
       <Difference {...props} />
       <Payees draft={draft} />
+      {draft.pledged && <Banner tone="late" title={t("consequences.receipt-pledged", { numbers: draft.pledged })} />}
       {draft.repeats && (
         <Banner
           tone="late"
