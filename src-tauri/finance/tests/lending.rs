@@ -397,6 +397,27 @@ impl Firms {
         self.assert_open_correction_is_marked(&loan);
     }
 
+    fn assert_part_payment_lowers_the_advance(&self, finance: &str) {
+        let bank = &self.bank;
+        let invoice = self.seller.subject("invoice", "1");
+        let at = json!({ "time": bank.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+        let drawn = json!({ "finance": finance, "at": at });
+        confirm(&self.seller, "credit.finance-drawn", drawn, json!({}));
+        let paid = json!({ "invoice": invoice, "at": at });
+        let report = confirm(
+            &self.buyer,
+            "marketplace.paid",
+            paid,
+            json!({ "amount": euros(100_000) }),
+        );
+        let confirmed = json!({ "invoice": invoice, "payment": report, "whole": false, "at": at });
+        confirm(bank, "marketplace.payment-confirmed", confirmed, json!({}));
+        let assess = json!({ "call": "lending-assessment", "subject": finance });
+        bank.wait_until(&assess, "the exposure falls", |page| {
+            page["firms"][1]["exposures"][0]["as_debtor"] == 260_000
+        });
+    }
+
     fn assert_open_correction_is_marked(&self, loan: &str) {
         let bank = &self.bank;
         let book = json!({ "call": "lending-book" });
@@ -501,4 +522,5 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
         "reason": { "en": "Overheats" }, "instruction": { "en": "Return it" } });
     confirm(seller, "supply-chain.recalled", recall, json!({}));
     wait_for_entry(bank, "lending-recall");
+    firms.assert_part_payment_lowers_the_advance(&first);
 }

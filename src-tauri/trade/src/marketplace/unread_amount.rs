@@ -50,7 +50,10 @@ pub fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Opt
 pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payload) -> Result<Option<SigningEffect>> {
     let pending = PendingView::new(workspace);
     let of_invoice = |invoice: &Subject| -> Result<Option<bool>> {
-        Ok(if_here(read_invoice(&pending, invoice))?.and_then(|sheet| sheet.is_incomplete))
+        // A lender is never sent the invoice's balance.
+        let us = Some(workspace.party().to_string());
+        let sheet = if_here(read_invoice(&pending, invoice))?.filter(|sheet| sheet.lender != us);
+        Ok(sheet.and_then(|sheet| sheet.is_incomplete))
     };
     let is_incomplete = match payload {
         Payload::Invoiced(record) => {
@@ -63,7 +66,12 @@ pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payloa
             found
         }
         Payload::InvoicePaid(record) => of_invoice(&record.invoice)?,
-        Payload::PaymentConfirmed(record) => of_invoice(&record.invoice)?,
+        Payload::PaymentConfirmed(record) => {
+            let report = record.payment.filter(|_| !record.whole);
+            let report = report.map_or(Ok(None), |id| private::find_record(workspace, &id))?;
+            let unread = report.map_or(Ok(None), |report| unread_amount_error(workspace, &report))?;
+            of_invoice(&record.invoice)?.or(unread.map(|_| true))
+        }
         Payload::Credited(record) => of_invoice(&record.invoice)?,
         _ => None,
     };

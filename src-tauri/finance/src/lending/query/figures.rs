@@ -102,12 +102,17 @@ impl Figures {
         let mut received = 0_i64;
         let mut repaid_on = None;
         let mut seen = BTreeSet::new();
+        let mut confirmed_reports = BTreeSet::new();
         for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
             match &decoded.payload {
                 Payload::FinanceRepaid(record) => repaid_on = Some(days::day_of_event(&record.at)),
                 Payload::PaymentConfirmed(record) if record.whole => repaid_on = Some(days::day_of_event(&record.at)),
-                Payload::PaymentConfirmed(_) => {
-                    let part = amount_of(workspace, &decoded.stored.record.id())?.zip(self.amount.as_ref());
+                Payload::PaymentConfirmed(record) => {
+                    // As on the invoice, a confirmation without an amount is for what the buyer reported, once.
+                    let report = record.payment.filter(|report| confirmed_reports.insert(*report));
+                    let reported = report.map_or(Ok(None), |report| amount_of(workspace, &report))?;
+                    let stated = amount_of(workspace, &decoded.stored.record.id())?;
+                    let part = stated.or(reported).zip(self.amount.as_ref());
                     let part = part.filter(|(part, whole)| part.currency == whole.currency);
                     received = received.saturating_add(part.map_or(0, |(part, _)| part.amount.max(0)));
                 }
