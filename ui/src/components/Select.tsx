@@ -8,7 +8,7 @@ import {
   type MultiSelectProps,
   type SelectProps,
 } from "@mantine/core";
-import { type FocusEvent, useState } from "react";
+import { type FocusEvent, type KeyboardEvent, useState } from "react";
 
 type Option = string | { value: string } | { items: readonly Option[] };
 
@@ -52,9 +52,16 @@ function useOptionsOnDemand(props: Pick<SelectProps, "onFocus" | "onBlur" | "onD
   };
 }
 
+/** A plain list with a clear button keeps an option that is chosen again. The keyboard clears it with Delete. */
 export function Select(props: SelectProps) {
   const onDemand = useOptionsOnDemand(props);
-  return <MantineSelect {...props} {...onDemand} data={distinctOptions(props.data)} />;
+  const clearOnDelete = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (props.value && !props.readOnly && ["Delete", "Backspace"].includes(event.key))
+      props.onChange?.(null, { value: "", label: "" });
+    props.onKeyDown?.(event);
+  };
+  const clearing = props.clearable && !props.searchable ? { allowDeselect: false, onKeyDown: clearOnDelete } : {};
+  return <MantineSelect {...props} {...clearing} {...onDemand} data={distinctOptions(props.data)} />;
 }
 
 export function MultiSelect(props: MultiSelectProps) {

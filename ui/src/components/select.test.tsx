@@ -1,4 +1,4 @@
-// Tests when a picker renders its options.
+// Tests when a picker renders its options, and how it is cleared.
 
 import { MantineProvider } from "@mantine/core";
 import { render, screen } from "@testing-library/react";
@@ -20,4 +20,20 @@ it("has all options only with the focus, and the arrow keys start at the chosen 
   expect(onChange).toHaveBeenCalledWith("USD");
   await user.tab();
   expect(screen.queryByText("USD")).toBeNull();
+});
+
+it("keeps an option that is chosen again, and clears it with Delete", async () => {
+  const user = userEvent.setup();
+  const onChange = vi.fn();
+  render(
+    <MantineProvider env="test">
+      <Select data={["CNY", "EUR"]} value="EUR" clearable onChange={(value) => onChange(value)} />
+    </MantineProvider>,
+  );
+  await user.tab();
+  await user.keyboard("{ArrowDown}");
+  await user.click(screen.getByText("EUR"));
+  expect(onChange).not.toHaveBeenCalledWith(null);
+  await user.keyboard("{Delete}");
+  expect(onChange).toHaveBeenLastCalledWith(null);
 });

@@ -116,8 +116,9 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, hasMore, a
   return (
     <Select
       searchable
-      allowDeselect={false}
       {...props}
+      // Whoever types the chosen option's name means to keep it.
+      allowDeselect={!!props.allowDeselect && !typed}
       data={[...choices, ...adding]}
       filter={({ limit }) => [...found.slice(0, limit), ...adding]}
       error={unpicked || props.error}
