@@ -137,6 +137,12 @@ impl Books {
         loads.filter(|load| counts(load)).map(|load| load.pieces).sum()
     }
 
+    /// Whether an earlier order that stands has its customer's number. Customers here use one for each product.
+    pub fn repeats_reference(&self, order: usize) -> bool {
+        let key = |at: usize| (self.orders[at].customer, self.orders[at].product);
+        (0..order).any(|at| key(at) == key(order) && self.endings.get(&at) != Some(&Ending::Cancelled))
+    }
+
     pub fn unshipped(&self, order: usize) -> i64 {
         self.orders[order].charged + self.orders[order].free - self.shipped(|load| load.order == order)
     }

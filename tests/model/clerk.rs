@@ -1,5 +1,6 @@
 //! Takes each step with the calls that the window makes.
 
+use crate::answers::same;
 use crate::books::{Books, CUSTOMERS, Ending, Holder, Load, Lot, Order, PRODUCTS, is_past_due};
 use crate::office::{Office, Outcome, items, profile};
 use crate::steps::{Receipt, Step};
@@ -66,6 +67,10 @@ impl Clerk {
             Step::Print(invoice) => return self.print(*invoice, books),
             _ => self.office.sign(self.request(step, books)?)?,
         };
+        if let Step::Order(at, _) = step {
+            let is_warned = review.to_string().contains("consequence.sale-repeated");
+            same("warning of a repeated order", is_warned, books.repeats_reference(*at))?;
+        }
         let issued = items(&review["records"]).rfind(|record| record["payload"]["kind"] == "marketplace.invoiced.1");
         let Some(issued) = issued.and_then(|record| items(&record["subjects"]).find(|row| row["type"] == "invoice"))
         else {
@@ -203,6 +208,7 @@ impl Clerk {
         json!({ "call": "order-review", "input": { "purpose": "sale", "number": number(at), "currency": "USD",
             "party": { "partner": self.own("partner", order.customer) }, "lines": lines, "fees": Vec::from_iter(fee),
             "delivery": { "incoterm": "FOB", "place": place("CNNBO"), "by": by },
+            "terms": { "reference": format!("{}{}", ["PO-", "po"][at % 2], order.product) },
             "discount": (order.discount > 0).then(|| json!({ "rate": 100 * order.discount })),
             "vat": (order.vat > 0).then(|| json!({ "rate": 100 * order.vat, "included": false })) } })
     }
