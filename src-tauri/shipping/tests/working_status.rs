@@ -271,6 +271,7 @@ fn a_slipped_eta_shows_against_the_first_until_it_is_settled() {
     let settle = |is_mistake: bool| {
         firm.call(json!({ "call": "eta-slip-settle", "shipment": shipment, "is_mistake": is_mistake }));
     };
+    assert_eq!(customer_report(&firm).matches("Planned departure passed").count(), 2);
     let first = day(&firm, 5);
     take(&firm, eta_in(12));
     assert_eq!(alerted_days(), "7");

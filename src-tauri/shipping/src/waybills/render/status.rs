@@ -3,7 +3,7 @@
 use super::Issuer;
 use super::boxes::{day_at, joined, moment, optional};
 use super::model::Waybill;
-use crate::containers::types::ContainerProgress;
+use crate::containers::types::{CargoStatus, ContainerProgress};
 use crate::working_status::AT_PLACE;
 use base::i18n::translate;
 use chrono::NaiveDate;
@@ -171,7 +171,12 @@ impl Issuer {
             let values = [("count", days.as_str()), ("first", slip.first.as_str())];
             self.words.join(" / ", |f| f.translate("status.slipped", &values))
         });
+        let today = waybill.view.legs.first().map(|leg| day_at(self.time, &leg.from));
+        let is_etd_past = etd(entry).zip(today).is_some_and(|(etd, today)| etd < today);
+        let has_left = entry.cargo.status >= CargoStatus::InTransit
+            || waybill.departure().is_some_and(|_| !waybill.freight.progress.is_mixed);
         let marks = [
+            (is_etd_past && !has_left, "paper.status.etd-missed"),
             (line.is_held, "values.code.held"),
             (line.is_held_by_carrier, "states.carrier-held"),
             (is_late, "states.late"),
