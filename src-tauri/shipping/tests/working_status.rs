@@ -213,11 +213,11 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
     let head = "Job No,HBL,Container,Mode,Shipper,Consignee,From,To,Goods,Pkgs";
     let rest = "CSNU6101003,LCL,Lux,Weber,Yantian,Hamburg,Lamps,30";
     take(&firm, format!("{head}\nA,QDH-1,{rest}\n"));
-    let again = format!("{head}\nB,qdh1,{rest}\nC,QDH-2,{rest}\n");
+    let again = format!("{head}\nB,qdh1,{rest}\nC,QDH-2,{rest}\nD,QDH-2,{rest}\n");
     let warnings = preview(firm.app(), "sheet", again.as_bytes(), None)["report"]["doubtful"].take();
     assert_eq!(
         ["/id", "/code", "/value"].map(|path| texts(&warnings, path)),
-        ["B", "import.job-repeated", "A"]
+        ["B D", "import.job-repeated import.job-repeated", "A C"]
     );
 }
 

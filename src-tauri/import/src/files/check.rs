@@ -135,9 +135,11 @@ impl<'a> Checker<'a> {
     fn shipment_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
         let now = self.workspace.clock.now();
         let mut warnings = Vec::new();
+        let mut jobs = BTreeMap::new();
         self.workspace.node.with_confirmed(|tables| {
             for row in rows {
-                if let Some(number) = repeated_jobs::find(tables, &row.payload, &self.party)? {
+                let above = repeated_jobs::job_key(&row.payload).and_then(|key| jobs.insert(key, row.id.clone()));
+                if let Some(number) = repeated_jobs::find(tables, &row.payload, &self.party)?.or(above) {
                     let remark = Remark::new("", &number, "import.job-repeated");
                     warnings.push(row_problem(row.row, &row.id, &remark, self.language));
                 }

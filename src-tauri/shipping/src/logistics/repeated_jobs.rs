@@ -51,6 +51,20 @@ pub fn find(tables: &Tables<'_>, payload: &Payload, us: &Party) -> std::result::
         .map(|row| row.number))
 }
 
+/// A text that is equal for two new jobs of one file if they are one. None without a number that would tell.
+pub fn job_key(payload: &Payload) -> Option<String> {
+    let Payload::ShipmentPlanned(plan) = payload else {
+        return None;
+    };
+    if plan.bill_of_lading.is_none() && (plan.container.is_none() || plan.reference.is_none()) {
+        return None;
+    }
+    let numbers =
+        [&plan.container, &plan.bill_of_lading, &plan.reference].map(|number| number.as_deref().map(number_key));
+    let destination = &plan.legs.last()?.to;
+    Some(serde_json::json!([numbers, plan.consignor, plan.consignee, plan.cargo, destination]).to_string())
+}
+
 pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
     if !matches!(signing.payload, Payload::ShipmentPlanned(_)) {
         return Ok(None);
