@@ -14,6 +14,7 @@ mod ending;
 mod goods;
 mod office;
 mod owing;
+mod readdressing;
 mod split_orders;
 mod steps;
 mod story;

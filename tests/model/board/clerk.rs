@@ -69,7 +69,7 @@ fn status_rows(container: &Container, fact: Fact) -> String {
 }
 
 fn job_sheet(book: &Book) -> String {
-    let header = "Job No,PO No,Consignee,Container,Vessel,ETD,ETA,Delivery date,Free days,Demurrage rate,Pkgs,Mode,Shipper,POL,POD,Goods";
+    let header = "Job No,PO No,Consignee,Container,Vessel,ETD,ETA,Delivery date,Free days,Demurrage rate,Pkgs,Mode,Shipper,POL,POD,Goods,HBL";
     let rows = book.containers.iter().map(|container| {
         let job = &book.jobs[container.listed_job];
         let vessel = &VESSELS[container.booked_vessel];
@@ -88,7 +88,8 @@ fn job_sheet(book: &Book) -> String {
         ]
         .join(",");
         let terms = format!("{}+{DETENTION_DAYS},EUR {EUROS_A_DAY}", job.free_days);
-        format!("{names},{dates},{terms},{PACKAGES_EACH},FCL,Lux,Yantian,Hamburg,Lamps")
+        let bill = format!("QDH{}", container.listed_job);
+        format!("{names},{dates},{terms},{PACKAGES_EACH},FCL,Lux,Yantian,Hamburg,Lamps,{bill}")
     });
     format!("{header}\n{}\n", Vec::from_iter(rows).join("\n"))
 }
@@ -100,6 +101,7 @@ impl Clerk {
             sheets: Vec::new(),
         };
         clerk.import_jobs(book, book.jobs.len())?;
+        clerk.offer_jobs_again(book)?;
         Ok(clerk)
     }
 
@@ -215,6 +217,17 @@ impl Clerk {
         let (_, report) = self.import("events", &sheet)?;
         self.sheets.push(sheet);
         same("refused statuses", report["refused"].to_string(), "[]".to_owned())
+    }
+
+    /// A colleague previews the same jobs under other numbers, and must be warned of each.
+    fn offer_jobs_again(&self, book: &Book) -> Outcome {
+        let sheet = job_sheet(book).replace("\nN", "\nCOPY");
+        let preview = self.office.call(json!({
+            "call": "import-preview", "name": "copy.csv", "as": "shipments", "mapping": null,
+            "file": base::convert::encode_base64(sheet.as_bytes()),
+        }))?;
+        let warnings = items(&preview["report"]["doubtful"]).filter(|warning| warning["code"] == "import.job-repeated");
+        same("jobs under a second number", warnings.count(), book.jobs.len())
     }
 
     fn import_jobs(&self, book: &Book, changed: usize) -> Outcome {
