@@ -329,3 +329,24 @@ fn a_recalled_parcel_is_the_first_task_until_it_arrives_or_turns_back() {
     super::elsewhere::settle(&shop.app, &json!([untraced]), "named", &["LAMP-1"]);
     assert_eq!(to_stop(), json!([orders[2], untraced]));
 }
+
+#[test]
+fn orders_in_one_box_share_its_number_and_statuses() {
+    let (shop, orders) = shipped(2);
+    let stranger = shop.enter(&shop.sale("#3", &[("LAMP", 1)]), &consumer("Ben Roth"));
+    let number = |all: &[Subject], share_box: bool| {
+        let entries = Vec::from_iter(
+            all.iter()
+                .map(|order| json!({ "order": order, "tracking": "YT260001" })),
+        );
+        shop.call(json!({ "call": "parcels-numbers", "entries": entries, "is_edit": true, "share_box": share_box }))
+    };
+    assert_eq!(number(&orders, false)["can_share_box"], true);
+    assert_eq!(number(&orders, true)["orders"], json!(orders));
+    assert_eq!(number(&orders, false)["unchanged"], 2);
+    assert_eq!(number(&[stranger], true)["orders"], json!([]));
+    import(&shop, "Tracking number,Status,Time\nYT260001,Delivered,@2\n");
+    for order in &orders {
+        assert_eq!(shop.read(order).stage, ParcelStage::Delivered);
+    }
+}

@@ -138,6 +138,9 @@ calls!(
         /// The replaced number was of the same parcel, so the carrier's statuses stay.
         #[ts(optional)]
         keep_statuses: Option<bool>,
+        /// Orders to one recipient that get the same number are in one box.
+        #[ts(optional)]
+        share_box: Option<bool>,
     ) -> Result<NumberedParcels> {
         let sheet = content.map(|content| decode_base64(&content, "content")).transpose()?;
         let options = NumberOptions {
@@ -146,6 +149,7 @@ calls!(
             replace: replace == Some(true),
             is_edit: is_edit == Some(true),
             keep_statuses: keep_statuses == Some(true),
+            share_box: share_box == Some(true),
         };
         super::numbers::save(workspace, entries.unwrap_or_default(), sheet.as_deref(), &options)
     }

@@ -1,4 +1,4 @@
-//! Gives orders their tracking numbers. A number belongs to one order, and none is replaced unasked.
+//! Gives orders their tracking numbers. A number belongs to one box, and none is replaced unasked.
 
 use super::number_sheet;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
@@ -26,12 +26,14 @@ const MIN_LISTED_CHARS: usize = 8;
 const MAX_PREFIX_LETTERS: usize = 4;
 const COUNTRY_LETTERS: usize = 2;
 
+#[allow(clippy::struct_excessive_bools, reason = "independent options of one call")]
 pub(super) struct NumberOptions {
     pub(super) carrier: Option<String>,
     pub(super) shop: Option<String>,
     pub(super) replace: bool,
     pub(super) is_edit: bool,
     pub(super) keep_statuses: bool,
+    pub(super) share_box: bool,
 }
 
 /// Orders with their new numbers.
@@ -192,6 +194,36 @@ impl Numbering<'_> {
         self.report.problems.push(ParcelNumberProblem { number, reason });
     }
 
+    /// Whether two orders may both have a number: they have it already, or the user says that one box holds them.
+    fn may_share(&mut self, order: &ConsumerOrder, other: &Subject, number: &str) -> Result<bool> {
+        let other = consumers::require(&self.pending, other)?;
+        if !order.has_recipient_of(&other) {
+            return Ok(false);
+        }
+        let has_it = |one: &ConsumerOrder| both(&one.numbers).any(|own| own == number);
+        if has_it(order) && has_it(&other) {
+            return Ok(true);
+        }
+        if !self.options.share_box {
+            self.report.can_share_box = Some(true);
+            return Ok(false);
+        }
+        if self
+            .report
+            .warnings
+            .iter()
+            .all(|known| known.number != order.sale.number)
+        {
+            self.report.warnings.push(ParcelNumberProblem {
+                number: order.sale.number.clone(),
+                reason: self
+                    .run
+                    .text("parcel-batch.box-shared", &[("order", other.sale.number.as_str())]),
+            });
+        }
+        Ok(true)
+    }
+
     /// Leaves out all entries that contradict each other, since any of them may be the wrong one.
     fn assign(&mut self, entries: &[(ParcelNumberEntry, Option<&str>)]) -> Result<Assigned> {
         let mut assigned = Assigned::new();
@@ -215,8 +247,9 @@ impl Numbering<'_> {
                     let subject = order.order.clone();
                     for number in both(&numbers) {
                         if let Some(other) = holders
-                            .insert(number, subject.clone())
+                            .insert(number.clone(), subject.clone())
                             .filter(|other| *other != subject)
+                            && !self.may_share(&order, &other, &number)?
                         {
                             doubtful.extend([other, subject.clone()].map(|one| (one, "parcel-batch.number-twice")));
                         }
@@ -253,6 +286,9 @@ impl Numbering<'_> {
                 let Some(holder) = holder.filter(|holder| *holder != order.order) else {
                     continue;
                 };
+                if self.may_share(order, &holder, &number)? {
+                    continue;
+                }
                 conflict = Some(self.run.text(
                     "parcel-batch.number-taken",
                     &[("value", &number), ("order", &number_of(&holder))],

@@ -140,6 +140,10 @@ pub struct NumberedParcels {
     pub conflicts: u32,
     /// Whether `replace` would remove the statuses of an earlier number, or has done so.
     pub has_statuses: bool,
+    /// Orders to one recipient were given one number, which `share_box` allows.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub can_share_box: Option<bool>,
 }
 
 /// The file that tells one shop of its parcels.

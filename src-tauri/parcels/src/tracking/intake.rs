@@ -166,16 +166,32 @@ impl ParcelIntake {
     }
 }
 
+/// A report holds for every order in its box.
+fn group_by_order<'a>(
+    workspace: &Workspace,
+    reports: &'a [ParcelReport],
+) -> Result<BTreeMap<Subject, Vec<&'a ParcelReport>>> {
+    let mut named = BTreeMap::<Subject, Vec<&ParcelReport>>::new();
+    for report in reports {
+        named.entry(report.order.clone()).or_default().push(report);
+    }
+    let pending = PendingView::new(workspace);
+    let mut all = named.clone();
+    for (subject, own) in &named {
+        for other in consumers::in_same_box(&pending, &consumers::require(&pending, subject)?)? {
+            all.entry(other).or_default().extend_from_slice(own);
+        }
+    }
+    Ok(all)
+}
+
 /// Finds the reports that are new, and signs them if `signs`. Taking them in again changes nothing.
 pub fn take_in(workspace: &Workspace, reports: &[ParcelReport], signs: bool) -> Result<ParcelIntake> {
     let exclusive = workspace.extension::<Exclusive>();
     let _held = signs.then(|| exclusive.0.lock());
     let mut run = Run::new(workspace)?;
-    let mut by_order = BTreeMap::<&Subject, Vec<&ParcelReport>>::new();
+    let by_order = group_by_order(workspace, reports)?;
     let mut intake = ParcelIntake::default();
-    for report in reports {
-        by_order.entry(&report.order).or_default().push(report);
-    }
     for chunk in Vec::from_iter(&by_order).chunks(CHUNK) {
         let pending = PendingView::new(workspace);
         let mut composer = Composer::new(workspace);

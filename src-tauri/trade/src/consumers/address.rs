@@ -58,6 +58,13 @@ impl Consumer {
 }
 
 impl ConsumerOrder {
+    /// Whether both go to the same person and place, so that one box can hold them.
+    pub fn has_recipient_of(&self, other: &Self) -> bool {
+        let address = |one: &Self| one.consumer.as_ref().map(|person| person.address_in(&one.sale.country));
+        let both = address(self).zip(address(other));
+        both.is_some_and(|(own, theirs)| !own.street.is_empty() && own.is_like(&theirs))
+    }
+
     /// Where a parcel should go today; `None` once erased.
     pub fn latest_address(&self) -> Option<ConsumerAddress> {
         Some(self.consumer.as_ref()?.latest_address(&self.sale.country))

@@ -357,6 +357,20 @@ pub fn by_tracking(workspace: &Workspace, number: &str) -> Result<Option<Subject
     PARCEL_TRACKING.first(workspace, &tracking_key(number))
 }
 
+/// The other orders in an order's box: they have its tracking number and its recipient.
+pub fn in_same_box(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<Subject>> {
+    let Some(number) = &order.numbers.tracking else {
+        return Ok(Vec::new());
+    };
+    let mut others = Vec::new();
+    for subject in PARCEL_TRACKING.subjects(pending.workspace, &tracking_key(number))? {
+        if subject != order.order && require(pending, &subject)?.has_recipient_of(order) {
+            others.push(subject);
+        }
+    }
+    Ok(others)
+}
+
 pub fn by_token(workspace: &Workspace, token: &str) -> Result<Option<Subject>> {
     PARCEL_PAGE.first(workspace, token)
 }

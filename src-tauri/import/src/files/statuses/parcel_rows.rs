@@ -91,7 +91,11 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
     if let Some(order) = tracked {
         let order = consumers::require(pending, &order)?;
         // The carrier may know a further parcel by the number of its first order.
-        let is_named = named.is_empty() || order.related().chain([&order.order]).any(|one| named.contains(one));
+        let is_named = named.is_empty()
+            || order.related().chain([&order.order]).any(|one| named.contains(one))
+            || consumers::in_same_box(pending, &order)?
+                .iter()
+                .any(|one| named.contains(one));
         return Ok(if is_named {
             Match::Parcel(Rc::new(order))
         } else {

@@ -65,6 +65,14 @@ function Outcomes({ attempts, save }: ReturnType<typeof useAttempts>) {
       <ErrorBanner error={error} onRetry={() => save(name, input)} />
       <Problems problems={reply?.problems} />
       <Problems problems={reply?.warnings} title="parcel-batch.to-check" />
+      {reply?.can_share_box && reply.problems.length > 0 && (
+        <SecondaryButton
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => save(name, { ...input, share_box: true })}
+        >
+          {t("parcel-batch.share-box")}
+        </SecondaryButton>
+      )}
       {Boolean(reply?.conflicts) && <Paragraph>{t("parcel-batch.replace-why")}</Paragraph>}
       {reply?.has_statuses && (
         <Paragraph>{t(reply.conflicts ? "parcel-batch.statuses-ask" : "parcel-batch.statuses-removed")}</Paragraph>
