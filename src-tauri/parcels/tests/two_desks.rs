@@ -256,7 +256,7 @@ fn returns_that_cross_a_colleagues_work_are_on_home_until_corrected() {
     let mut desks = desks(|first| import_orders(first.app(), &rows, 1));
     ship(&desks[0], 1..=2);
     wait_for_stock(&desks[1], 103);
-    let restocked = json!({ "lines": [{ "line": 0, "quantity": 1, "restock": true, "lot": "L2" }] });
+    let written_off = json!({ "lines": [{ "line": 0, "quantity": 1, "restock": false }] });
     let book = |desk: &Machine| {
         book_return(desk, "1", &json!({}));
         book_return(desk, "2", &json!({ "lines": [], "refund": 500 }));
@@ -269,15 +269,17 @@ fn returns_that_cross_a_colleagues_work_are_on_home_until_corrected() {
         },
         |second| {
             book(second);
-            book_return(second, "3", &restocked);
+            book_return(second, "3", &written_off);
         },
     );
     let first = &desks[0];
-    assert_eq!(correct_return(first, "1", 1, "parcel-returned-twice", None), 2_400);
+    // The second return of the same goods is rejected together with its refund.
+    let once = first.call(json!({ "call": "parcel-return-preview", "order": "1", "entry": {} }));
+    assert_eq!(once["refunded"], 2_400);
     assert_eq!(correct_return(first, "2", 1, "parcel-returned-twice", Some(500)), 1_000);
     assert_eq!(correct_return(first, "3", 0, "parcel-return-incomplete", None), 0);
-    book_return(first, "3", &restocked);
-    wait_for_stock(first, 104);
+    book_return(first, "3", &written_off);
+    wait_for_stock(first, 103);
     assert_eq!(home_entry(first, "parcel-returned-twice"), None);
     assert_eq!(home_entry(first, "parcel-return-incomplete"), None);
 }

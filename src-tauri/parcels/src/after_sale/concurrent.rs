@@ -17,7 +17,7 @@ use workspace::read_model::Derivation;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
 
-/// The shipments out of which a return has taken goods. A rejected packing has taken none.
+/// The shipments out of which a return has taken goods.
 fn sources(pending: &PendingView<'_>, entry: &ParcelReturn) -> Result<BTreeSet<Subject>> {
     let mut shipments = BTreeSet::new();
     for id in &entry.records {
@@ -29,8 +29,7 @@ fn sources(pending: &PendingView<'_>, entry: &ParcelReturn) -> Result<BTreeSet<S
     Ok(shipments)
 }
 
-/// Whether returned goods are still in the shipment by which they left: a colleague's return came first, or a colleague
-/// has named their lot meanwhile.
+/// Whether returned goods are still in the shipment by which they left, as a colleague has named their lot meanwhile.
 fn lacks_goods(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<bool> {
     let taken_from = sources(pending, entry)?;
     for back in &entry.lines {

@@ -24,7 +24,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
-use workspace::records::private::{find_record, read_private_field};
+use workspace::records::private::read_private_field;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
@@ -466,17 +466,14 @@ pub(super) fn take_back_goods(workspace: &Workspace, steps: &mut Correction, ori
     };
     let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
     let all = booked(&PendingView::new(workspace), &note.about)?;
-    // If a colleague booked the same return first, the ledger has rejected the records of these goods.
-    let mut accepted = Vec::new();
-    for id in wrong.records.iter().rev() {
-        accepted.extend(find_record(workspace, id)?.map(|_| id));
-    }
-    let is_duplicate = accepted.is_empty() && !wrong.records.is_empty();
-    let has_later = all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty());
-    if !wrong.lines.is_empty() && has_later && !is_duplicate {
+    if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
         return Err(ErrorCode::AfterSaleStands.into());
     }
-    let taken = accepted.into_iter().try_for_each(|id| steps.take_back(workspace, id));
+    let taken = wrong
+        .records
+        .iter()
+        .rev()
+        .try_for_each(|id| steps.take_back(workspace, id));
     taken.map_err(|error| match error.values.get("blocker_number") {
         Some(number) if error.code.as_str() == "logistics.void-used" => {
             ErrorCode::AfterSaleResold.with("value", number)
