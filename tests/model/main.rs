@@ -11,6 +11,7 @@ mod clerk;
 mod crediting;
 mod dice;
 mod ending;
+mod financing;
 mod goods;
 mod office;
 mod owing;
