@@ -4,7 +4,7 @@ import { Suspense, useContext } from "react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { PageFrame, PageHead } from "../../../components/Blocks";
+import { Hint, PageFrame, PageHead } from "../../../components/Blocks";
 import { useIsAuthority } from "../../../shared/authority";
 import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../shared/CustomsReceipts";
 import { HelpTopic } from "../../../shared/help";
@@ -113,8 +113,18 @@ export function CustomsPage(props: { tab: string }) {
       )}
       {tab === "filings" && <FilingList />}
       <Suspense>{tab === "parcels" && ParcelList && <ParcelList />}</Suspense>
+      {tab === "desk" && <RecognitionHint />}
       {tab === "desk" && <Worklist />}
       {tab === "model" && <RiskModel />}
     </PageFrame>
   );
+}
+
+/** The role shows the desk, but only the operators' vote lets declarations reach it. */
+function RecognitionHint() {
+  const { t } = useTranslation();
+  const { party, shared } = useSession();
+  const members = useCall({ call: "network" }).data?.members;
+  const isRecognised = members?.some((one) => one.party === party && one.standing === "authority");
+  return shared && isRecognised === false ? <Hint>{t("customs.not-recognised")}</Hint> : null;
 }

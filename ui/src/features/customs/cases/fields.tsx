@@ -121,6 +121,7 @@ export const authorityField: CustomField = {
         value={(value as string) ?? null}
         clearable
         placeholder={t("customs.no-authority")}
+        nothingFoundMessage={alliance.data && t("customs.none-recognised")}
         onChange={(next) => set(next ?? undefined)}
       />
     );

@@ -73,7 +73,7 @@ function MemberVotes(props: { member: MemberLine }) {
 function MemberActions({ member, party, name }: { member: MemberLine; party: string; name: string }) {
   const { t } = useLocale();
   const ownVote = member.votes.find((vote) => vote.party === party)?.standing ?? member.standing;
-  const vote = (standing: "admitted" | "suspended") =>
+  const vote = (standing: "admitted" | "suspended" | "authority") =>
     openPrefilled("alliance.member-voted", { party: member.party, standing });
   return (
     <div className="sr-actions sr-net-steps">
@@ -86,6 +86,15 @@ function MemberActions({ member, party, name }: { member: MemberLine; party: str
         >
           {t("network.admit")}
         </Button>
+      )}
+      {ownVote === "admitted" && member.party !== party && (
+        <SecondaryButton
+          onClick={() => vote("authority")}
+          aria-label={t("network.wants.authority", { name })}
+          data-testid={`recognise-${member.party}`}
+        >
+          {t("network.recognise")}
+        </SecondaryButton>
       )}
       {ownVote !== "suspended" && (
         <SecondaryButton
