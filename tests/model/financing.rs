@@ -67,6 +67,18 @@ fn assert_exposure(lender: &Office, finance: &str, expected: i64) {
     });
 }
 
+/// Money that reaches the seller instead would count a second time on the buyer's account.
+fn assert_seller_is_warned(seller: &Office, buyer: &Office) {
+    let input = json!({ "about": format!("party:{}:self", buyer.party), "amount": 1_000, "currency": "EUR" });
+    poll(|| {
+        let review = seller.call(json!({ "call": "receipt-review", "input": input }))?;
+        let is_warned = items(&review["correction"]).any(|effect| effect["code"] == "consequence.receipt-pledged");
+        is_warned
+            .then_some(())
+            .ok_or_else(|| format!("no word of the pledge: {}", review["correction"]))
+    });
+}
+
 #[test]
 fn a_lenders_exposure_equals_the_model() {
     let (seller, invitation) = Office::validating();
@@ -102,6 +114,7 @@ fn a_lenders_exposure_equals_the_model() {
             body["payment"] = report;
         }
         assert_exposure(&lender, &finance, open);
+        assert_seller_is_warned(&seller, &buyer);
         body["whole"] = json!(false);
         sign(&lender, "marketplace.payment-confirmed", &body, stated);
         open = (open - stated.or(reported).unwrap()).max(0);
