@@ -3702,7 +3702,11 @@ order: string,
 /**
  * Without it, the next delivery.
  */
-shipment?: string, }
+shipment?: string, 
+/**
+ * Propose a receipt even if a member has packed nothing yet.
+ */
+ahead?: boolean, }
 | { "call": "goods-receipts", 
 /**
  * Our purchase.
@@ -5233,7 +5237,11 @@ is_edit?: boolean,
 /**
  * The replaced number was of the same parcel, so the carrier's statuses stay.
  */
-keep_statuses?: boolean, }
+keep_statuses?: boolean, 
+/**
+ * Orders to one recipient that get the same number are in one box.
+ */
+share_box?: boolean, }
 | { "call": "parcels-confirmation", 
 /**
  * The orders.
@@ -5915,6 +5923,10 @@ more: number,
  * The day of a recorded receipt that looks the same.
  */
 repeats: string | null, 
+/**
+ * The numbers of the customer's open invoices that must be paid to a lender, if there are any.
+ */
+pledged?: string, 
 /**
  * Why it cannot be signed.
  */
@@ -11741,6 +11753,10 @@ order: string,
  */
 shipment?: string, 
 /**
+ * Lets it make a shipment and lots for the goods of a member that has packed nothing yet.
+ */
+ahead?: boolean, 
+/**
  * When the goods arrived. Without it: today, or the day of the receipt that is corrected.
  */
 day?: string, 
@@ -12634,7 +12650,7 @@ day: string | null,
  */
 delivered: string | null, };
 
-export type ImpactStage = "stock" | "packed" | "in-transit" | "delivered" | "returned";
+export type ImpactStage = "stock" | "packed" | "in-transit" | "delivered" | "returned" | "sold";
 
 export type ImpactTotal = { 
 /**
@@ -15974,7 +15990,11 @@ conflicts: number,
 /**
  * Whether `replace` would remove the statuses of an earlier number, or has done so.
  */
-has_statuses: boolean, };
+has_statuses: boolean, 
+/**
+ * Orders to one recipient were given one number, which `share_box` allows.
+ */
+can_share_box?: boolean, };
 
 export type ObligationMet = { 
 /**
@@ -20814,7 +20834,7 @@ article: string,
  */
 name: LocalText, 
 /**
- * What the holder has or is about to get, and what it has sent back.
+ * What the holder has or is about to get, and what it has sent back unless we have sold or processed that.
  */
 affected: Quantity, 
 /**
