@@ -1,6 +1,7 @@
 // Sums up the records of a packing for their review: the transport, the cartons, the lots and who reads what.
 
 import type { ConformityQuery, PackingDraft, PackingInput, PackingReview } from "../../../api/generated";
+import { useSubject } from "../../../api/hooks";
 import { Banner, Facts, Hint, Warning } from "../../../components/Blocks";
 import { ConformityWarning } from "../../../shared/Conformity";
 import { currentTime } from "../../../shared/clock";
@@ -50,6 +51,16 @@ function conformityQuery({ rows, legs, eta }: PackingInput): ConformityQuery {
   };
 }
 
+/** A correction may plan a shipment to another customer than that of the draft. */
+function useConsignee(draft: PackingDraft, { review }: PackingReview) {
+  const [planned] = review.records.flatMap(({ payload }) =>
+    review.correction && payload.kind === "logistics.shipment-planned.1" ? [payload.body.consignee] : [],
+  );
+  const partner = planned && "partner" in planned ? planned.partner : undefined;
+  const name = useSubject(partner).data?.row.name;
+  return partner ? name : draft.consignee;
+}
+
 export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
   const { t, f } = useLocale();
   const { list, review } = reviewed;
@@ -57,13 +68,14 @@ export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
   const remembered = review.records.filter((record) => record.private?.fields.usual_packing).length;
   const stops = [...input.legs.slice(0, 1).map((leg) => leg.from), ...input.legs.map((leg) => leg.to)];
   const readers = sealed && f.list([...sealed.readers.map(f.local), t("forms.we")]);
+  const consignee = useConsignee(draft, reviewed);
   return (
     <article className="sr-card sr-packing-summary" data-testid="packing-summary">
       <h2>{`${t("types.shipment")} ${shortId(reviewed.shipment)}`}</h2>
       <Facts
         items={[
           [t("types.order"), draft.orders.join(", ")],
-          [t("fields.consignee"), f.local(draft.consignee)],
+          [t("fields.consignee"), f.local(consignee)],
           [t("shipments.route"), stops.map(f.town).join(" → ")],
           [t("fields.conveyance"), input.conveyance],
           [t("fields.bill_of_lading"), input.bill_of_lading],
