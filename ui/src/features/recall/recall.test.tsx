@@ -52,7 +52,7 @@ it("shows who has how much, and reviews the standard wording once a risk is chos
   expect(screen.getByTestId("recall-balance")).toHaveTextContent(
     /Never arrived.*20 pcs400 pcs = 70 pcs \+ 10 pcs \+ 320 pcs/,
   );
-  expect(screen.getByText(/without a return shipment still count/)).toBeVisible();
+  expect(screen.getByText(/Other returned goods still count/)).toBeVisible();
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByTestId("review"));
   expect(requestsOf(transport, "recall-review")).toEqual([]);
