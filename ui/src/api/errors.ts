@@ -40,6 +40,8 @@ export function errorMessage(t: TFunction, problem: unknown): string {
   // The rule states its bounds in basis points, but users type percent.
   if (error.code === "shared.share" && most !== undefined)
     return t("forms.share-range", { least: percentOf(least), most: percentOf(most) });
+  if (error.code === "shared.amendment-fixed" && error.field?.endsWith("consignee"))
+    return t("shipments.consignee-fixed");
   const [left, expected] = [error.values.left, error.values.expected].map((text) => withUnitName(t, text));
   const values = { ...error.values, ...(left && { left }), ...(expected && { expected }), code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);

@@ -14,6 +14,7 @@ use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{repacked, repeated};
 use crate::consumers::derive::is_consumer_order;
 use crate::dispatches::unpacked;
+use crate::packing::former_customer;
 use crate::sales::derive::sides;
 use crate::sales::facts;
 use crate::sales::outstanding::Outstanding;
@@ -270,6 +271,7 @@ impl Sale<'_> {
             left.derive(derivation, view);
         }
         repacked::remind(derivation, &book)?;
+        former_customer::remind(derivation, view, &found.records)?;
         repeated::remind(derivation, &book)?;
         remind_of_credit(derivation, &book)?;
         let invoiced = book

@@ -6,6 +6,7 @@ mod changes;
 mod checks;
 mod derive;
 mod draft;
+pub(crate) mod former_customer;
 mod matching;
 mod numbering;
 mod open_rows;

@@ -364,7 +364,15 @@ fn a_departed_shipment_follows_the_corrected_customer_of_its_order() {
         json!({ "order": order, "offer": offer, "agreed": right }),
     );
 
+    let is_on_home = || {
+        factory
+            .call(json!({ "call": "home" }))
+            .to_string()
+            .contains("former-customer")
+    };
+    assert!(is_on_home());
     let review = factory.repack(|_| ());
+    assert!(!is_on_home());
     let moved = factory.call(json!({ "call": "open", "subject": review["shipment"] }))["view"].take();
     assert_eq!(moved["consignee"], right);
     assert_eq!(column(&moved["movements"], "/at"), json!([1, 2, 20].map(day)));

@@ -2,7 +2,9 @@
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
+import i18next from "i18next";
 import { describe, expect, it } from "vitest";
+import { errorMessage } from "../../../api/errors";
 import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext } from "../../../shared/form/spec";
@@ -116,6 +118,11 @@ describe("an imported shipment", () => {
     expect(form?.signedPrivate?.({ seal: "SL9" }, edited)).toEqual({ seal: "SL9", booking: "" });
     expect(assembleBody(form?.private ?? [], opened).body.volume).toBe("12.345");
     expect(assembleBody(form?.private ?? [], { volume: "8,5" }).body.volume).toBe("8.5");
+  });
+
+  it("says how to change a consignee that an order has fixed", () => {
+    const refusal = { code: "shared.amendment-fixed", field: "details.consignee" };
+    expect(errorMessage(i18next.t, refusal)).toContain("change its customer");
   });
 
   it("signs free days and rates as an import writes them", () => {
