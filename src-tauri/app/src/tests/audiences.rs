@@ -169,16 +169,28 @@ fn assert_hidden_recall_is_shown(buyer: &Machine, [lot, item, shipment]: [&Strin
 fn assert_outdated_goods_are_unknown(buyer: &Machine, lot: &str, shipment: &str) {
     buyer.wait_until(&open(lot), "the lot is disclosed", |page| page["row"]["status"] == "ok");
     let node = &buyer.app().workspace().unwrap().node;
-    let goods = node.disclosed_goods(&lot.parse().unwrap()).unwrap().unwrap();
-    let outdated = DisclosedGoods {
-        current: false,
-        ..goods
-    };
-    node.set_disclosed(&[outdated], &[]).unwrap();
-    assert_eq!(numbers(buyer, "lots", "recall-unknown"), ["L-2"]);
-    assert_eq!(buyer.call(open(shipment))["row"]["recall_unknown"], true);
-    assert_eq!(numbers(buyer, "shipments", "recalled"), ["S-1"]);
-    assert!(watched(&buyer.call(json!({ "call": "home" }))).contains(&"recall-unknown"));
+    let stored = || node.disclosed_goods(&lot.parse().unwrap()).unwrap().unwrap();
+    // Soon after the start the refresher adopts the stored disclosures once, which can replace the outdated one.
+    for _ in 0..5 {
+        let outdated = DisclosedGoods {
+            current: false,
+            ..stored()
+        };
+        node.set_disclosed(&[outdated], &[]).unwrap();
+        let unknown_lots = numbers(buyer, "lots", "recall-unknown");
+        let page = buyer.call(open(shipment));
+        let recalled_shipments = numbers(buyer, "shipments", "recalled");
+        let home = buyer.call(json!({ "call": "home" }));
+        if stored().current {
+            continue;
+        }
+        assert_eq!(unknown_lots, ["L-2"]);
+        assert_eq!(page["row"]["recall_unknown"], true);
+        assert_eq!(recalled_shipments, ["S-1"]);
+        assert!(watched(&home).contains(&"recall-unknown"));
+        return;
+    }
+    panic!("the disclosure keeps being renewed without a validator");
 }
 
 /// A listing's claim is judged from the disclosure of the lot that it cites.
