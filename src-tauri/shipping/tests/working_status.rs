@@ -4,6 +4,7 @@ use super::freight::{board, day, export, forwarder, on_home, take, texts};
 use super::waybills::make;
 use crate::testing::network::Machine;
 use crate::testing::read_model;
+use crate::tests::import::files::preview::import_with;
 use crate::tests::import::files::run::preview;
 use serde_json::{Value, json};
 
@@ -219,6 +220,21 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
         ["/id", "/code", "/value"].map(|path| texts(&warnings, path)),
         ["B D", "import.job-repeated import.job-repeated", "A C"]
     );
+}
+
+#[test]
+fn a_repeated_job_is_left_out_with_its_dates_and_stays_out() {
+    let firm = forwarder();
+    let head = "Job No,HBL,Container,Mode,Shipper,Consignee,From,To,Goods,Pkgs,ATD";
+    let rest = format!("CSNU6101003,LCL,Lux,Weber,Yantian,Hamburg,Lamps,30,{}", day(&firm, -3));
+    take(&firm, format!("{head}\nA,QDH-1,{rest}\n"));
+    let sheet = format!("{head}\nB,QDH-1,{rest}\nC,QDH-2,{rest}\nD,QDH-2,{rest}\nE,QDH-2,{rest}\n");
+    let answers = json!({ "repeated-job:B": "skip", "repeated-job:D": "skip", "repeated-job:E": "import" });
+    let first = import_with(firm.app(), &sheet, json!({ "answers": answers }));
+    assert_eq!(first["report"]["tally"], json!({ "imported": 2, "repeated-job": 2 }));
+    assert_eq!(first["report"]["doubtful"], json!([]));
+    import_with(firm.app(), format!("{sheet}F,QDH-3,{rest}\n"), json!({}));
+    assert_eq!(texts(&board(&firm, "", "all", "number")["rows"], "/number"), "A C E F");
 }
 
 #[test]

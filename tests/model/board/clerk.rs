@@ -219,7 +219,7 @@ impl Clerk {
         same("refused statuses", report["refused"].to_string(), "[]".to_owned())
     }
 
-    /// A colleague previews the same jobs under other numbers, and must be warned of each.
+    /// A colleague previews the same jobs under other numbers, is warned of each, and leaves them out.
     fn offer_jobs_again(&self, book: &Book) -> Outcome {
         let sheet = job_sheet(book).replace("\nN", "\nCOPY");
         let preview = self.office.call(json!({
@@ -227,7 +227,20 @@ impl Clerk {
             "file": base::convert::encode_base64(sheet.as_bytes()),
         }))?;
         let warnings = items(&preview["report"]["doubtful"]).filter(|warning| warning["code"] == "import.job-repeated");
-        same("jobs under a second number", warnings.count(), book.jobs.len())
+        same("jobs under a second number", warnings.count(), book.jobs.len())?;
+        let mut answers = json!({});
+        for job in &book.jobs {
+            answers[job.number.replace('N', "repeated-job:COPY")] = json!("skip");
+        }
+        let preview = self.office.call(json!({
+            "call": "import-preview", "name": "copy.csv", "as": "shipments", "mapping": null,
+            "file": base::convert::encode_base64(sheet.as_bytes()), "options": { "answers": answers },
+        }))?;
+        same(
+            "repeated jobs to import",
+            preview["report"]["accepted"].clone(),
+            json!(0),
+        )
     }
 
     fn import_jobs(&self, book: &Book, changed: usize) -> Outcome {

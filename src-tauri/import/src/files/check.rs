@@ -3,13 +3,13 @@
 
 use super::ready::{DraftedRow, ReadyRow, ReadyRows};
 use super::row_problem;
-use super::rows::{self, Remark, ValidRow};
+use super::rows::{self, ValidRow};
 use super::types::RowProblem;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{self, Language};
 use ledger::{Party, PublicKey, Record, RecordDraft};
 use parking_lot::Mutex;
-use shipping::logistics::{busy_containers, repeated_jobs};
+use shipping::logistics::busy_containers;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
@@ -135,14 +135,8 @@ impl<'a> Checker<'a> {
     fn shipment_warnings(&self, rows: &[ReadyRow]) -> Result<Vec<RowProblem>> {
         let now = self.workspace.clock.now();
         let mut warnings = Vec::new();
-        let mut jobs = BTreeMap::new();
         self.workspace.node.with_confirmed(|tables| {
             for row in rows {
-                let above = repeated_jobs::job_key(&row.payload).and_then(|key| jobs.insert(key, row.id.clone()));
-                if let Some(number) = repeated_jobs::find(tables, &row.payload, &self.party)?.or(above) {
-                    let remark = Remark::new("", &number, "import.job-repeated");
-                    warnings.push(row_problem(row.row, &row.id, &remark, self.language));
-                }
                 for (container, number) in busy_containers::named_by(tables, &row.payload, &self.party, now)? {
                     let values = [("value", container.as_str()), ("number", &number)];
                     warnings.push(RowProblem {

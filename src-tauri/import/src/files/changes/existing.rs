@@ -14,6 +14,7 @@ use crate::files::rows::{Remark, ValidRow};
 use crate::files::shipments::actual_dates;
 use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
 use crate::files::shipments::firms;
+use crate::files::shipments::repeats::JobsAbove;
 use crate::files::types::{ImportChange, ImportNote, ImportReport};
 use crate::files::{ImportFile, notes, row_problem};
 use crate::undo::marks;
@@ -87,14 +88,8 @@ pub(in crate::files) fn reconcile(
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>, ReconcileSummary)> {
     let party = workspace.party();
     let pending = PendingView::new(workspace);
-    let mut reconciler = Reconciler {
-        workspace,
-        file,
-        language,
-        can_amend: workspace.node.rule_status().current >= RuleSet::Two,
-        existing: Vec::new(),
-        summary: ReconcileSummary::default(),
-    };
+    let mut reconciler = Reconciler::new(workspace, file, language);
+    let mut jobs_above = JobsAbove::default();
     let mut remaining = Vec::new();
     let mut seen = BTreeSet::new();
     let subject_of = |row: &ValidRow| created_subjects(&row.payload, &party).into_iter().next();
@@ -125,6 +120,9 @@ pub(in crate::files) fn reconcile(
             promise_first_eta(file, &mut row.payload);
         }
         reconciler.summary.reduced |= !reconciler.can_amend && amend::reduce_to_set_1(&mut row.payload);
+        if is_new && jobs_above.leaves_out(workspace, &file.answers, &mut row)? {
+            continue;
+        }
         let is_signed = match found.zip(current) {
             Some((found, _)) if found.entry.state.is_vacant() => {
                 if let Some(error) = former_readers::find_conflict(workspace, &row.payload)? {
@@ -264,7 +262,18 @@ struct Reconciler<'a> {
     summary: ReconcileSummary,
 }
 
-impl Reconciler<'_> {
+impl<'a> Reconciler<'a> {
+    fn new(workspace: &'a Workspace, file: &'a ImportFile, language: Language) -> Self {
+        Self {
+            workspace,
+            file,
+            language,
+            can_amend: workspace.node.rule_status().current >= RuleSet::Two,
+            existing: Vec::new(),
+            summary: ReconcileSummary::default(),
+        }
+    }
+
     /// Turns a row into an amendment of its subject. Returns false if there is nothing to sign; the row then retains
     /// only warnings about unusable cells.
     fn convert_to_amendment(

@@ -7,6 +7,7 @@ pub(super) mod container_lines;
 pub(super) mod firms;
 mod freight_terms;
 pub(super) mod legs;
+pub(super) mod repeats;
 mod route;
 pub(super) mod shipment;
 pub(super) mod streets;
