@@ -582,6 +582,7 @@ error_codes! {
     PartnerFileProductCode = "partner-file.product-code",
     PartnerFileProductMass = "partner-file.product-mass",
     PartnerFileReceiptWithdrawn = "partner-file.receipt-withdrawn",
+    PartnerFileOwnReceipt = "partner-file.own-receipt",
     PartnerFileSameLedger = "partner-file.same-ledger",
     PartnerMailGone = "partner-mail.gone",
     PartnerMailNeedsFile = "partner-mail.needs-file",

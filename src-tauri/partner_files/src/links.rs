@@ -117,6 +117,18 @@ pub(super) struct Links {
     /// Our shipment whose link has this one among its `parts`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub part_of: Option<Subject>,
+    /// By our order, the receipt that a file has entered for this shipment.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub receipts: BTreeMap<String, ImportedReceipt>,
+}
+
+/// Tells a receipt that came from a file from those that we have typed.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct ImportedReceipt {
+    /// Of its time and quantities, which stay when a correction signs it again.
+    pub digest: Hash,
+    /// The records of our own count that it has replaced, oldest first.
+    pub replaced: Vec<Hash>,
 }
 
 impl Details for Links {

@@ -2,7 +2,7 @@
 
 use super::advice::{Counted, CountedPackages, Receipt, Shipment};
 use super::intake::Intake;
-use super::links::{Link, Links};
+use super::links::{ImportedReceipt, Link, Links};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
 use base::sort::IndirectSort;
@@ -23,7 +23,8 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::records::details;
+use workspace::signing::correction::{Correction, Step};
 use workspace::signing::review;
 
 /// Products named in one exception, whose note is limited.
@@ -53,8 +54,12 @@ pub(super) fn counted(
     for shipment in shipments {
         receipts.extend(signed(workspace, order, shipment)?);
     }
+    Ok(add_up(&receipts))
+}
+
+fn add_up(receipts: &[(Hash, Received)]) -> Option<(EventTime, Vec<ReceivedLine>)> {
     let mut sums = BTreeMap::new();
-    for (_, receipt) in &receipts {
+    for (_, receipt) in receipts {
         for (line, (product, received, rejected)) in receipt.lines.iter().zip(receipt.quantity_deltas()) {
             let sum = sums
                 .entry(product.clone())
@@ -70,7 +75,7 @@ pub(super) fn counted(
             received: Quantity::from_millionths(received.max(0), unit),
             rejected: (rejected > 0).then(|| Quantity::from_millionths(rejected, unit)),
         });
-    Ok(receipts.first().map(|(_, first)| (first.at.clone(), lines.collect())))
+    receipts.first().map(|(_, first)| (first.at.clone(), lines.collect()))
 }
 
 /// The sum of our counts of packages in these shipments.
@@ -287,8 +292,61 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
     Ok(())
 }
 
-/// Voids the receipts of these orders and shipments, which the sender no longer states. One that has to stay is tried
-/// again with the next file.
+fn digest(receipt: &Received) -> Hash {
+    let quantities = BTreeSet::from_iter(receipt.quantity_deltas());
+    Hash::of(json!([receipt.at.time, quantities]).to_string().as_bytes())
+}
+
+/// What is noted of the standing receipt, unless we have typed or corrected it.
+fn imported<'a>(links: &'a Links, standing: &[(Hash, Received)]) -> Option<&'a ImportedReceipt> {
+    let [(_, only)] = standing else {
+        return None;
+    };
+    links
+        .receipts
+        .get(only.order.as_str())
+        .filter(|noted| noted.digest == digest(only))
+}
+
+/// Voids a receipt that a file has entered, and enters again what we had typed before it. Returns whether a receipt
+/// of our own is left.
+fn withdraw(
+    intake: &mut Intake<'_>,
+    order: &Subject,
+    shipment: &Subject,
+    standing: &[(Hash, Received)],
+) -> Result<bool> {
+    let workspace = intake.workspace;
+    let mut links = Links::read(workspace, shipment)?;
+    let Some(noted) = imported(&links, standing) else {
+        return Ok(true);
+    };
+    let mut typed = Vec::new();
+    for record in &noted.replaced {
+        if let Payload::GoodsReceived(receipt) = Step::read(workspace, record)?.payload {
+            typed.push((*record, receipt));
+        }
+    }
+    for (record, _) in standing {
+        intake.plan.take_back(workspace, record)?;
+    }
+    if let Some((at, lines)) = add_up(&typed) {
+        intake.add(Payload::GoodsReceived(Received {
+            order: order.clone(),
+            shipment: shipment.clone(),
+            lines,
+            instead: None,
+            at,
+            parts: None,
+        }))?;
+    }
+    links.receipts.remove(order.as_str());
+    intake.store(shipment, &links)?;
+    Ok(!typed.is_empty())
+}
+
+/// Voids the sender's receipts of these orders and shipments, which it no longer states. One that cannot be voided is
+/// tried again with the next file.
 fn void_withdrawn(
     intake: &mut Intake<'_>,
     ours: &Subject,
@@ -303,11 +361,13 @@ fn void_withdrawn(
         if has_own_file || receipts.is_empty() {
             continue;
         }
-        let mut newest_first = receipts.iter().rev();
-        let voided = newest_first.try_for_each(|(record, _)| intake.plan.take_back(workspace, record));
-        if intake.or_warn(order, voided)? {
-            let warning = ErrorCode::PartnerFileReceiptWithdrawn.with("number", number_of(order));
-            intake.report.warnings.push(warning);
+        let keeps_ours = withdraw(intake, order, shipment, &receipts);
+        let code = match keeps_ours {
+            Ok(true) => ErrorCode::PartnerFileOwnReceipt,
+            _ => ErrorCode::PartnerFileReceiptWithdrawn,
+        };
+        if intake.or_warn(order, keeps_ours.map(drop))? {
+            intake.report.warnings.push(code.with("number", number_of(order)));
         } else {
             link.counted.insert(pair);
         }
@@ -363,9 +423,21 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
 /// Signs a receipt in place of the earlier ones. The rules want the delivery first, so this follows the statuses.
 pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
     let mut plan = Correction::begin(None)?;
-    for (record, _) in signed(workspace, &receipt.order, &receipt.shipment)?.iter().rev() {
+    let standing = signed(workspace, &receipt.order, &receipt.shipment)?;
+    let mut links = Links::read(workspace, &receipt.shipment)?;
+    let replaced = match imported(&links, &standing) {
+        Some(earlier) => earlier.replaced.clone(),
+        None => standing.iter().map(|(record, _)| *record).collect(),
+    };
+    for (record, _) in standing.iter().rev() {
         plan.take_back(workspace, record)?;
     }
+    let noted = ImportedReceipt {
+        digest: digest(&receipt),
+        replaced,
+    };
+    links.receipts.insert(receipt.order.to_string(), noted);
+    plan.add(workspace, vec![details::change(workspace, &receipt.shipment, &links)?])?;
     plan.add(workspace, vec![(Payload::GoodsReceived(receipt), PrivateValues::new())])?;
     review::sign(workspace, &plan.review(workspace)?.review, None)?;
     Ok(())

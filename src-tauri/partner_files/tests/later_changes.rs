@@ -227,6 +227,35 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
 }
 
 #[test]
+fn a_withdrawn_receipt_leaves_the_one_that_the_seller_typed() {
+    let receive = |firm: &Machine, shipment: &Value, count: i64| {
+        let page = open(firm, shipment);
+        let named = page["view"]["plan"]["orders"][0].as_str();
+        let order = named.map_or_else(|| firm.subject("order", "O-1"), str::to_owned);
+        let lines = json!([{ "product": firm.subject("product", "LAMP"), "received": pieces(count) }]);
+        let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+        let receipt = json!({ "order": order, "shipment": shipment, "lines": lines, "at": at });
+        firm.sign("marketplace.received.1", receipt, json!({}))
+    };
+    // The buyer's count confirms the first and replaces the second.
+    for typed in [100, 95] {
+        let sale = Sale::ordered();
+        sale.buyer
+            .call(json!({ "call": "count-sign", "of": { "shipment": sale.inbound }, "input": { "unscanned": 2 } }));
+        sale.answer();
+        receive(&sale.seller, &sale.shipment, typed);
+        let theirs = receive(&sale.buyer, &sale.inbound, 100);
+        assert_eq!(sale.answer()[1], 100);
+        super::trade::void(&sale.buyer, &theirs);
+        assert_eq!(
+            sale.answer(),
+            json!(["shipment changed, partner-file.own-receipt", typed, []])
+        );
+        assert_eq!(sale.answer(), json!(["shipment same", typed, []]));
+    }
+}
+
+#[test]
 fn a_complete_count_is_the_receipt_of_the_purchase_until_it_is_corrected() {
     let Sale { buyer, inbound, .. } = &Sale::ordered();
     let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
