@@ -27,6 +27,7 @@ mod series;
 mod stamps;
 mod statuses;
 mod updates;
+mod websites;
 
 /// One fuzz target.
 pub struct Target {
@@ -92,6 +93,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "stored", description: "a chunk of records in the ledger's file", max_len: 4 * KIB, max_memory: 8 * MIB, run: chunks::fuzz_chunk },
     Target { name: "backup", description: "the header and a file of an encrypted backup", max_len: 4 * KIB, max_memory: 8 * MIB, run: backups::fuzz_backup },
     Target { name: "proxy", description: "Windows' proxy setting", max_len: KIB, max_memory: 8 * MIB, run: proxy::fuzz_proxy },
+    Target { name: "website", description: "a storage's error document, a website's redirect", max_len: KIB, max_memory: 8 * MIB, run: websites::fuzz_website },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "payment-terms", description: "payment terms in words", max_len: KIB, max_memory: 8 * MIB, run: files::fuzz_payment_terms },
     Target { name: "series", description: "the pattern of a number series, a number to learn one from", max_len: 256, max_memory: 32 * MIB, run: series::fuzz_series },

@@ -85,7 +85,7 @@ impl Storage {
             let action = self.bucket.delete_object(Some(&self.credentials), &key);
             let url = web_url(action.sign(VALIDITY).as_str())?;
             let response = self.answer(self.client.delete(&url, is_cancelled))?;
-            if errors::s3_code(&response) != Some("NoSuchKey") {
+            if errors::s3_code(&response.body) != Some("NoSuchKey") {
                 self.require_success(&response)?;
             }
         }
@@ -100,7 +100,7 @@ impl Storage {
         let response = self.answer(self.client.send(&url, &[], None, is_cancelled))?;
         match self.require_success(&response) {
             Ok(()) => Ok(Some(response.body)),
-            Err(_) if errors::s3_code(&response) == Some("NoSuchKey") => Ok(None),
+            Err(_) if errors::s3_code(&response.body) == Some("NoSuchKey") => Ok(None),
             // S3 denies a missing file to a key that may not list. The public address tells whether that is the reason.
             Err(error) if error.code == ErrorCode::StorageDenied => self.site.read(path, is_cancelled),
             Err(error) => Err(error),

@@ -27,8 +27,8 @@ pub(super) fn busy(url: &str, status: u16) -> Option<UserError> {
 }
 
 /// The `Code` of an S3 error document.
-pub(super) fn s3_code(response: &WebResponse) -> Option<&str> {
-    let (_, rest) = std::str::from_utf8(&response.body).ok()?.split_once("<Code>")?;
+pub fn s3_code(body: &[u8]) -> Option<&str> {
+    let (_, rest) = std::str::from_utf8(body).ok()?.split_once("<Code>")?;
     let (code, _) = rest.split_once("</Code>")?;
     (code.len() <= MAX_CODE_LENGTH && code.chars().all(|one| one.is_ascii_alphanumeric())).then_some(code)
 }
@@ -45,7 +45,7 @@ pub(super) fn refusal(url: &str, address_field: &str, response: &WebResponse) ->
         return error;
     }
     let skew = skew_minutes(response).unwrap_or_default();
-    match s3_code(response) {
+    match s3_code(&response.body) {
         None => ErrorCode::StorageNotS3
             .at(address_field)
             .with("url", url)

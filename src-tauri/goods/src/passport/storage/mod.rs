@@ -10,5 +10,7 @@ mod probe;
 pub mod public_site;
 pub mod types;
 
+pub use errors::s3_code;
+
 /// Maximum size of a file that is read back.
 const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
