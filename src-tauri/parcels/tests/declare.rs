@@ -540,6 +540,21 @@ fn a_rejected_parcel_is_open_until_it_is_written_again() {
 }
 
 #[test]
+fn a_delivered_parcel_stays_undeclared_until_somebody_has_declared_it() {
+    let shop = ShopFixture::new();
+    let orders = ship(&shop, &["1", "2"].map(|number| shop.sale(number, &[("LAMP", 1)])));
+    fill_gaps(&shop);
+    shop.call(json!({ "call": "parcels-set-status", "orders": orders, "status": "delivered" }));
+    let open =
+        || shop.call(json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 1 }))["undeclared"].take();
+    assert_eq!(open(), json!({ "9610": 2, "h7": 2 }));
+    assert_eq!(preview(&shop)["exports"], 0);
+    assert_eq!(exceptions(&declare(&shop, &orders[..1], "new")), ["arrived 1"]);
+    shop.call(json!({ "call": "parcels-customs-mark", "orders": [orders[1]], "border": null, "elsewhere": true }));
+    assert_eq!(open(), json!({}));
+}
+
+#[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn a_batch_is_valid_under_the_published_schemas() {
     let shop = ShopFixture::new();

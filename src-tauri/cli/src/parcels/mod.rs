@@ -28,7 +28,7 @@ pub(super) enum ParcelsCommand {
     Pages(page::PagesArgs),
     /// Write pick list, packing slips, and CN22 or CN23; by default for the parcels shipped today.
     Print(papers::PrintArgs),
-    /// Write the 9610 messages and H7 files; by default for all shipped, undeclared parcels. Exit code 1 if some stay open.
+    /// Write the 9610 messages and H7 files; by default for undeclared parcels under way. Exit code 1 if some stay open.
     Declare(declare::DeclareArgs),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),

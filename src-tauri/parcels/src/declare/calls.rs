@@ -16,7 +16,7 @@ calls!(
     /// What declaring parcels would do: the details that they need, and the exceptions.
     fn parcels_declare_preview(
         workspace: &Workspace,
-        /// Consumers' orders; null for all that are shipped and undeclared.
+        /// Consumers' orders; null for all that are under way and undeclared.
         orders: Option<Vec<String>>,
         /// What becomes of those that are declared already.
         mode: ParcelDeclareMode,
@@ -27,7 +27,7 @@ calls!(
     /// Write the 9610 messages and EU files of parcels. They stay undeclared until `parcels-declare-saved`.
     fn parcels_declare(
         workspace: &Workspace,
-        /// Consumers' orders; null for all that are shipped and undeclared.
+        /// Consumers' orders; null for all that are under way and undeclared.
         orders: Option<Vec<String>>,
         /// What becomes of those that are declared already.
         mode: ParcelDeclareMode,

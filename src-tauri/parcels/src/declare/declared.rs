@@ -31,6 +31,8 @@ use workspace::records::shape::Shape;
 const TYPES: &[&str] = &["order"];
 /// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
 pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", &["lot", "order"]);
+/// Those that are declared without being chosen. A carrier may have declared one that has arrived.
+pub(super) const UNDECLARED_UNDER_WAY: Role = Role::new("parcel-undeclared-under-way", &["lot", "order"]);
 
 impl Details for ParcelDeclared {
     const NAME: &'static str = "parcel_declared";
@@ -78,6 +80,10 @@ impl ParcelBorder {
 /// Whether customs files were written for an order.
 pub fn is_declared(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
     Ok(ParcelDeclared::read(pending, order)?.has_files())
+}
+
+pub(super) const fn has_arrived(order: &ConsumerOrder) -> bool {
+    matches!(order.stage, ParcelStage::Delivered | ParcelStage::Returned)
 }
 
 pub(super) fn digest(text: &str, digits: usize) -> String {
@@ -257,12 +263,12 @@ impl BusinessSystem for ParcelCustoms {
                 derivation.relate(receipts::QUOTED_AS, number);
             }
         }
-        // A parcel that has arrived was declared by somebody, and one whose consumer is erased can no longer be.
-        if order.stage != ParcelStage::Shipped || order.consumer.is_none() {
+        // A parcel whose consumer is erased can no longer be declared.
+        if !(order.stage == ParcelStage::Shipped || has_arrived(&order)) || order.consumer.is_none() {
             return Ok(());
         }
         let open = receipts::open(derivation.workspace, &order.order)?;
-        if open.iter().any(|one| one.outcome == CustomsOutcome::Held) {
+        if !has_arrived(&order) && open.iter().any(|one| one.outcome == CustomsOutcome::Held) {
             derivation.relate(PARCEL_UNDECLARED, "held");
         }
         if open.iter().any(|one| one.outcome == CustomsOutcome::Rejected) {
@@ -276,6 +282,9 @@ impl BusinessSystem for ParcelCustoms {
         for border in ParcelBorder::BOTH {
             if declared.at(border).is_none() && route.crosses(border) {
                 derivation.relate(PARCEL_UNDECLARED, border.target());
+                if !has_arrived(&order) {
+                    derivation.relate(UNDECLARED_UNDER_WAY, border.target());
+                }
             }
         }
         Ok(())

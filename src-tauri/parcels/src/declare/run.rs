@@ -1,6 +1,6 @@
 //! Goes through a selection, and collects its files and exceptions. A preview does the same and keeps nothing.
 
-use super::declared::{self, PARCEL_UNDECLARED, checksum};
+use super::declared::{self, UNDECLARED_UNDER_WAY, checksum};
 use super::entries::{Form, Owner, Rule};
 use super::import::{self, Header, Joined};
 use super::parcel::{Parcel, ParcelReader};
@@ -95,7 +95,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
         .map(|order| parse_subject(order))
         .collect::<Result<_>>()?;
     for border in borders.iter().filter(|_| orders.is_none()) {
-        selected.extend(PARCEL_UNDECLARED.subjects(workspace, border.target())?);
+        selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
     }
     let mut orders = Vec::new();
     let mut exceptions = Exceptions::default();
@@ -166,6 +166,9 @@ impl Run<'_> {
         let due = self.due_borders(order, &mut declared, !rejected.is_empty())?;
         if due.is_empty() {
             return Ok(());
+        }
+        if self.mode == Mode::New && declared::has_arrived(order) {
+            self.exceptions.add(order, Cause::Arrived, None, "");
         }
         if let Some(cause) = obstacle(order, shares_number) {
             self.exceptions.add(order, cause, None, "");
@@ -443,6 +446,7 @@ impl Run<'_> {
                         | Cause::Erased
                         | Cause::InsideEu
                         | Cause::PartlyInsideEu
+                        | Cause::Arrived
                 ),
                 reason: translate(self.form.language, &key, &[("detail", &detail), ("limit", &limit)]),
                 orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),

@@ -98,6 +98,7 @@ pub enum ParcelCause {
     Erased,
     InsideEu,
     PartlyInsideEu,
+    Arrived,
 }
 
 /// The parcels that have one cause.

@@ -50,6 +50,20 @@ function NumbersButton({ orders, onMended }: { orders: string[]; onMended(): voi
   );
 }
 
+function DeclaredElsewhereButton({ orders }: { orders: string[] }) {
+  const { t } = useLocale();
+  const mark = useRefreshingMutation<"parcels-customs-mark">();
+  const confirm = () => mark.mutate({ call: "parcels-customs-mark", orders, border: null, elsewhere: true });
+  return (
+    <>
+      <SecondaryButton size="compact-sm" loading={mark.isPending} onClick={confirm}>
+        {t("parcel-customs.declared-elsewhere")}
+      </SecondaryButton>
+      <ErrorBanner error={mark.error} />
+    </>
+  );
+}
+
 function LeaveButton({
   orders,
   border,
@@ -141,6 +155,7 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
           )}
           {cause === "lot-unknown" && <Link href={routeUrl(["parcels", "lots"])}>{t("unknown-lots.open")}</Link>}
           {(cause === "inside-eu" || cause === "partly-inside-eu") && <SentFrom orders={orders} />}
+          {cause === "arrived" && <DeclaredElsewhereButton orders={orders} />}
           {cause === "above-limit" && <ChoiceButton name="above-limit" value="h1" />}
           {cause === "alike-items" && <ChoiceButton name="alike" value="code" />}
           {isBlocking && cause !== "not-shipped" && cause !== "lot-unknown" && (
