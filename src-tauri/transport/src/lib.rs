@@ -33,7 +33,7 @@ pub use links::{Link, LinkCounts};
 pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
 pub use proxy::Proxy;
 pub use rate::{Overflow, Quota, RateLimiter, subnet};
-pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody, Screening};
+pub use reply::{PeerRequest, PeerService, Reply, ReplyBody, Screening};
 pub use slots::SlotStats;
 pub use web::{WebClient, WebResponse, WebUrl};
 pub use windows_proxy::WindowsProxy;
@@ -245,22 +245,6 @@ impl Transport {
             let _ignored = sender.send(client.request(peer, path, &query, body).await);
         }));
         answer.recv().unwrap_or_else(|_| Err(stopped_error()))
-    }
-
-    /// Requests a peer's known peers and stores them. Returns how many were new.
-    ///
-    /// # Errors
-    /// If the request fails or the response is not a peer list.
-    pub fn discover_peers(&self, peer: PublicKey) -> Result<usize, RequestError> {
-        let body = self.request_blocking(peer, Path::Peers, "", Bytes::new())?;
-        let now = Instant::now();
-        self.book().add_discovered(&body, now).map_err(|error| {
-            self.book()
-                .penalise(peer, "net.bad-peers", Refusal::TooLarge.penalty(), now);
-            RequestError::Broken {
-                what: error.to_string(),
-            }
-        })
     }
 
     /// Opens a one-way message stream to a peer, which reads it with [`decode_frames`].

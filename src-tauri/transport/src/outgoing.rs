@@ -20,8 +20,6 @@ pub enum BodySource {
     Whole(Option<Bytes>, Option<OwnedSemaphorePermit>),
     /// Chunks produced on a thread. `None` marks the end; a channel that closes earlier means that the thread failed.
     Streamed(mpsc::Receiver<Option<Bytes>>),
-    /// Long-poll chunks, the first possibly received already; ends when all senders are dropped.
-    LongPoll(Option<Bytes>, mpsc::Receiver<Bytes>),
 }
 
 impl BodySource {
@@ -33,10 +31,6 @@ impl BodySource {
                 Some(part) => part.map(Ok),
                 None => Some(Err(io::Error::other("the answer broke off"))),
             }),
-            Self::LongPoll(first, receiver) => match first.take() {
-                Some(first) => Poll::Ready(Some(Ok(first))),
-                None => receiver.poll_recv(context).map(|part| part.map(Ok)),
-            },
         }
     }
 }
@@ -101,7 +95,7 @@ impl Body for ResponseBody {
     fn size_hint(&self) -> SizeHint {
         match &self.source {
             BodySource::Whole(bytes, _) => SizeHint::with_exact(bytes.as_ref().map_or(0, Bytes::len) as u64),
-            BodySource::Streamed(_) | BodySource::LongPoll(..) => SizeHint::default(),
+            BodySource::Streamed(_) => SizeHint::default(),
         }
     }
 }

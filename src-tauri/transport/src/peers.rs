@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use ledger::PublicKey;
 use parking_lot::{Mutex, MutexGuard};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use tokio::sync::watch;
 use tracing::{debug, info, warn};
 
@@ -48,9 +48,6 @@ pub enum PeerSource {
     /// It sent us a request.
     #[serde(rename = "asked")]
     Inbound,
-    /// Another peer shared it.
-    #[serde(rename = "told")]
-    Discovered,
     /// It came from an invitation or from the user.
     Invited,
 }
@@ -124,8 +121,7 @@ pub struct PeerView {
 }
 
 /// An entry of the peer-exchange response.
-#[derive(Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Debug, Serialize)]
 struct SharedPeer {
     key: PublicKey,
     addresses: Vec<Address>,
@@ -243,8 +239,8 @@ impl PeerBook {
         self.entries.lock()
     }
 
-    /// Runs `act` on a peer's entry, creating it if needed. A full book evicts the lowest-ranked, least recently used
-    /// entry.
+    /// Runs `act` on a peer's entry, creating it if needed. A full book evicts the least recently used peer that
+    /// was not invited.
     fn with_entry<T>(
         &self,
         key: PublicKey,
@@ -254,12 +250,8 @@ impl PeerBook {
     ) -> Result<T, PeerBookFull> {
         let mut entries = self.entries();
         if !entries.contains_key(&key) && entries.len() >= MAX_PEERS {
-            let lesser = entries
-                .iter()
-                .filter(|(_, entry)| entry.source <= source && entry.source < PeerSource::Invited);
-            let oldest = lesser
-                .min_by_key(|(_, entry)| (entry.source, entry.touched))
-                .map(|(key, _)| *key);
+            let lesser = entries.iter().filter(|(_, entry)| entry.source < PeerSource::Invited);
+            let oldest = lesser.min_by_key(|(_, entry)| entry.touched).map(|(key, _)| *key);
             entries.remove(&oldest.ok_or(PeerBookFull)?);
         }
         let entry = entries.entry(key).or_insert_with(|| PeerEntry::new(source, now));
@@ -268,7 +260,7 @@ impl PeerBook {
         Ok(act(entry))
     }
 
-    /// Adds a peer from an invitation or from the user. These addresses take priority over discovered ones.
+    /// Adds a peer from an invitation or from the user. These addresses take priority over earlier ones.
     ///
     /// # Errors
     /// If the book is full of invited peers.
@@ -289,41 +281,13 @@ impl PeerBook {
         self.entries().remove(key);
     }
 
-    /// Adds the peers from a `Peers` response and returns how many were new. The addresses are only hints: the
-    /// responder must prove the key.
-    ///
-    /// # Errors
-    /// Unless it is a list of at most [`MAX_SHARED_PEERS`] peers with at most [`MAX_ADDRESSES`] addresses each; nothing
-    /// is then added.
-    pub fn add_discovered(&self, body: &[u8], now: Instant) -> Result<usize, serde_json::Error> {
-        use serde::de::Error as _;
-        let shared: Vec<SharedPeer> = serde_json::from_slice(body)?;
-        if shared.len() > MAX_SHARED_PEERS || shared.iter().any(|peer| peer.addresses.len() > MAX_ADDRESSES) {
-            return Err(serde_json::Error::custom("more than agreed"));
-        }
-        let mut new = 0;
-        for peer in shared.into_iter().filter(|peer| peer.key != self.own) {
-            new += usize::from(!self.entries().contains_key(&peer.key));
-            // A full book drops discovered peers; that is not the sender's fault.
-            let _full = self.with_entry(peer.key, PeerSource::Discovered, now, |entry| {
-                for address in peer.addresses {
-                    if entry.addresses.len() < MAX_ADDRESSES && !entry.addresses.contains(&address) {
-                        entry.addresses.push(address);
-                    }
-                }
-            });
-        }
-        Ok(new)
-    }
-
-    /// The body of a `Peers` response: invited or previously reached peers, most recently seen first.
+    /// The body of a `Peers` response: the peers with an address, most recently seen first.
     #[must_use]
     pub fn peers_response(&self, now: Instant) -> Bytes {
         let entries = self.entries();
         let mut shareable: Vec<_> = entries
             .iter()
             .filter(|(_, entry)| !entry.addresses.is_empty() && time_until(entry.banned_until, now).is_zero())
-            .filter(|(_, entry)| entry.source == PeerSource::Invited || entry.seen.is_some())
             .collect();
         shareable.sort_by_key(|(key, entry)| (std::cmp::Reverse(entry.seen), **key));
         let shared: Vec<SharedPeer> = shareable

@@ -157,7 +157,7 @@ fn misbehaving_peer_is_throttled_then_banned_then_forgiven() {
     refuse(15, Refusal::TooLarge, now);
     assert_eq!(book.ban_status(&key(1), now), BanStatus::Banned(BAN_DURATION));
     assert!(
-        serde_json::from_slice::<Vec<SharedPeer>>(&book.peers_response(now))
+        serde_json::from_slice::<Vec<serde_json::Value>>(&book.peers_response(now))
             .unwrap()
             .is_empty()
     );
@@ -173,49 +173,16 @@ fn misbehaving_peer_is_throttled_then_banned_then_forgiven() {
 fn peer_exchange_is_bounded() {
     let now = Instant::now();
     let sender = sample_book(now);
-    let listener = PeerBook::new(key(1));
-    sender.invite(key(2), &[address("two.example:2")], now).unwrap();
-    assert_eq!(
-        listener.add_discovered(&sender.peers_response(now), now).unwrap(),
-        1,
-        "the listener is not its own peer"
-    );
-    assert_eq!(listener.add_discovered(&sender.peers_response(now), now).unwrap(), 0);
-    assert_eq!(listener.addresses(&key(2)), vec![address("two.example:2")]);
-    assert_eq!(
-        &listener.peers_response(now)[..],
-        b"[]",
-        "unverified peers are not shared"
-    );
-    listener.on_success(&key(2), &address("two.example:2"), now);
-    assert_ne!(&listener.peers_response(now)[..], b"[]");
     for number in 3..2000 {
         sender.invite(key(number), &[address("x.example:2")], now).ok();
     }
     assert_eq!(sender.view(now).len(), MAX_PEERS);
     assert_eq!(
-        serde_json::from_slice::<Vec<SharedPeer>>(&sender.peers_response(now))
+        serde_json::from_slice::<Vec<serde_json::Value>>(&sender.peers_response(now))
             .unwrap()
             .len(),
         MAX_SHARED_PEERS
     );
-    assert!(listener.add_discovered(&sender.peers_response(now), now).is_ok());
-    let peer_list =
-        |addresses: usize| serde_json::json!([{"key": key(9), "addresses": vec!["a.example:1"; addresses]}]);
-    assert!(
-        listener
-            .add_discovered(peer_list(MAX_ADDRESSES).to_string().as_bytes(), now)
-            .is_ok()
-    );
-    for bad in [
-        peer_list(MAX_ADDRESSES + 1).to_string(),
-        "{}".to_owned(),
-        "[".to_owned(),
-        r#"[{"key":"did:key:z6Mk","addresses":[]}]"#.to_owned(),
-        serde_json::json!([{"key": key(9), "addresses": ["http://x"]}]).to_string(),
-    ] {
-        assert!(listener.add_discovered(bad.as_bytes(), now).is_err(), "{bad}");
-    }
 }
 
 #[test]

@@ -2,12 +2,9 @@
 
 use bytes::Bytes;
 use ledger::PublicKey;
-use tokio::sync::mpsc;
 
 use super::wire::{Path, Role};
 
-/// Chunks buffered until the peer reads them.
-const MAX_BUFFERED_CHUNKS: usize = 4;
 /// Maximum characters of a refusal's message.
 const MAX_MESSAGE_CHARS: usize = 200;
 
@@ -65,8 +62,6 @@ pub enum ReplyBody {
     Whole(Bytes),
     /// Chunks produced on a thread as the peer reads them.
     Streamed(Box<dyn Iterator<Item = Bytes> + Send>),
-    /// A long poll that occupies no thread. Created by [`Reply::long_poll`].
-    LongPollSender(mpsc::Receiver<Bytes>),
 }
 
 impl std::fmt::Debug for ReplyBody {
@@ -74,7 +69,6 @@ impl std::fmt::Debug for ReplyBody {
         match self {
             Self::Whole(bytes) => write!(f, "{} bytes", bytes.len()),
             Self::Streamed(_) => f.write_str("parts"),
-            Self::LongPollSender(_) => f.write_str("later"),
         }
     }
 }
@@ -90,17 +84,6 @@ impl Reply {
     #[must_use]
     pub fn streamed(parts: impl Iterator<Item = Bytes> + Send + 'static) -> Self {
         Self::new(200, ReplyBody::Streamed(Box::new(parts)))
-    }
-
-    /// A long-poll response and its sender. If nothing is sent within three quarters of the route's time limit, the
-    /// response is empty (status 204).
-    #[must_use]
-    pub fn long_poll() -> (LongPollSender, Self) {
-        let (sender, receiver) = mpsc::channel(MAX_BUFFERED_CHUNKS);
-        (
-            LongPollSender(sender),
-            Self::new(200, ReplyBody::LongPollSender(receiver)),
-        )
     }
 
     /// A refusal with a code, as JSON `{"refused":code,"what":what}`.
@@ -124,22 +107,5 @@ impl Reply {
             body,
             fault: None,
         }
-    }
-}
-
-/// The sender of a long-poll response, which ends when this is dropped.
-#[derive(Debug)]
-pub struct LongPollSender(mpsc::Sender<Bytes>);
-
-impl LongPollSender {
-    /// Sends a chunk. Returns false if the peer has disconnected or has not read the earlier chunks.
-    pub fn send(&self, part: Bytes) -> bool {
-        self.0.try_send(part).is_ok()
-    }
-
-    /// Whether the peer has stopped waiting.
-    #[must_use]
-    pub fn is_closed(&self) -> bool {
-        self.0.is_closed()
     }
 }

@@ -134,7 +134,12 @@ async fn serve(
     };
     if route.path == Path::Peers {
         let peers = connection.shared.book.peers_response(start);
-        return Ok((ready_response(200, peers), route));
+        let ready = ReadyResponse {
+            status: 200,
+            source: BodySource::Whole(Some(peers), None),
+            fault: None,
+        };
+        return Ok((ready, route));
     }
     let until = start + route.timeout;
     let mut worked = run_handler(connection, peer_request, (role, screening), held, until).await?;
@@ -144,28 +149,7 @@ async fn serve(
         }
         *held = Some(reserve_memory(&connection.shared.response_budget, bytes.len())?);
     }
-    let BodySource::LongPoll(None, mut chunks) = worked.source else {
-        return Ok((worked, route));
-    };
-    // Send no headers before the first chunk, because the client measures throughput from the first byte.
-    let poll_deadline = start + route.timeout * 3 / 4;
-    let first = timeout_at(poll_deadline.into(), chunks.recv()).await.ok().flatten();
-    let ready = match first {
-        Some(_) => ReadyResponse {
-            source: BodySource::LongPoll(first, chunks),
-            ..worked
-        },
-        None => ready_response(204, Bytes::new()),
-    };
-    Ok((ready, route))
-}
-
-const fn ready_response(status: u16, bytes: Bytes) -> ReadyResponse {
-    ReadyResponse {
-        status,
-        source: BodySource::Whole(Some(bytes), None),
-        fault: None,
-    }
+    Ok((worked, route))
 }
 
 /// Runs all checks that do not need the body.
@@ -308,7 +292,6 @@ async fn run_handler(
         let mut stream = None;
         let source = match body {
             ReplyBody::Whole(bytes) => BodySource::Whole(Some(bytes), None),
-            ReplyBody::LongPollSender(chunks) => BodySource::LongPoll(None, chunks),
             ReplyBody::Streamed(parts) => {
                 let (sender, receiver) = mpsc::channel(MAX_BUFFERED_CHUNKS);
                 stream = Some((parts, sender));

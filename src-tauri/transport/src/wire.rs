@@ -45,7 +45,7 @@ pub enum Path {
     Blocks,
     /// Headers and proofs for a light node.
     Light,
-    /// Changes since a height; may long-poll.
+    /// Changes since a height.
     Follow,
     /// An evidence file.
     Evidence,

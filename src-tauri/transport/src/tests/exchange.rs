@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn requests_get_responses_over_one_connection() {
-    let (server, host) = start_server(Limits::default());
+    let (server, _host) = start_server(Limits::default());
     let net = start_client(MEMBER, &server);
     let body = Bytes::from_static(b"two-sided");
     assert_eq!(
@@ -30,33 +30,8 @@ fn requests_get_responses_over_one_connection() {
         "from a runtime that is not ours"
     );
     assert_eq!(server.status().slots.connections, 1, "one connection carried all");
-    assert!(host.long_polls.lock().is_empty());
     let seen = net.status().peers[0].clone();
     assert_eq!((seen.key, seen.failures, seen.seen.is_some()), (key(SERVER), 0, true));
-}
-
-#[test]
-fn long_poll_returns_chunks_or_empty_response() {
-    let mut limits = Limits::default();
-    let (server, host) = start_server(limits.clone());
-    let net = start_client(MEMBER, &server);
-    std::thread::scope(|scope| {
-        let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        wait_until(|| !host.long_polls.lock().is_empty());
-        let sender = host.long_polls.lock().remove(0);
-        assert!(sender.send(Bytes::from_static(b"block 8, ")) && sender.send(Bytes::from_static(b"block 9")));
-        drop(sender);
-        assert_eq!(response.join().unwrap(), Ok(Bytes::from_static(b"block 8, block 9")));
-    });
-    limits.routes[Path::Follow as usize].timeout = Duration::from_millis(40);
-    let patient = start_client(OTHER_MEMBER, &server);
-    let (impatient, _host) = super::start_server(limits);
-    patient
-        .book()
-        .invite(key(SERVER), &[impatient.address().unwrap().into()], Instant::now())
-        .unwrap();
-    let nothing = patient.request_blocking(key(SERVER), Path::Follow, "", Bytes::new());
-    assert_eq!(nothing, Ok(Bytes::new()), "nothing new is an answer too");
 }
 
 #[test]
@@ -126,7 +101,7 @@ fn both_sides_abort_oversized_response() {
 }
 
 #[test]
-fn discovers_peers_and_finds_working_address() {
+fn lists_peers_and_finds_working_address() {
     let (server, _host) = start_server(Limits::default());
     let third = start_node(VALIDATOR, Some(0), Limits::default(), &Arc::default());
     let now = Instant::now();
@@ -135,7 +110,15 @@ fn discovers_peers_and_finds_working_address() {
         .invite(key(VALIDATOR), &[third.address().unwrap().into()], now)
         .unwrap();
     let net = start_client(MEMBER, &server);
-    assert_eq!(net.discover_peers(key(SERVER)), Ok(1));
+    let listed = net
+        .request_blocking(key(SERVER), Path::Peers, "", Bytes::new())
+        .unwrap();
+    let known = [Address::from(third.address().unwrap())];
+    assert_eq!(
+        serde_json::from_slice::<serde_json::Value>(&listed).unwrap(),
+        serde_json::json!([{ "key": key(VALIDATOR), "addresses": known }])
+    );
+    net.book().invite(key(VALIDATOR), &known, now).unwrap();
     assert_eq!(
         result_code(net.request_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
         "answered"
@@ -192,17 +175,9 @@ fn stalled_response_times_out() {
     };
     limits.routes[Path::Evidence as usize].timeout = Duration::from_millis(50);
     let net = client_with(MEMBER, &server, limits);
-    std::thread::scope(|scope| {
-        let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        wait_until(|| !host.long_polls.lock().is_empty());
-        assert!(host.long_polls.lock()[0].send(Bytes::from_static(b"block")));
-        assert_eq!(
-            response.join().unwrap(),
-            Err(RequestError::TooSlow),
-            "it stopped in the middle"
-        );
-    });
-    wait_until(|| host.long_polls.lock()[0].is_closed());
+    let response = net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new());
+    assert_eq!(response, Err(RequestError::TooSlow), "it stopped in the middle");
+    host.open_streams.lock().clear();
     let (_entered, _out) = host.close_gate();
     let response = net.request_blocking(key(SERVER), Path::Evidence, "", Bytes::new());
     assert_eq!(response, Err(RequestError::TooSlow), "it never began");

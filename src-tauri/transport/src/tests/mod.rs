@@ -40,7 +40,8 @@ struct MockService {
     consensus_bodies: Mutex<Option<Sender<Bytes>>>,
     /// If set, evidence and consensus requests block at this gate.
     gate: Mutex<Option<Gate>>,
-    long_polls: Mutex<Vec<LongPollSender>>,
+    /// Each keeps a streamed response open.
+    open_streams: Mutex<Vec<Sender<Bytes>>>,
 }
 
 impl MockService {
@@ -89,9 +90,10 @@ impl PeerService for MockService {
                 Reply::refused(404, "record.unknown", "no such record").with_penalty("record.unknown", 1)
             }
             Path::Follow => {
-                let (sender, reply) = Reply::long_poll();
-                self.long_polls.lock().push(sender);
-                reply
+                let (sender, parts) = channel();
+                sender.send(Bytes::from_static(b"block")).unwrap();
+                self.open_streams.lock().push(sender);
+                Reply::streamed(parts.into_iter())
             }
             Path::Evidence => {
                 self.pass_gate();
