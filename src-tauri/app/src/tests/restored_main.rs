@@ -325,3 +325,23 @@ fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing_in_the_window(
     assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
     define("A", true).unwrap();
 }
+
+#[test]
+fn a_replaced_computer_is_told_by_its_successor_without_a_common_backup_folder() {
+    let mut former = main_computer();
+    invite(&former, "Li Na");
+    former.wait_until_sent();
+    let mut successor = restore(&ask(&former, "backup"));
+    go_on(&successor);
+    former.wait_until(&json!({ "call": "daily-backup" }), "the notice", |status| {
+        status["replaced"] == true
+    });
+    assert_eq!(ask(&successor, "daily-backup")["replaced"], Value::Null);
+
+    successor.stop();
+    former.start();
+    let review = former.call(json!({ "call": "review", "payloads": [product_payload("A")] }));
+    let sign = json!({ "call": "sign", "review": review["review"], "draft": null, "guarded": true });
+    assert_eq!(former.app().call(sign).unwrap_err()["code"], "backup-successor");
+    assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
+}

@@ -8,6 +8,7 @@ use node::transport::{Address, own_address};
 use serde_json::json;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::ops::Range;
+use workspace::backup::successor;
 use workspace::open_ledger::Workspace;
 
 /// The address that was chosen here, in the local store. One that a person gave is never replaced.
@@ -52,7 +53,7 @@ pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_col
         let port = bind_address(stored, None)?.port();
         seat.addresses = with_fallbacks(stored, SocketAddr::new(ip, port), &host);
     }
-    Ok(())
+    successor::note_addresses(workspace, &seat.addresses)
 }
 
 fn with_fallbacks(typed: &Address, present: SocketAddr, host: &str) -> Vec<Address> {

@@ -6,6 +6,7 @@ use super::documents;
 use super::mailbox::server::{MailboxServer, UNREADABLE};
 use super::requester::Requester;
 use super::stamp_check::StampCheck;
+use super::takeover::read_notice;
 use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use super::verified_certificates::VerifiedCertificates;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
@@ -189,7 +190,12 @@ impl PeerService for RequestHandler {
             Path::Apply => (self.applications.handle(&node, &from, &request))
                 .map(|reply| reply.unwrap_or_else(|| malformed_reply("application"))),
             Path::Attest => self.serve_attestation(&node, &from, &request),
-            Path::Head => serve_head(&node),
+            Path::Head => {
+                let notice = query_param(&request.query, "takeover").zip(query_param(&request.query, "signature"));
+                let announced = notice.and_then(|notice| read_notice(notice, &self.validators.own, &node.network()));
+                self.validators.note_takeover(announced);
+                serve_head(&node)
+            }
             Path::Light => serve_headers(&node, &request.body),
             Path::RecordsWanted | Path::Peers => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))

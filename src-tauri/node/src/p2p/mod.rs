@@ -5,6 +5,7 @@ mod applications;
 mod attest;
 mod block_fetch;
 mod broadcast;
+pub mod client_only;
 mod connection;
 mod contacts;
 mod direct_sync;
@@ -21,6 +22,7 @@ mod restored;
 mod send_window;
 mod stamp_check;
 mod stamped_batch;
+mod takeover;
 mod validators;
 mod verified_certificates;
 
@@ -319,6 +321,21 @@ impl Network {
     /// If the address is in use or no socket can be created.
     pub fn listen(&self, at: Option<SocketAddr>) -> Result<()> {
         Ok(self.transport.listen(at)?)
+    }
+
+    /// Sends the time of our takeover, in milliseconds, to whoever has our node key at these addresses. Does not wait.
+    ///
+    /// # Errors
+    /// If the node has stopped or no thread can be started.
+    pub fn announce_takeover(&self, millis: i64, addresses: Vec<Address>) -> Result<()> {
+        let network = self.node.upgrade().ok_or(NodeError::Stopped)?.network();
+        takeover::announce(&self.node_key, network, millis, addresses)
+    }
+
+    /// The time of the latest takeover that was announced to us since the start. It may be our own.
+    #[must_use]
+    pub fn announced_takeover(&self) -> Option<i64> {
+        *self.validators.takeover.read()
     }
 
     /// Our node key.

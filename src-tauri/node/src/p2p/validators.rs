@@ -29,7 +29,7 @@ struct HeightReport {
 /// The known validators and their height reports.
 pub struct ValidatorDirectory {
     /// Our node key, which is excluded from the peers.
-    own: PublicKey,
+    pub own: PublicKey,
     descriptors: RwLock<Vec<ValidatorDescriptor>>,
     reports: RwLock<BTreeMap<PublicKey, HeightReport>>,
     started: Instant,
@@ -42,6 +42,8 @@ pub struct ValidatorDirectory {
     refusing: RwLock<BTreeSet<PublicKey>>,
     /// The chain of our main computer, once it is found to lack blocks.
     pub restored: OnceLock<RestoredChain>,
+    /// The time of the latest takeover that a computer with our node key has announced.
+    pub takeover: RwLock<Option<i64>>,
 }
 
 impl ValidatorDirectory {
@@ -57,12 +59,19 @@ impl ValidatorDirectory {
             seated: SeatedKeys::default(),
             refusing: RwLock::default(),
             restored: OnceLock::new(),
+            takeover: RwLock::new(None),
         }
     }
 
     /// Makes the directory tell the validators in force from former ones, which stay listed.
     pub fn with_seated(self, seated: SeatedKeys) -> Self {
         Self { seated, ..self }
+    }
+
+    /// Notes the time of an announced takeover, if any.
+    pub fn note_takeover(&self, announced: Option<i64>) {
+        let mut latest = self.takeover.write();
+        *latest = announced.max(*latest);
     }
 
     /// The vote key of the other validator with this node key; the newest if it has had several.

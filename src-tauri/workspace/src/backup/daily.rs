@@ -26,6 +26,8 @@ const REVISION_KEY: &str = "daily-backup-revision";
 const CHECK_INTERVAL: Duration = Duration::from_secs(120);
 /// How often it looks whether the firm has a new key.
 const KEYS_INTERVAL: Duration = Duration::from_secs(10);
+/// How often a main computer that has taken over looks for the former one.
+const ANNOUNCEMENT_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause after finding the drive full, since each attempt reads all data.
 const FULL_DRIVE_INTERVAL: Duration = Duration::from_secs(3_600);
 
@@ -63,7 +65,7 @@ pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
     })
 }
 
-/// Notes a person's word that the firm goes on with this computer. Its backups tell any other.
+/// Notes a person's word that the firm goes on with this computer. It and its backups tell any other.
 pub fn take_over(workspace: &Workspace) -> Result<()> {
     let folder = load(&workspace.local_store).folder;
     successor::take_over(workspace, folder.as_deref().map(Path::new))
@@ -193,8 +195,14 @@ pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     let mut known_keys = workspace.upgrade().and_then(|workspace| key_count(&workspace));
     BackgroundTask::spawn("backup", move |shutdown| {
         let mut pause = CHECK_INTERVAL;
+        let mut until_announcement = Duration::ZERO;
         while shutdown.recv_timeout(KEYS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
+            until_announcement = until_announcement.saturating_sub(KEYS_INTERVAL);
+            if until_announcement.is_zero() {
+                warn_on_error("announce the takeover", successor::announce(&workspace));
+                until_announcement = ANNOUNCEMENT_INTERVAL;
+            }
             // An older backup knows neither a new recovery kit nor a new colleague.
             let count = key_count(&workspace);
             // The first key is that of the registration.

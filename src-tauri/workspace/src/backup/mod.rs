@@ -8,7 +8,7 @@ mod origin;
 pub mod restore;
 pub mod rotation;
 pub mod search;
-pub(crate) mod successor;
+pub mod successor;
 pub mod types;
 
 pub use node::BACKUP_FOLDER;

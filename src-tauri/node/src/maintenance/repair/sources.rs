@@ -3,16 +3,14 @@
 use crate::bft::message::{DecidedBlock, MAX_MESSAGE_BYTES, PeerMessage};
 use crate::error::{NodeError, Result};
 use crate::membership::Invitation;
+use crate::p2p::client_only;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Header, PublicKey, SecretKey};
 use serde::Deserialize;
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 use std::time::{Duration, Instant};
-use transport::{
-    Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig, decode_frames,
-};
+use transport::{Path, RequestError, Transport, decode_frames};
 
 /// Penalty for an invalid block; its source is not used again.
 const FORGERY_PENALTY: u32 = 100;
@@ -41,19 +39,6 @@ pub struct BlockSources {
     refused: Cell<bool>,
 }
 
-/// A service that refuses all requests, as there is no ledger to serve.
-struct RefuseAll;
-
-impl PeerService for RefuseAll {
-    fn role(&self, _: &PublicKey) -> Role {
-        Role::Unknown
-    }
-
-    fn handle(&self, _: PublicKey, _: PeerRequest) -> Reply {
-        Reply::refused(503, "net.stopped", "this node is being repaired")
-    }
-}
-
 #[derive(Deserialize)]
 struct HeadResponse {
     commit: CommitCertificate,
@@ -69,16 +54,7 @@ impl BlockSources {
             None => SecretKey::from_seed(&crate::random()?),
         };
         let own = key.public();
-        let net = Transport::start(
-            TransportConfig {
-                key: Arc::new(key),
-                network: invitation.genesis.network(),
-                listen: None,
-                workers: 1,
-                limits: Limits::default(),
-            },
-            Arc::new(RefuseAll),
-        )?;
+        let net = client_only::start(key, invitation.genesis.network())?;
         let mut peers = BTreeSet::new();
         for validator in invitation.seats.iter().filter(|validator| validator.node != own) {
             net.book()
