@@ -76,6 +76,7 @@ fn play(office: Office, dice: Option<u64>, choices: &[Choice], counts: &mut Coun
         // The main computer has the first turn.
         if story.is_empty() && clerk.office.is_shared() {
             clerk.office.start_in_a_wrong_year()?;
+            clerk.office.work_in_a_wrong_week()?;
         }
         let text = format!("{step:?}");
         count_step(counts, &text);

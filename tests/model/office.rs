@@ -215,15 +215,29 @@ impl Office {
         self.app = Some(unlock(open(&self.folder)));
     }
 
-    /// The main computer is started a year ahead, and somebody tries an entry before the clock is corrected.
-    pub fn start_in_a_wrong_year(&mut self) -> Outcome {
-        self.call(json!({ "call": "set-clock-check", "enabled": true }))?;
+    fn start_ahead(&mut self, days_ahead: u16) {
         let data = Some(self.stop());
         let ahead = NodeOptions {
-            days_ahead: 365,
+            days_ahead,
             ..NodeOptions::default()
         };
         self.app = Some(unlock(App::open_with(Options { data }, ahead).unwrap()));
+    }
+
+    /// The main computer records an entry a week ahead, which passes for a holiday. Then its clock is corrected.
+    pub fn work_in_a_wrong_week(&mut self) -> Outcome {
+        self.start_ahead(7);
+        self.new_kit()?;
+        self.restart();
+        self.call(json!({ "call": "record-again-today" }))?;
+        self.wait_until_sent();
+        Ok(())
+    }
+
+    /// The main computer is started a year ahead, and somebody tries an entry before the clock is corrected.
+    pub fn start_in_a_wrong_year(&mut self) -> Outcome {
+        self.call(json!({ "call": "set-clock-check", "enabled": true }))?;
+        self.start_ahead(365);
         let product = json!({ "number": "AHEAD", "name": { "en": "Lamp" }, "unit": "H87" });
         let tried = self.record("supply-chain.product-defined", &product);
         self.restart();

@@ -462,6 +462,7 @@ error_codes! {
     MrnForm = "mrn.form",
     NewerState = "newer-state",
     NoHome = "no-home",
+    NoFutureBlocks = "no-future-blocks",
     NoKey = "no-key",
     NoPort = "no-port",
     NoSuchParty = "no-such-party",

@@ -11,6 +11,9 @@ pub(super) struct ClockArgs {
     /// Confirm that this computer's date is right.
     #[arg(long)]
     confirm: bool,
+    /// On a main computer whose clock was ahead and is right again: record the entries of that time again now.
+    #[arg(long)]
+    record_again: bool,
     /// Whether a jump of the clock stops signing until it is confirmed.
     #[arg(long, value_parser = ["on", "off"])]
     check: Option<String>,
@@ -21,7 +24,13 @@ pub(super) struct ClockArgs {
 
 /// Runs the command.
 pub(super) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
-    let client = Client::open_readable(context)?;
+    let client = if args.record_again {
+        let client = Client::open_unlocked(context)?;
+        client.request("record-again-today")?;
+        client
+    } else {
+        Client::open_readable(context)?
+    };
     if let Some(check) = &args.check {
         client.call(json!({ "call": "set-clock-check", "enabled": check == "on" }))?;
     }
@@ -33,6 +42,9 @@ pub(super) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
             context.print("terminal.clock-plausible", &[]);
         } else {
             context.print_fields("terminal.clock-jump", jump, &["now", "last"]);
+        }
+        if jump["future_records"].is_number() {
+            context.print("terminal.clock-record-again", &[]);
         }
         context.print(
             if checks {

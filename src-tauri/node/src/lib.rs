@@ -62,6 +62,7 @@ pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
 pub use maintenance::losses::{DocumentUse, FieldGroup, Loss};
 pub use maintenance::moving::{finish_move, stage_move};
 pub use maintenance::recovery::{BackupSources, Recovered, give_up};
+pub use maintenance::repair::future_blocks::{FutureBlocks, take_back_future_blocks};
 pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, follow_restored_chain, recreate_missing_ledger, repair,
     repair_with_key, reset_after_fork,

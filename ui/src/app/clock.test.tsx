@@ -24,3 +24,18 @@ it("warns of a jump, stops signing when told to, and goes once the date is confi
   await userEvent.click(within(banner).getByRole("button", { name: "The date is right" }));
   await waitFor(() => expect(screen.queryByTestId("clock-jump")).toBeNull());
 });
+
+it("records future entries again only after the date is confirmed", async () => {
+  const jump = { now: "2030-06-15T12:00:00.000Z", last: "2030-06-22T12:00:00.000Z", stops_signing: false };
+  const transport = renderApp({ ...READY_SESSION, shared: true, clock_jump: { ...jump, future_records: 0 } });
+  transport.overrides["record-again-today"] = () => {
+    transport.session = READY_SESSION;
+    return transport.session;
+  };
+  const banner = within(await screen.findByTestId("clock-jump"));
+  const button = banner.getByRole("button", { name: "Record again today" });
+  expect(button).toHaveProperty("disabled", true);
+  await userEvent.click(banner.getByRole("checkbox"));
+  await userEvent.click(button);
+  await waitFor(() => expect(screen.queryByTestId("clock-jump")).toBeNull());
+});

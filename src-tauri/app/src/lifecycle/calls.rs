@@ -304,6 +304,12 @@ calls!(
         session::confirm_clock(app)
     }
 
+    /// On a main computer whose clock was ahead: take back the blocks that are dated in the future, and record their
+    /// records again now (`clock_jump.future_records` is present). Those that report a future event are rejected.
+    fn record_again_today(app: &App) -> Result<Session> {
+        super::future_blocks::take_back(app)
+    }
+
     /// Set whether a jump of the clock stops signing on a solo ledger.
     fn set_clock_check(
         app: &App,

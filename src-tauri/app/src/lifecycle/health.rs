@@ -1,7 +1,9 @@
 //! Tells the front ends when the disk or the clock begins or ceases to stop the ledger, since no block announces that.
 
+use super::future_blocks;
 use super::types::ClockJump;
 use base::background::BackgroundTask;
+use base::convert::saturating_u32;
 use base::error::Result;
 use membership::alliance::validators::is_sole_validator;
 use std::sync::Weak;
@@ -52,6 +54,11 @@ pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
         now: jump.now.to_string(),
         last: jump.last.to_string(),
         stops_signing: jump.stops_signing,
+        // A server without tables cannot tell whether its firm is alone, and must still report the jump.
+        future_records: match future_blocks::find(workspace) {
+            Ok(Some(blocks)) => Some(saturating_u32(blocks.records)),
+            Ok(None) | Err(_) => None,
+        },
     }))
 }
 

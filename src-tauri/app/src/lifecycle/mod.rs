@@ -8,6 +8,7 @@ mod disclosed_goods;
 mod firm_sync;
 mod folder_access;
 mod folder_place;
+mod future_blocks;
 mod health;
 pub(crate) mod lock;
 pub mod lost_data;

@@ -128,6 +128,10 @@ pub struct ClockJump {
     pub last: String,
     /// Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
     pub stops_signing: bool,
+    /// Present if `record-again-today` can end the wait for `last`: how many records that concerns.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub future_records: Option<u32>,
 }
 
 /// What has come back to a restored main computer.

@@ -208,7 +208,7 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
 }
 
 /// Returns the unlocked workspace with a write lock that stops other calls from reopening it.
-fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>)> {
+pub(super) fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>)> {
     let stage = app.stage.write();
     let workspace = match &*stage {
         Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new(ErrorCode::NotInTheSample)),
@@ -220,7 +220,7 @@ fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspa
     Ok((stage, workspace))
 }
 
-fn ensure_not_halted(workspace: &Workspace) -> Result<()> {
+pub(super) fn ensure_not_halted(workspace: &Workspace) -> Result<()> {
     match workspace.node.halt_reason() {
         Some(halt) => Err(NodeError::Halted(halt).into()),
         None => Ok(()),

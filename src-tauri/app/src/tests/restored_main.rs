@@ -345,3 +345,51 @@ fn a_replaced_computer_is_told_by_its_successor_without_a_common_backup_folder()
     assert_eq!(former.app().call(sign).unwrap_err()["code"], "backup-successor");
     assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
 }
+
+#[test]
+fn work_goes_on_after_the_main_computers_clock_was_ahead() {
+    let mut main = main_computer();
+    let mut colleague = add_colleague(&main, "Li Na");
+    let again = json!({ "call": "record-again-today" });
+    colleague.wait_until_sent();
+    main.start_on_day(40);
+    ship(&main, "S2");
+    main.wait_until_sent();
+    colleague.stop();
+    main.start();
+    colleague.start();
+    colleague.sign(
+        "supply-chain.product-defined.1",
+        product_payload("P")["body"].take(),
+        json!({}),
+    );
+    assert!(ask(&main, "session")["clock_jump"]["future_records"].as_u64() > Some(0));
+
+    let session = main.call(again.clone());
+    assert_eq!(session["clock_jump"], Value::Null);
+    assert_eq!(session["checks_clock"], true);
+    amend(&main, "carrier", json!("COSCO"));
+    for computer in [&main, &colleague] {
+        computer.wait_until_sent();
+        wait_for_shipment(computer, "S2");
+        computer.wait_until(&open(computer, "S1"), "the edit", |page| {
+            page["amendment"]["body"]["details"]["carrier"] == "COSCO"
+        });
+        assert!(
+            computer
+                .app()
+                .workspace()
+                .unwrap()
+                .node
+                .rejected_records()
+                .unwrap()
+                .is_empty()
+        );
+        assert_eq!(ask(computer, "fsck")["faults"], json!([]));
+        assert_eq!(
+            computer.app().call(again.clone()).unwrap_err()["code"],
+            "no-future-blocks"
+        );
+    }
+    main.call(json!({ "call": "open", "subject": main.subject("product", "P") }));
+}

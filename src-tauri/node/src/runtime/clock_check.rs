@@ -27,6 +27,8 @@ const AHEAD_MILLIS: i64 = 60_000;
 const ENABLED_KEY: &str = "clock-check";
 /// Likewise once the ledger is shared. Release 0.2 did not check then, and its scripts must keep working.
 const SHARED_KEY: &str = "clock-check-shared";
+/// The keys that switch the check on.
+pub const CLOCK_CHECK_KEYS: [&str; 2] = [ENABLED_KEY, SHARED_KEY];
 /// In `meta`: the height and the time at which the user last confirmed the clock.
 const CONFIRMED_KEY: &str = "clock-confirmed";
 
@@ -239,7 +241,7 @@ impl Node {
     pub fn set_clock_check(&self, enabled: bool) -> Result<()> {
         self.with_driver(move |driver| {
             driver.require_undamaged()?;
-            [ENABLED_KEY, SHARED_KEY].into_iter().try_for_each(|key| {
+            CLOCK_CHECK_KEYS.into_iter().try_for_each(|key| {
                 if enabled {
                     driver.chain.store.set_meta(key, b"")
                 } else {

@@ -343,7 +343,7 @@ impl Node {
     }
 
     /// Like [`Node::read_with_archive`], in one transaction. It delays checkpoints, so it is for short operations.
-    pub(super) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
+    pub(crate) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
         self.read_with_archive(|store| store.pinned(|| operation(store)))
     }
 

@@ -7,6 +7,7 @@
 //! check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole folder is
 //! clean.
 
+pub mod future_blocks;
 mod salvage;
 mod sources;
 mod swap;
@@ -20,6 +21,7 @@ use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
+use crate::runtime::clock_check::CLOCK_CHECK_KEYS;
 use crate::store::{LEDGER_FILE, REFETCHED_KEY, Store, VOTES_FILE, VoteStore};
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record, SecretKey};
 use rand::SeedableRng;
@@ -522,6 +524,7 @@ impl Rebuild<'_> {
         for one in old.rejected_records() {
             chain.store.save_rejected(&one.record, &one.violation, one.at)?;
         }
+        keep_clock_check(&old, &chain.store)?;
         chain.flush()?;
         report.head_unchanged = match old.header(old.newest_height()) {
             Some(header) => Some(
@@ -534,6 +537,14 @@ impl Rebuild<'_> {
         };
         checkpoint_and_close(chain.store)
     }
+}
+
+/// This setting is not derived from the blocks.
+fn keep_clock_check(old: &Salvage, store: &Store) -> Result<()> {
+    let mut keys = CLOCK_CHECK_KEYS
+        .into_iter()
+        .filter(|key| old.has_meta(key) == Some(true));
+    keys.try_for_each(|key| store.set_meta(key, b""))
 }
 
 /// Checkpoints the WAL and closes the ledger, leaving a single synced file.

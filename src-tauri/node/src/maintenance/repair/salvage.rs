@@ -80,8 +80,13 @@ impl Salvage {
 
     /// Whether it is a light node's ledger; `None` if that is unreadable.
     pub fn is_light(&self) -> Option<bool> {
-        let known = "SELECT EXISTS(SELECT 1 FROM meta WHERE key = 'trusted')";
-        self.file.as_ref()?.query_row(known, [], |row| row.get(0)).ok()
+        self.has_meta("trusted")
+    }
+
+    /// Whether `meta` has this key; `None` if that is unreadable.
+    pub fn has_meta(&self, key: &str) -> Option<bool> {
+        let known = "SELECT EXISTS(SELECT 1 FROM meta WHERE key = ?1)";
+        self.file.as_ref()?.query_row(known, [key], |row| row.get(0)).ok()
     }
 
     /// The readable subjects that a light node follows for its own firm; offers are listed again by peers.

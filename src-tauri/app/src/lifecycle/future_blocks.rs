@@ -1,0 +1,35 @@
+//! Lets a main computer go on after its clock was ahead, by recording the entries of that time again (decision 0081).
+
+use super::app::App;
+use super::session;
+use super::types::Session;
+use super::validator_setup::{ensure_not_halted, lock_workspace};
+use base::error::{ErrorCode, Result};
+use base::logging::run_logged;
+use membership::colleagues::works_alone;
+use node::FutureBlocks;
+use serde_json::json;
+use workspace::open_ledger::Workspace;
+
+/// The blocks that can be taken back. An unshared ledger goes on without that, and another firm would see a fork.
+pub(super) fn find(workspace: &Workspace) -> Result<Option<FutureBlocks>> {
+    match workspace.node.future_blocks()? {
+        Some(blocks) if workspace.is_alliance() && works_alone(workspace)? => Ok(Some(blocks)),
+        _ => Ok(None),
+    }
+}
+
+pub(super) fn take_back(app: &App) -> Result<Session> {
+    let (mut stage, workspace) = lock_workspace(app)?;
+    let blocks = find(&workspace)?.ok_or(ErrorCode::NoFutureBlocks)?;
+    // A restored computer must first be told that no other has signed since; the new vote log would skip that.
+    ensure_not_halted(&workspace)?;
+    let done = run_logged("take back future blocks", || {
+        let rebuild = || Ok(node::take_back_future_blocks(&app.folder, blocks)?);
+        session::reopen_replaced(app, &mut stage, workspace, |_| Ok(()), rebuild)
+    });
+    drop(stage);
+    app.listeners
+        .emit(&json!({ "event": "touched", "height": 0, "subjects": [] }));
+    done.and(session::notify_session_changed(app))
+}
