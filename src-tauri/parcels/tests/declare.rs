@@ -122,6 +122,80 @@ fn the_parts_of_an_order_share_its_freight() {
     );
 }
 
+fn put_in_box(shop: &ShopFixture, orders: &[Subject], tracking: &str) {
+    let entries = Vec::from_iter(
+        orders
+            .iter()
+            .map(|order| json!({ "order": order, "tracking": tracking })),
+    );
+    let reply = shop.call(json!({ "call": "parcels-numbers", "entries": entries, "is_edit": true, "share_box": true }));
+    assert_eq!(reply["problems"], json!([]));
+}
+
+#[test]
+fn a_box_is_declared_with_all_its_orders() {
+    let shop = ShopFixture::new();
+    let sales = [("1", 1), ("2", 2), ("3", 5)].map(|(number, lamps)| shop.sale(number, &[("LAMP", lamps)]));
+    let orders = ship(&shop, &sales);
+    fill_gaps(&shop);
+    let alone = declare(&shop, &orders[1..2], "new")["written"][0]["stated"]["reference"].take();
+
+    put_in_box(&shop, &orders[..2], "BOX000001");
+    let late = write(&shop, &orders[..1], "new");
+    assert_eq!(exceptions(&late), ["part-of-box 1", "part-of-box 2"]);
+    let both = declare(&shop, &orders[..1], "amend");
+    assert_eq!([&both["exports"], &both["imports"]], [1, 1]);
+    assert_has(&files(&both, "CEB303")[0], &["goodsValue>60<", "freight>8<"]);
+    assert_has(
+        &files(&both, "CEB603")[0],
+        &["grossWeight>1.31<", alone.as_str().unwrap()],
+    );
+    assert_has(&files(&both, "H7-P")[0], &[">60</ItemChargeAmount>"]);
+    assert_eq!(write(&shop, &orders[..2], "new")["exceptions"], json!([]));
+    let booking = shop.call(json!({ "call": "parcels-booking", "orders": orders[..2], "force": true }));
+    assert_eq!(booking["parcels"], 1);
+    if cfg!(target_os = "linux") {
+        let papers = shop.call(json!({ "call": "parcels-print", "orders": orders[..2], "papers": ["customs"] }));
+        let text = super::papers::read(&shop, &papers, "CN22", super::papers::TEXT);
+        assert_eq!(text.matches("May be opened").count(), 1);
+        assert_has(&text, &["60.00", "1.310"]);
+    }
+
+    declare(&shop, &orders[2..], "new");
+    put_in_box(&shop, &orders, "BOX000001");
+    assert_eq!(
+        exceptions(&write(&shop, &orders, "amend")),
+        ["declared-apart 3", "above-limit 2"]
+    );
+
+    put_in_box(&shop, &orders[..1], "BOX000002");
+    assert_has(
+        &files(&write(&shop, &orders[..1], "new"), "CEB303")[0],
+        &["goodsValue>20<"],
+    );
+    crate::testing::read_model::assert_equals_rebuilt(&shop.app);
+}
+
+#[test]
+fn a_box_with_two_currencies_gets_no_partial_papers() {
+    let shop = ShopFixture::new();
+    let polish = ShopSale {
+        currency: "PLN".to_owned(),
+        ..shop.sale("2", &[("LAMP", 1)])
+    };
+    let orders = ship(&shop, &[shop.sale("1", &[("LAMP", 1)]), polish]);
+    put_in_box(&shop, &orders, "BOX000001");
+    assert_eq!(
+        exceptions(&write(&shop, &orders[..1], "new")),
+        ["mixed-box 1", "mixed-box 2"]
+    );
+    let papers = shop.call(json!({ "call": "parcels-print", "orders": orders[..1], "papers": ["customs"] }));
+    assert_eq!(
+        json!([papers["files"], papers["problems"][0]["number"]]),
+        json!([[], "1"])
+    );
+}
+
 #[test]
 fn refunded_pieces_are_not_declared() {
     let shop = ShopFixture::new();

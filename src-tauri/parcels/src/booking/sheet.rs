@@ -4,6 +4,7 @@ use super::address::Address;
 use super::rows::BookedParcel;
 use super::types::{BookingColumn, BookingField, BookingTemplate, ParcelBooking};
 use crate::batch::run::{Run, problem};
+use crate::declare::boxes::{BoxFinder, ParcelBox};
 use crate::declare::postal::PostalReader;
 use crate::declare::route::Route;
 use crate::declare::types::{ParcelBorder, ParcelCustomsEntry};
@@ -17,7 +18,7 @@ use formats::spelling::tokenize;
 use goods::concerns::Finder;
 use goods::concerns::types::{Concern, ConcernKind};
 use ledger::Subject;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
@@ -39,9 +40,10 @@ impl<'a> Reader<'a> {
         })
     }
 
-    fn chinese_names(&mut self, order: &ConsumerOrder) -> Result<BTreeMap<String, String>> {
+    fn chinese_names(&mut self, packed: &ParcelBox) -> Result<BTreeMap<String, String>> {
         let mut names = BTreeMap::new();
-        for subject in order.sale.lines.iter().filter_map(|line| line.product.as_ref()) {
+        let lines = packed.orders().flat_map(|order| &order.sale.lines);
+        for subject in lines.filter_map(|line| line.product.as_ref()) {
             if !self.products.contains_key(subject) {
                 self.products
                     .insert(subject.clone(), RetailProduct::read(&self.pending, subject, None)?);
@@ -57,20 +59,21 @@ impl<'a> Reader<'a> {
 
     fn read<'p>(
         &mut self,
-        order: &'p ConsumerOrder,
+        packed: &'p ParcelBox,
         person: &'p Consumer,
         template: &'p BookingTemplate,
     ) -> Result<BookedParcel<'p>> {
+        let order = &packed.lead;
         let ioss = if template.has(BookingField::Ioss) {
-            self.postal.ioss(order)?
+            self.postal.ioss(packed)?
         } else {
             None
         };
         // The carrier declares these items, and each costs duty.
         let document = if template.has_item_rows || template.item_limit().is_some() {
-            self.postal.read_items(order)?
+            self.postal.read_items(packed)?
         } else {
-            self.postal.read(order)?
+            self.postal.read(packed)?
         };
         Ok(BookedParcel {
             template,
@@ -80,17 +83,18 @@ impl<'a> Reader<'a> {
             document,
             route: Route::of(&self.pending, order)?,
             ioss,
-            chinese_names: self.chinese_names(order)?,
+            chinese_names: self.chinese_names(packed)?,
         })
     }
 }
 
 /// The recipient, or the message key of why the order cannot be booked.
-fn recipient(order: &ConsumerOrder) -> std::result::Result<&Consumer, &'static str> {
+fn recipient<'a>(order: &'a ConsumerOrder, packed: &ParcelBox) -> std::result::Result<&'a Consumer, &'static str> {
     match order.stage {
         _ if order.paid_sale().is_called_off() => Err("parcel-batch.cancelled"),
         _ if order.shipment.is_none() => Err("parcel-batch.not-shipped"),
         _ if order.is_lot_unknown() => Err("booking.lot-unknown"),
+        _ if !packed.has_total() => Err("parcel-papers.mixed-box"),
         ParcelStage::Shipped => order.consumer.as_ref().ok_or("booking.erased"),
         _ => Err("booking.arrived"),
     }
@@ -102,6 +106,20 @@ fn doubt(order: &ConsumerOrder) -> Option<&'static str> {
         return Some("booking.new-address");
     }
     order.numbers.tracking.is_some().then_some("booking.has-number")
+}
+
+fn concerns_of(finder: &mut Finder<'_>, packed: &ParcelBox) -> Result<Vec<Concern>> {
+    let mut concerns = Vec::new();
+    for order in packed.orders() {
+        concerns.extend(finder.of(order.shipment.as_ref().unwrap_or(&order.order))?.found);
+    }
+    Ok(concerns)
+}
+
+fn file(workspace: &Workspace, template: &BookingTemplate, rows: &[Vec<Cell>]) -> Result<GeneratedFile> {
+    let stem = format!("booking-{}-{}", today(workspace), template.name);
+    let name = format!("{}.{}", stem.trim_end_matches('-'), template.format.extension());
+    Ok(GeneratedFile::inline(name, &template.format.write(rows)?))
 }
 
 fn concern_text(run: &Run<'_>, concern: &Concern) -> String {
@@ -198,15 +216,18 @@ pub(super) fn write(
     let mut all_rows = template.head_rows();
     let mut finder = Finder::new(workspace);
     let mut first_country = None;
+    let mut boxes = BoxFinder::default();
+    let mut leads = BTreeSet::new();
     for order in &run.read(&reader.pending, orders)? {
-        let person = match recipient(order) {
+        let packed = boxes.find(&reader.pending, order.clone())?;
+        let person = match recipient(order, &packed) {
             Ok(person) => person,
             Err(key) => {
                 run.skip(order, key);
                 continue;
             }
         };
-        let concerns = finder.of(order.shipment.as_ref().unwrap_or(&order.order))?.found;
+        let concerns = concerns_of(&mut finder, &packed)?;
         if let Some(recall) = concerns
             .iter()
             .find(|concern| concern.kind <= ConcernKind::MaterialRecall)
@@ -220,11 +241,14 @@ pub(super) fn write(
             reply.forceable.push(order.order.clone());
             continue;
         }
-        let parcel = reader.read(order, person, template)?;
+        let parcel = reader.read(&packed, person, template)?;
         let mut rows = parcel.rows();
         let is_respelled = template.format.respell(&mut rows);
         if let Some(reason) = misfit(&run, &parcel, &rows) {
             run.problems.push(problem(order, reason));
+            continue;
+        }
+        if !leads.insert(packed.lead.order.clone()) {
             continue;
         }
         let mut reasons = warnings(&run, &parcel, &rows);
@@ -242,9 +266,7 @@ pub(super) fn write(
         all_rows.extend(rows);
     }
     if reply.parcels > 0 {
-        let stem = format!("booking-{}-{}", today(workspace), template.name);
-        let name = format!("{}.{}", stem.trim_end_matches('-'), template.format.extension());
-        reply.file = Some(GeneratedFile::inline(name, &template.format.write(&all_rows)?));
+        reply.file = Some(file(workspace, template, &all_rows)?);
     }
     reply.gaps = reader.postal.gaps();
     reply.gaps.retain(|gap| needs(template, gap));
@@ -257,9 +279,10 @@ pub(super) fn sample(workspace: &Workspace, order: &Subject, template: &BookingT
     let packs = customs::cases::packs(workspace)?;
     let mut reader = Reader::new(workspace, &packs)?;
     let order = consumers::require(&reader.pending, order)?;
-    let Ok(person) = recipient(&order) else {
+    let packed = BoxFinder::default().find(&reader.pending, order)?;
+    let Ok(person) = recipient(&packed.lead, &packed) else {
         return Ok(Vec::new());
     };
-    let rows = reader.read(&order, person, template)?.rows();
+    let rows = reader.read(&packed, person, template)?.rows();
     Ok(rows.iter().take(1).flatten().map(Cell::text).collect())
 }

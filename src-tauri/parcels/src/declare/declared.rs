@@ -1,5 +1,6 @@
 //! Notes with each order what was declared, and puts undeclared parcels into the read model.
 
+use super::boxes::{BoxFinder, ParcelBox};
 use super::entries::stored_entries;
 use super::route::Route;
 use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated, ParcelWritten};
@@ -43,6 +44,27 @@ impl Details for ParcelDeclared {
 impl ParcelDeclared {
     pub(super) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
         Ok(DetailsReader::sharing(pending)?.read(order)?.unwrap_or_default())
+    }
+
+    /// Without the declarations of a box that the order has left since.
+    pub(super) fn standing(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
+        let mut declared = Self::read(pending, &order.order)?;
+        for border in ParcelBorder::BOTH {
+            let known = declared.at(border);
+            let Some(lead) = known.as_ref().and_then(|one| one.stated.as_ref()?.under.clone()) else {
+                continue;
+            };
+            let is_together = consumers::read(pending, &lead)?.is_some_and(|lead| {
+                let is_erased = lead.consumer.is_none() || order.consumer.is_none();
+                let [ours, theirs] =
+                    [order, &lead].map(|one| one.numbers.tracking.as_deref().map(consumers::tracking_key));
+                is_erased || (lead.shipment.is_some() && ours == theirs && lead.has_recipient_of(order))
+            });
+            if !is_together {
+                *known = None;
+            }
+        }
+        Ok(declared)
     }
 
     pub(super) fn at(&mut self, border: ParcelBorder) -> &mut Option<ParcelDeclaration> {
@@ -100,20 +122,21 @@ pub(super) fn reference(workspace: &Workspace, order: &Subject) -> Result<String
     Ok(format!("P{}", digest(&as_before(workspace, order.as_str())?, 17)))
 }
 
-/// Shows that an order has changed. It outlasts an erasure, so it is too short to single out a person or a number.
-pub(super) fn checksum(workspace: &Workspace, order: &ConsumerOrder, border: ParcelBorder) -> Result<String> {
+/// Shows that a box has changed. It outlasts an erasure, so it is too short to single out a person or a number.
+pub(super) fn checksum(workspace: &Workspace, packed: &ParcelBox, border: ParcelBorder) -> Result<String> {
+    let order = &packed.lead;
     let sale = &order.sale;
     let person = order.consumer.as_ref().filter(|_| border == ParcelBorder::Import);
     let address = person.map(|one| (&one.name, &one.street, &one.postcode, &one.town));
-    let lines: Vec<_> = sale
-        .lines
-        .iter()
+    let lines: Vec<_> = packed
+        .orders()
+        .flat_map(|order| &order.sale.lines)
         .map(|line| (&line.product, line.quantity, line.net))
         .collect();
     let all = json!([
         sale.country,
         sale.currency,
-        order.freight(),
+        packed.freight(),
         lines,
         order.numbers.tracking,
         address
@@ -132,6 +155,7 @@ pub(super) fn stated(document: DeclarationDocument, checksum: String, is_change:
         is_change,
         ioss: document.ioss,
         checksum,
+        under: None,
     }
 }
 
@@ -146,8 +170,7 @@ fn change_all<T>(
     let pending = PendingView::new(workspace);
     let mut changes = Vec::new();
     for (order, input) in orders {
-        consumers::require(&pending, &order)?;
-        let before = ParcelDeclared::read(&pending, &order)?;
+        let before = ParcelDeclared::standing(&pending, &consumers::require(&pending, &order)?)?;
         let mut declared = before.clone();
         edit(&mut declared, input);
         if declared != before {
@@ -176,6 +199,18 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
     receipts::settle(workspace, exports.map(|one| &one.order))
 }
 
+/// These orders and the others in their boxes.
+fn with_their_boxes(workspace: &Workspace, orders: &[String]) -> Result<Vec<Subject>> {
+    let pending = PendingView::new(workspace);
+    let mut finder = BoxFinder::default();
+    let mut all = Vec::new();
+    for order in orders {
+        let packed = finder.find(&pending, consumers::require(&pending, &parse_subject(order)?)?)?;
+        all.extend(packed.orders().map(|own| own.order.clone()));
+    }
+    Ok(all)
+}
+
 pub(super) fn mark(
     workspace: &Workspace,
     orders: &[String],
@@ -184,8 +219,7 @@ pub(super) fn mark(
 ) -> Result<()> {
     let at = workspace.clock.now();
     let mut chosen = BTreeMap::new();
-    for order in orders {
-        let order = parse_subject(order)?;
+    for order in with_their_boxes(workspace, orders)? {
         let is_rejected = only != Some(ParcelBorder::Import) && !receipts::rejected(workspace, &order)?.is_empty();
         chosen.insert(order, is_rejected);
     }
@@ -207,8 +241,8 @@ pub(super) fn set_sent_from(workspace: &Workspace, orders: &[String], country: O
         return Err(ErrorCode::DeclarationOrigin.with("value", unknown).at("country"));
     }
     let mut chosen = BTreeMap::new();
-    for order in orders {
-        chosen.insert(parse_subject(order)?, country.clone());
+    for order in with_their_boxes(workspace, orders)? {
+        chosen.insert(order, country.clone());
     }
     change_all(workspace, chosen, |declared, country| declared.sent_from = country)
 }
@@ -257,8 +291,10 @@ impl BusinessSystem for ParcelCustoms {
         let Some(order) = order.filter(|order| order.shipment.is_some()) else {
             return Ok(());
         };
-        let mut declared = ParcelDeclared::read(derivation.pending, &order.order)?;
-        if let Some(stated) = declared.export.as_ref().and_then(|one| one.stated.as_ref()) {
+        let mut declared = ParcelDeclared::standing(derivation.pending, &order)?;
+        if let Some(stated) = declared.export.as_ref().and_then(|one| one.stated.as_ref())
+            && stated.under.is_none()
+        {
             for number in stated.order.iter().chain([&stated.reference]) {
                 derivation.relate(receipts::QUOTED_AS, number);
             }

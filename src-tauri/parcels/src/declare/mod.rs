@@ -4,6 +4,7 @@
 //! tracking number to validators. What was declared is sealed with the order, and the files are not kept. It is
 //! signed only once the caller has saved the files, so no failure leaves a parcel declared without them.
 
+pub(crate) mod boxes;
 pub mod calls;
 mod declared;
 mod entries;

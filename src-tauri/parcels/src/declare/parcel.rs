@@ -1,5 +1,6 @@
 //! What both declarations state of a parcel: its packed goods with their origin, mass and intrinsic value.
 
+use super::boxes::ParcelBox;
 use super::declared::reference;
 use super::entries::{Form, Owner, Rule, number};
 use super::route::eu_warehouse;
@@ -21,6 +22,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 pub(super) struct Parcel<'a> {
+    /// The lead of its box.
     pub(super) order: &'a ConsumerOrder,
     pub(super) shop: Rc<Shop>,
     /// The product of each line.
@@ -48,6 +50,9 @@ pub(super) fn product_owner(product: &RetailProduct) -> Owner {
     }
 }
 
+/// The quantity of each order, by product and origin.
+type Contents<'a> = BTreeMap<(Subject, Option<String>), Vec<(&'a ConsumerOrder, Decimal)>>;
+
 /// What the parcels of a selection share is read once.
 #[derive(Default)]
 pub(super) struct ParcelReader {
@@ -66,20 +71,34 @@ fn cached<T: Clone>(known: &mut BTreeMap<Subject, T>, key: &Subject, read: impl 
 }
 
 impl ParcelReader {
-    pub(super) fn read<'a>(&mut self, form: &mut Form<'_>, order: &'a ConsumerOrder) -> Result<Parcel<'a>> {
-        let pending = form.pending.clone();
-        let sale = &order.sale;
-        let mut packed: BTreeMap<(Subject, Option<String>), Decimal> = BTreeMap::new();
+    /// The goods of a box, and whether one of its lots was entered in the EU.
+    fn contents<'a>(&mut self, pending: &PendingView<'_>, packed: &'a ParcelBox) -> Result<(Contents<'a>, bool)> {
+        let mut contents = Contents::new();
         let mut has_eu_stock = false;
-        for content in batch::contents(&pending, order)? {
-            has_eu_stock |= self.lies_in_eu(&pending, &content.lot)?;
-            let origin = cached(&mut self.origins, &content.lot, || origin_of(&pending, &content.lot))?;
-            let sum = packed.entry((content.product, origin)).or_default();
-            *sum = *sum + Decimal::from_minor(content.quantity.value, content.quantity.scale.into());
+        for order in packed.orders() {
+            for content in batch::contents(pending, order)? {
+                has_eu_stock |= self.lies_in_eu(pending, &content.lot)?;
+                let origin = cached(&mut self.origins, &content.lot, || origin_of(pending, &content.lot))?;
+                let quantity = Decimal::from_minor(content.quantity.value, content.quantity.scale.into());
+                let parts = contents.entry((content.product, origin)).or_default();
+                match parts.last_mut() {
+                    Some((last, sum)) if last.order == order.order => *sum = *sum + quantity,
+                    _ => parts.push((order, quantity)),
+                }
+            }
         }
+        Ok((contents, has_eu_stock))
+    }
+
+    pub(super) fn read<'a>(&mut self, form: &mut Form<'_>, packed: &'a ParcelBox) -> Result<Parcel<'a>> {
+        let pending = form.pending.clone();
+        let order = &packed.lead;
+        let sale = &order.sale;
+        let (contents, has_eu_stock) = self.contents(&pending, packed)?;
         let mut products = Vec::new();
         let mut lines = Vec::new();
-        for (at, ((subject, origin), quantity)) in (1..).zip(packed) {
+        for (at, ((subject, origin), parts)) in (1..).zip(contents) {
+            let quantity: Decimal = parts.iter().map(|(_, part)| *part).sum();
             let product = cached(&mut self.products, &subject, || {
                 RetailProduct::read(&pending, &subject, None).map(Rc::new)
             })?;
@@ -88,11 +107,16 @@ impl ParcelReader {
                 Ok(grams.map(|grams| grams.to_string()).unwrap_or_default())
             })?;
             let grams = form.ask(&product_owner(&product), "gross-grams", &stated, Rule::OptionalNumber)?;
+            let mut total = Decimal::ZERO;
+            for (sold_in, part) in parts {
+                total = total + value(form, sold_in, &product, part)?;
+            }
             lines.push(DeclaredLine {
                 number: Some(at),
                 origin,
                 gross: Some(kilograms(number(&grams).times(quantity))),
-                ..line(form, order, &product, quantity)?
+                total: Some(total),
+                ..line(form, &product, quantity)?
             });
             products.push(product);
         }
@@ -118,7 +142,7 @@ impl ParcelReader {
             currency: Some(sale.currency.clone()),
             goods: lines.iter().map(|line| line.total).sum(),
             freight: Some(Decimal::from_minor(
-                order.freight(),
+                packed.freight(),
                 minor_digits(&sale.currency).into(),
             )),
             gross: Some(gross),
@@ -165,16 +189,10 @@ fn kilograms(grams: Decimal) -> Decimal {
     grams.pro_rata(1.into(), 1000.into()).rounded(3)
 }
 
-fn line(
-    form: &mut Form<'_>,
-    order: &ConsumerOrder,
-    product: &RetailProduct,
-    quantity: Decimal,
-) -> Result<DeclaredLine> {
+fn value(form: &mut Form<'_>, order: &ConsumerOrder, product: &RetailProduct, quantity: Decimal) -> Result<Decimal> {
     let sale = &order.sale;
     let lines = order.valued_lines();
     let owner = product_owner(product);
-    let view = &product.view;
     let digits = minor_digits(&sale.currency).into();
     let sold = || {
         lines
@@ -188,15 +206,19 @@ fn line(
         // Customs accept no goods without a value.
         number(&form.ask(&owner, &format!("free-value.{}", sale.currency), "", Rule::Number)?).times(quantity)
     };
+    Ok(total.rounded(digits))
+}
+
+fn line(form: &mut Form<'_>, product: &RetailProduct, quantity: Decimal) -> Result<DeclaredLine> {
+    let view = &product.view;
     let grams = match view.unit.grams().or(view.net_grams) {
         Some(grams) => Decimal::from_minor(grams, 0),
-        None => number(&form.ask(&owner, "net-grams", "", Rule::Grams(1))?),
+        None => number(&form.ask(&product_owner(product), "net-grams", "", Rule::Grams(1))?),
     };
     Ok(DeclaredLine {
         item: Some(view.number.clone()),
         quantity: Some(quantity),
         unit: Some(format!("{:?}", view.unit)),
-        total: Some(total.rounded(digits)),
         net: Some(kilograms(grams.times(quantity))),
         standard: product.identifiers.standard.clone().or_else(|| view.gtin.clone()),
         ..DeclaredLine::default()

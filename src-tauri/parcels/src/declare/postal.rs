@@ -1,5 +1,6 @@
 //! What CN22 and CN23 state of a parcel. It comes from the same entries as H7, so that the two agree.
 
+use super::boxes::ParcelBox;
 use super::entries::{Form, not_latin};
 use super::exporter_address::locality;
 use super::import::{describe_goods, h7_obstacle, join_items, vat_scheme};
@@ -11,7 +12,6 @@ use customs::packs::Packs;
 use customs::trade_documents::DeclarationDocument;
 use formats::decimal::Decimal;
 use trade::consumers::is_ioss_number;
-use trade::consumers::types::ConsumerOrder;
 use workspace::open_ledger::Workspace;
 
 /// The entries that a postal form cannot do without.
@@ -44,8 +44,8 @@ impl<'a> PostalReader<'a> {
     }
 
     /// A value or mass that is not known is zero, and the gross mass is absent without that of the packaging.
-    pub(crate) fn read(&mut self, order: &ConsumerOrder) -> Result<DeclarationDocument> {
-        let parcel = self.parcels.read(&mut self.form, order)?;
+    pub(crate) fn read(&mut self, packed: &ParcelBox) -> Result<DeclarationDocument> {
+        let parcel = self.parcels.read(&mut self.form, packed)?;
         let mut document = parcel.document.clone();
         describe_goods(&mut self.form, &parcel, &mut document, self.packs)?;
         let packaging = self.form.entries.iter().find(|entry| entry.name == "packaging-grams");
@@ -56,9 +56,9 @@ impl<'a> PostalReader<'a> {
     }
 
     /// Like [`Self::read`], with alike goods joined as in H7, which a carrier may lodge from these lines.
-    pub(crate) fn read_items(&mut self, order: &ConsumerOrder) -> Result<DeclarationDocument> {
-        let mut document = self.read(order)?;
-        let route = Route::of(&self.form.pending, order)?;
+    pub(crate) fn read_items(&mut self, packed: &ParcelBox) -> Result<DeclarationDocument> {
+        let mut document = self.read(packed)?;
+        let route = Route::of(&self.form.pending, &packed.lead)?;
         // A sum would hide that a part of it is unknown.
         let is_complete = document.lines.iter().all(|line| {
             let has_code = line.tariff.as_ref().is_some_and(|code| !code.is_empty());
@@ -71,12 +71,12 @@ impl<'a> PostalReader<'a> {
     }
 
     /// The IOSS number that its H7 states. There is none while the rate of its currency is among the gaps.
-    pub(crate) fn ioss(&mut self, order: &ConsumerOrder) -> Result<Option<String>> {
-        let route = Route::of(&self.form.pending, order)?;
-        if !route.crosses(ParcelBorder::Import) {
+    pub(crate) fn ioss(&mut self, packed: &ParcelBox) -> Result<Option<String>> {
+        let route = Route::of(&self.form.pending, &packed.lead)?;
+        if !route.crosses(ParcelBorder::Import) || !packed.has_one_seller() {
             return Ok(None);
         }
-        let parcel = self.parcels.read(&mut self.form, order)?;
+        let parcel = self.parcels.read(&mut self.form, packed)?;
         let (_, number) = vat_scheme(&mut self.form, &parcel)?;
         let Some(number) = number.filter(|number| is_ioss_number(number)) else {
             return Ok(None);

@@ -1,5 +1,6 @@
 //! Goes through a selection, and collects its files and exceptions. A preview does the same and keeps nothing.
 
+use super::boxes::{BoxFinder, ParcelBox};
 use super::declared::{self, UNDECLARED_UNDER_WAY, checksum};
 use super::entries::{Form, Owner, Rule};
 use super::import::{self, Header, Joined};
@@ -81,6 +82,12 @@ impl Exceptions {
             .or_default()
             .insert(order.order.clone());
     }
+
+    fn add_box(&mut self, packed: &ParcelBox, cause: Cause) {
+        for order in packed.orders() {
+            self.add(order, cause, None, "");
+        }
+    }
 }
 
 pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) -> Result<Output> {
@@ -97,20 +104,11 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
     for border in borders.iter().filter(|_| orders.is_none()) {
         selected.extend(UNDECLARED_UNDER_WAY.subjects(workspace, border.target())?);
     }
-    let mut orders = Vec::new();
     let mut exceptions = Exceptions::default();
-    for order in selected {
-        match consumers::require(&form.pending, &order) {
-            Err(error) if error.code == ErrorCode::DetailsNotHere => {
-                let key = (Cause::Format, None, error.message(form.language));
-                exceptions.0.entry(key).or_default().insert(order);
-            }
-            read => orders.push(read?),
-        }
-    }
+    let consignments = read_boxes(&form, selected, &mut exceptions)?;
     let mut uses: BTreeMap<&Option<String>, u32> = BTreeMap::new();
-    for order in orders.iter().filter(|order| order.shipment.is_some()) {
-        *uses.entry(&order.numbers.tracking).or_default() += 1;
+    for packed in consignments.iter().filter(|packed| packed.lead.shipment.is_some()) {
+        *uses.entry(&packed.lead.numbers.tracking).or_default() += 1;
     }
     let (boxes, us) = our_firm(&form.pending)?;
     let mut run = Run {
@@ -127,12 +125,31 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
         exceptions,
         output: Output::default(),
     };
-    for order in &orders {
-        run.add(order, uses.get(&order.numbers.tracking) > Some(&1))?;
+    for packed in &consignments {
+        run.add(packed, uses.get(&packed.lead.numbers.tracking) > Some(&1))?;
     }
-    run.add_postal_entries(&orders)?;
+    run.add_postal_entries(&consignments)?;
     run.add_dispatch_entry()?;
     Ok(run.finish())
+}
+
+/// The boxes of these orders, each once.
+fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exceptions) -> Result<Vec<ParcelBox>> {
+    let mut finder = BoxFinder::default();
+    let mut by_lead = BTreeMap::new();
+    for order in selected {
+        match consumers::require(&form.pending, &order).and_then(|read| finder.find(&form.pending, read)) {
+            Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                let key = (Cause::Format, None, error.message(form.language));
+                exceptions.0.entry(key).or_default().insert(order);
+            }
+            read => {
+                let packed = read?;
+                by_lead.insert(packed.lead.order.clone(), packed);
+            }
+        }
+    }
+    Ok(by_lead.into_values().collect())
 }
 
 /// What keeps a parcel from both declarations.
@@ -154,29 +171,34 @@ fn obstacle(order: &ConsumerOrder, shares_number: bool) -> Option<Cause> {
 }
 
 impl Run<'_> {
-    fn add(&mut self, order: &ConsumerOrder, shares_number: bool) -> Result<()> {
+    fn add(&mut self, packed: &ParcelBox, shares_number: bool) -> Result<()> {
+        let order = &packed.lead;
         if matches!(order.stage, ParcelStage::Cancelled | ParcelStage::ShippedElsewhere) {
             return Ok(());
         }
-        let mut declared = ParcelDeclared::read(&self.form.pending, &order.order)?;
+        let mut declared = ParcelDeclared::standing(&self.form.pending, order)?;
         self.output.summary.declared_before += u32::from(declared.export.is_some() || declared.import.is_some());
         let route = Route::with_declared(&self.form.pending, order, &declared)?;
         self.routes.insert(order.order.clone(), route);
-        let rejected = self.add_receipts(order, &declared)?;
-        let due = self.due_borders(order, &mut declared, !rejected.is_empty())?;
+        let mut rejected = Vec::new();
+        for own in packed.orders() {
+            rejected.extend(self.add_receipts(own, &declared)?);
+        }
+        let due = self.due_borders(packed, &mut declared, !rejected.is_empty())?;
         if due.is_empty() {
             return Ok(());
         }
         if self.mode == Mode::New && declared::has_arrived(order) {
             self.exceptions.add(order, Cause::Arrived, None, "");
         }
-        if let Some(cause) = obstacle(order, shares_number) {
-            self.exceptions.add(order, cause, None, "");
+        if self.add_obstacle(packed, shares_number) {
             return Ok(());
         }
-        self.output.shipments.extend(order.shipment.clone());
+        self.output
+            .shipments
+            .extend(packed.orders().filter_map(|own| own.shipment.clone()));
         self.form.is_faulty = false;
-        let parcel = self.parcels.read(&mut self.form, order)?;
+        let parcel = self.parcels.read(&mut self.form, packed)?;
         if parcel.has_eu_stock && declared.sent_from.is_none() {
             self.exceptions.add(order, Cause::PartlyInsideEu, None, "");
         }
@@ -185,7 +207,7 @@ impl Run<'_> {
             self.form.is_faulty = lacks_common_details;
             let known = declared.at(border);
             let before = known.as_ref().and_then(|known| known.stated.as_ref());
-            let checksum = checksum(self.form.pending.workspace, order, border)?;
+            let checksum = checksum(self.form.pending.workspace, packed, border)?;
             let repeated = before.filter(|_| self.mode == Mode::Rejected);
             let is_change = (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|one| one.is_change);
             // Customs reject what they have already, so only a changed order repeats its accepted messages.
@@ -203,13 +225,61 @@ impl Run<'_> {
             if self.form.is_faulty {
                 self.exceptions.add(order, Cause::Details, Some(border), "");
             }
-            self.output.written.extend(document.map(|document| ParcelWritten {
-                order: order.order.clone(),
-                border,
-                stated: declared::stated(document, checksum, is_change),
-            }));
+            if let Some(document) = document {
+                self.add_written(packed, border, &declared::stated(document, checksum, is_change))?;
+            }
         }
         Ok(())
+    }
+
+    /// Lists what keeps a box from both declarations, and returns whether anything does.
+    fn add_obstacle(&mut self, packed: &ParcelBox, shares_number: bool) -> bool {
+        let mut is_stopped = false;
+        for order in packed.orders() {
+            if let Some(cause) = obstacle(order, shares_number) {
+                self.exceptions.add(order, cause, None, "");
+                is_stopped = true;
+            }
+        }
+        let is_mixed = !packed.has_total() || !packed.has_one_seller();
+        if is_mixed {
+            self.exceptions.add_box(packed, Cause::MixedBox);
+        }
+        is_stopped || is_mixed
+    }
+
+    fn add_written(&mut self, packed: &ParcelBox, border: Border, stated: &ParcelStated) -> Result<()> {
+        for other in &packed.others {
+            let known = ParcelDeclared::read(&self.form.pending, &other.order)?
+                .at(border)
+                .take();
+            if let Some(own) = known.and_then(|known| known.stated).filter(|own| own.under.is_none()) {
+                self.exceptions
+                    .add(other, Cause::DeclaredApart, Some(border), &own.reference);
+            }
+        }
+        let lead = &packed.lead.order;
+        self.output.written.extend(packed.orders().map(|own| ParcelWritten {
+            order: own.order.clone(),
+            border,
+            stated: ParcelStated {
+                under: (own.order != *lead).then(|| lead.clone()),
+                ..stated.clone()
+            },
+        }));
+        Ok(())
+    }
+
+    /// Whether an order has joined the box since its declaration at this border, and is not left to a broker.
+    fn has_latecomer(&self, packed: &ParcelBox, border: Border, lead: Option<&ParcelStated>) -> Result<bool> {
+        let reference = |stated: Option<&ParcelStated>| stated.map(|stated| stated.reference.clone());
+        for other in &packed.others {
+            let known = ParcelDeclared::standing(&self.form.pending, other)?.at(border).take();
+            if known.is_none_or(|known| known.stated.is_some() && reference(known.stated.as_ref()) != reference(lead)) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Lists what China's customs hold or have rejected, and returns the messages that this run writes again.
@@ -230,25 +300,29 @@ impl Run<'_> {
 
     /// CN22 and the booking sheet take their details from this form, also for parcels that get no H7 or have no
     /// number yet. Only those of CN22 are required.
-    fn add_postal_entries(&mut self, orders: &[ConsumerOrder]) -> Result<()> {
+    fn add_postal_entries(&mut self, consignments: &[ParcelBox]) -> Result<()> {
         let mut abroad = PostalReader::new(self.form.pending.workspace, self.packs)?;
         let mut inland = PostalReader::new(self.form.pending.workspace, self.packs)?;
         let mut senders_asked = BTreeSet::new();
         let [name, address] = [&self.us.name, &self.us.address].map(|text| text.as_deref().unwrap_or_default());
-        for order in orders.iter().filter(|order| order.stage == ParcelStage::Shipped) {
+        for packed in consignments
+            .iter()
+            .filter(|packed| packed.lead.stage == ParcelStage::Shipped)
+        {
+            let order = &packed.lead;
             let route = &self.routes[&order.order];
             let has_h7 = self.borders.contains(&Border::Import) && route.crosses(Border::Import);
-            if !has_h7 || order.numbers.tracking.is_none() {
+            if !has_h7 || order.numbers.tracking.is_none() || !packed.has_one_seller() {
                 let postal = if route.needs_postal_form() {
                     &mut abroad
                 } else {
                     &mut inland
                 };
-                postal.read(order)?;
+                postal.read(packed)?;
                 if senders_asked.insert(route.needs_postal_form()) {
                     postal.sender(name, address)?;
                 }
-                postal.ioss(order)?;
+                postal.ioss(packed)?;
             }
         }
         for (postal, is_required) in [(abroad, true), (inland, false)] {
@@ -277,10 +351,11 @@ impl Run<'_> {
 
     fn due_borders(
         &mut self,
-        order: &ConsumerOrder,
+        packed: &ParcelBox,
         declared: &mut ParcelDeclared,
         is_rejected: bool,
     ) -> Result<Vec<Border>> {
+        let order = &packed.lead;
         let route = &self.routes[&order.order];
         if route.starts_in_eu() {
             self.exceptions.add(order, Cause::InsideEu, None, &route.from);
@@ -298,13 +373,15 @@ impl Run<'_> {
                 Some(stated) => stated.is_some() || border == Border::Import,
             };
             let has_changed = match known.flatten() {
-                Some(stated) => stated.checksum != checksum(self.form.pending.workspace, order, border)?,
+                Some(stated) => stated.checksum != checksum(self.form.pending.workspace, packed, border)?,
                 None => false,
             };
             if is_due && route.crosses(border) {
                 due.push(border);
             } else if is_due && border == Border::Import {
                 self.exceptions.add(order, Cause::OutsideEu, Some(border), "");
+            } else if route.crosses(border) && self.has_latecomer(packed, border, known.flatten())? {
+                self.exceptions.add_box(packed, Cause::PartOfBox);
             } else if has_changed && order.consumer.is_some() {
                 self.exceptions.add(order, Cause::Changed, None, "");
             }
@@ -440,6 +517,7 @@ impl Run<'_> {
                     Cause::Held
                         | Cause::FullDeclaration
                         | Cause::Changed
+                        | Cause::DeclaredApart
                         | Cause::AlikeItems
                         | Cause::NoVat
                         | Cause::OutsideEu

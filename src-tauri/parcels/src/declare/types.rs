@@ -84,6 +84,9 @@ pub enum ParcelCause {
     Cancelled,
     NoTracking,
     SharedTracking,
+    MixedBox,
+    PartOfBox,
+    DeclaredApart,
     Address,
     AboveLimit,
     Excise,
@@ -185,4 +188,8 @@ pub struct ParcelStated {
     pub ioss: Option<String>,
     /// Of the order at the time.
     pub checksum: String,
+    /// The order in the same box whose declaration covers this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(as = "Option<String>", optional)]
+    pub under: Option<Subject>,
 }

@@ -4,7 +4,9 @@
 
 use super::Parcel;
 use super::printer::{CodedSheet, Printer, barcode_room};
+use crate::batch::run::problem;
 use crate::declare::Route;
+use crate::declare::boxes::{BoxFinder, ParcelBox};
 use crate::declare::postal::PostalReader;
 use base::error::Result;
 use base::i18n::Language;
@@ -12,8 +14,10 @@ use customs::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::decimal::Decimal;
 use print::format::LocaleFormat;
 use print::page::{Cell, Paper, Section, SectionKind, Sheet, Style, fitted_column, left_column};
+use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::minor_digits;
+use trade::consumers;
 use trade::papers::consignment::letterhead;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -40,11 +44,19 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     let mut reader = PostalReader::new(workspace, &packs)?;
     let mut forms = Vec::new();
     let mut inland = 0;
+    let mut finder = BoxFinder::default();
+    let mut leads = BTreeSet::new();
     for parcel in parcels.iter().filter(|parcel| parcel.order.shipment.is_some()) {
         if !is_parcel_post && !Route::of(&pending, &parcel.order)?.needs_postal_form() {
             inland += 1;
-        } else {
-            forms.push((parcel, reader.read(&parcel.order)?));
+            continue;
+        }
+        let packed = finder.find(&pending, consumers::require(&pending, &parcel.order.order)?)?;
+        if !packed.has_total() {
+            let reason = printer.text("mixed-box", &[]);
+            printer.reply.problems.push(problem(&parcel.order, reason));
+        } else if leads.insert(packed.lead.order.clone()) {
+            forms.push((parcel, reader.read(&packed)?, packed));
         }
     }
     printer.note("no-border", inland);
@@ -68,8 +80,8 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
             small,
             plain,
         };
-        printer.write(name, Language::En, &forms, |(parcel, document)| {
-            layout.sheet(parcel, document)
+        printer.write(name, Language::En, &forms, |(parcel, document, packed)| {
+            layout.sheet(parcel, packed, document)
         })?;
     }
     Ok(())
@@ -110,9 +122,10 @@ impl Layout<'_> {
             .unwrap_or_default()
     }
 
-    fn sheet(&self, parcel: &Parcel, document: &DeclarationDocument) -> CodedSheet {
-        let order = &parcel.order;
-        let sale = &parcel.order.sale;
+    fn sheet(&self, parcel: &Parcel, packed: &ParcelBox, document: &DeclarationDocument) -> CodedSheet {
+        let order = &packed.lead;
+        let sale = &order.sale;
+        let numbers = Vec::from_iter(packed.orders().map(|own| number_of(&own.order)));
         let number = number_of(&order.order);
         let tracking = order.numbers.tracking.clone();
         let mut sheet = Sheet::form(self.name, &number, self.paper);
@@ -133,7 +146,7 @@ impl Layout<'_> {
             &[1.0; 2],
             vec![
                 self.field("Category of item", "Sale of goods"),
-                self.field("Sender's reference", &number),
+                self.field("Sender's reference", &numbers.join(", ")),
             ],
         );
         sheet.add_table(self.contents(document, &sale.currency));
@@ -152,7 +165,7 @@ impl Layout<'_> {
         sheet.add_boxes(&[1.0; 2], totals);
         if self.paper != Paper::Label {
             let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
-            let postage = self.f.money(order.freight(), &sale.currency);
+            let postage = self.f.money(packed.freight(), &sale.currency);
             for row in [
                 [("Postal charges/fees", &*postage), ("Addressee's telephone", contact)],
                 [

@@ -19,7 +19,7 @@ import { useWriting } from "./useWriting";
 
 const FIRST_SHOWN = 12;
 const MENDED_BY_SHIPPING: ParcelCause[] = ["not-shipped", "cancelled"];
-const MENDED_BY_NUMBERS: ParcelCause[] = ["no-tracking", "shared-tracking"];
+const MENDED_BY_NUMBERS: ParcelCause[] = ["no-tracking", "shared-tracking", "mixed-box"];
 
 function EditOrder({ order, cause, onClose }: { order: string; cause: ParcelCause; onClose(): void }) {
   const { t } = useLocale();
