@@ -214,8 +214,21 @@ pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: b
 }
 
 pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
+    // The masses of a packing list are sealed from customs, so having none to compare says nothing about the goods.
+    let is_mass_sealed = !documents.packed.is_empty()
+        && documents
+            .waybill
+            .as_ref()
+            .is_some_and(|waybill| waybill.gross.is_none())
+        && documents
+            .declaration
+            .as_ref()
+            .is_some_and(|declared| declared.gross.is_some());
     let weighed = |finding: checks::Finding| CaseFinding {
-        points: risk_points(finding.level),
+        points: match finding.level {
+            FindingLevel::Look if is_mass_sealed && finding.check == "mass" => 0,
+            level => risk_points(level),
+        },
         finding,
     };
     // Until the firm's own rules have reached this device, the built-in ones apply.

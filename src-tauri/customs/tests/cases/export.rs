@@ -476,6 +476,7 @@ fn officer_finds_no_contradiction_in_goods_on_pallets() {
         ["mass"],
         "it cannot read the packing's masses"
     );
+    assert_eq!(case["points"], 0);
     assert_eq!(firm.sheet(&filing, &Value::Null), own);
 }
 
