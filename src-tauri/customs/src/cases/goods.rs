@@ -16,6 +16,7 @@ use systems::{Payload, State};
 use trade::packing::types::PackedLine;
 use trade::papers::consignment::carried::left_for;
 use trade::purchases::expected::{SentGoods, arrived_goods, goods_of};
+use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -97,6 +98,18 @@ impl Product {
             return Ok(Some(tariff.chars().take(TARIC_DIGITS).collect()));
         }
         Ok(view.hs.or_else(|| self.view.hs.clone()))
+    }
+
+    /// The code to propose for an export from China. Digits beyond the sixth count only if the owner is there.
+    pub(crate) fn china_tariff(&self, workspace: &Workspace) -> Result<Option<String>> {
+        if let Some(tariff) = &self.view.tariff
+            && let Some(owner) = parse_subject(&self.view.subject)?.owner()
+            && let Some(owner) = if_here(names::row(workspace, &Subject::party(&owner)))?
+            && matches!(owner.country.as_deref(), Some("CN" | "HK" | "MO"))
+        {
+            return Ok(Some(tariff.clone()));
+        }
+        Ok(self.view.hs.clone())
     }
 
     /// Net mass of a quantity in grams.

@@ -35,6 +35,8 @@ pub(super) struct Row {
 /// What is known of a product before the user enters anything.
 pub(super) struct Known<'a> {
     pub(super) product: &'a ProductView,
+    /// The digits of its tariff code that hold in China.
+    pub(super) code: Option<String>,
     pub(super) lacking: Vec<C>,
     /// Its cells in the filing that is amended.
     pub(super) earlier: Option<Cells>,
@@ -51,7 +53,7 @@ impl Row {
             .unwrap_or_default();
         let basis = format!("{code} {:?}", product.unit);
         let proposed = Cells::from([
-            (C::Code, code),
+            (C::Code, known.code.unwrap_or_default()),
             (C::Name, tidy(in_language(&product.name, Language::Zh))),
             (C::Origin, "CN".to_owned()),
         ]);

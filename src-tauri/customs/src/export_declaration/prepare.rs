@@ -261,6 +261,7 @@ impl Sources<'_> {
             };
             let known = Known {
                 product,
+                code: goods[*first].product.china_tariff(self.workspace)?,
                 lacking: lacking.into_iter().flatten().collect(),
                 earlier: earlier.get(product.subject.as_str()).map(|cells| (*cells).clone()),
                 stored: self.reader.read(&parse_subject(&product.subject)?)?,

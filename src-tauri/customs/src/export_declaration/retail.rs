@@ -73,10 +73,13 @@ pub struct RetailProduct {
 impl RetailProduct {
     /// Reads a product, with the cells that are being typed.
     pub fn read(pending: &PendingView<'_>, subject: &Subject, typed: Option<&Cells>) -> Result<Self> {
-        let Product { view, listing_page, .. } = Product::find(pending, &subject.to_string())?
+        let product = Product::find(pending, &subject.to_string())?
             .ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
+        let code = product.china_tariff(pending.workspace)?;
+        let Product { view, listing_page, .. } = product;
         let known = Known {
             product: &view,
+            code,
             lacking: Vec::new(),
             earlier: None,
             stored: DetailsReader::sharing(pending)?.read(subject)?,

@@ -453,6 +453,25 @@ fn parcel_is_declared_with_complete_messages() {
 }
 
 #[test]
+fn a_european_tariff_code_is_not_proposed_to_china() {
+    let firm = Factory::alone(0);
+    let sign = |kind: &str, body: Value| {
+        firm.sign(&firm.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] })));
+    };
+    let product = json!({ "number": "MH-0", "name": { "en": "LED desk lamp" }, "unit": "H87", "net_grams": 1_200,
+        "hs": "940521", "tariff": "9405214090" });
+    sign("supply-chain.product-defined.1", product);
+    firm.sell("SO-1", (1, 100), "FOB", &json!({}));
+    let shipment = firm.ship("SO-1", (1, 10, 10), &json!({}));
+    let proposed = || firm.draft(&shipment, &json!({}))["rows"][0]["cells"]["code"].take();
+    assert_eq!(proposed(), "9405214090");
+    let profile =
+        json!({ "name": { "en": "Minghui Lighting" }, "country": "DE", "identifiers": [], "roles": ["exporter"] });
+    sign("parties.updated.1", json!({ "profile": profile }));
+    assert_eq!(proposed(), "940521");
+}
+
+#[test]
 fn officer_finds_no_contradiction_in_goods_on_pallets() {
     let folder = TestFolder::new();
     let app = app_with_sample(&folder);
