@@ -37,6 +37,7 @@ import { useSession } from "./session";
 import {
   awaitedShipments,
   containerWarnings,
+  enclosureWarnings,
   isInvoiceDifference,
   isRecallWarning,
   lotWarnings,
@@ -355,7 +356,7 @@ export function ReviewScreen(props: ReviewProps) {
           {t("stock.under-way-advice")}
         </Banner>
       ))}
-      {[...containerWarnings(review), ...saleWarnings(review)].map((effect, n) => (
+      {[...containerWarnings(review), ...saleWarnings(review), ...enclosureWarnings(review)].map((effect, n) => (
         <Banner key={n} tone="late" title={t(effect.code.replace("consequence.", "consequences."), f.values(effect))} />
       ))}
       <InvoiceDifferences effects={review.records.flatMap((one) => one.consequences).filter(isInvoiceDifference)} />

@@ -59,6 +59,12 @@ export function saleWarnings(review: Review) {
   return effects.filter(({ code }) => /^consequence\.sale-(repeated|starts-abroad)$/.test(code));
 }
 
+/** The warnings of documents that customs do not get with a declaration. */
+export function enclosureWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => code === "consequence.not-enclosed");
+}
+
 /** What a review says of doubtful lots that it takes, and of stock that it leaves out. */
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
@@ -83,7 +89,7 @@ export function hasWarnings(review: Review): boolean {
   if (reviewConcerns(review).found.length > 0) return true;
   if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
-  if (recallWarnings(review).length > 0) return true;
+  if (recallWarnings(review).length > 0 || enclosureWarnings(review).length > 0) return true;
   if (review.correction?.some(({ code }) => code.startsWith("consequence.earlier-"))) return true;
   if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;

@@ -4,11 +4,11 @@
 
 use super::trade_documents::{parse_record_id, shipment_orders};
 use base::error::Result;
-use ledger::{Hash, Opening, Subject};
+use ledger::{Hash, Subject};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::view::{FilingView, OrderView};
 use trade::billing::query::invoice::{AMOUNT_FIELD, BILLED_FIELD, forwarded_billed};
@@ -16,49 +16,100 @@ use trade::billing::types::Billed;
 use trade::papers::consignment::values::invoices_of;
 use trade::sales::query::TERMS_FIELD;
 use trade::sales::types::OrderTerms;
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
+use workspace::records::pieces::field_of;
 use workspace::records::private::{self, ENCLOSED_FIELD, read_private_field};
+use workspace::signing::types::SigningEffect;
 
-/// Maximum openings that fit in one field.
-const MAX_OPENINGS: usize = 48;
-/// Bytes of the enclosed invoices, which leave the rest of the field to the prices.
-const MAX_INVOICE_BYTES: usize = 32 * 1024;
+/// Eight of a record's 32 private fields, which leaves the others to the declaration and its attachments.
+const MAX_BYTES: usize = 470_000;
 
-/// Whether an order's terms state VAT or free goods, without which its prices do not give the customs value.
-fn changes_values(opening: &Opening) -> bool {
-    let terms = opening.value.get("value").filter(|_| opening.name == TERMS_FIELD);
-    let pricing = terms.and_then(|terms| OrderTerms::deserialize(terms).ok()?.pricing);
-    pricing.is_some_and(|pricing| pricing.vat.is_some() || pricing.lines.iter().any(|line| line.free))
+/// What goes with a declaration.
+#[derive(Default)]
+struct Enclosure {
+    openings: Vec<Value>,
+    bytes: usize,
+    /// The numbers of the orders and invoices that customs need and do not get.
+    left_out: BTreeSet<String>,
 }
 
-/// The shipment's invoices, if they depart from the prices of its orders. One that also bills other orders stays private.
-fn invoice_openings(workspace: &Workspace, shipment: &Subject, orders: &[OrderView]) -> Result<Vec<Value>> {
-    let mut invoices = if_here(invoices_of(&PendingView::new(workspace), shipment))?.unwrap_or_default();
-    invoices.retain(|invoice| {
-        let mut billed_orders = invoice.more_orders.iter().chain([&invoice.order]);
-        billed_orders.all(|billed| orders.iter().any(|order| order.subject == *billed))
-    });
-    let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
-    if !billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced)) {
-        return Ok(Vec::new());
+impl Enclosure {
+    /// Adds all of these or none, since a part would give wrong values.
+    fn add(&mut self, openings: Vec<Value>, number: &str) {
+        // A large field is stored as JSON text, and so escaped once more.
+        let bytes: usize = openings
+            .iter()
+            .map(|one| json!(one.to_string()).to_string().len())
+            .sum();
+        if self.bytes + bytes > MAX_BYTES {
+            self.left_out.insert(number.to_owned());
+        } else {
+            self.bytes += bytes;
+            self.openings.extend(openings);
+        }
     }
-    let mut texts = Vec::new();
-    for record in invoices.iter().filter_map(|invoice| parse_record_id(&invoice.record)) {
-        let mut openings = private::readable_openings(workspace, &record)?;
-        openings.retain(|opening| opening.name == AMOUNT_FIELD || opening.name == BILLED_FIELD);
-        texts.extend(openings.iter().map(|opening| json!(opening).to_string()));
+
+    fn add_prices(&mut self, workspace: &Workspace, order: &OrderView) -> Result<()> {
+        let Some(record) = order.prices.as_deref().and_then(parse_record_id) else {
+            return Ok(());
+        };
+        let terms: Option<OrderTerms> = read_private_field(workspace, &record, TERMS_FIELD)?;
+        let pricing = terms.and_then(|terms| terms.pricing);
+        let mut fields = vec!["prices"];
+        // With VAT or free goods, the prices alone do not give the customs value.
+        if pricing.is_some_and(|pricing| pricing.vat.is_some() || pricing.lines.iter().any(|line| line.free)) {
+            fields.push(TERMS_FIELD);
+        }
+        self.add(openings_of(workspace, &record, &fields)?, &order.number);
+        Ok(())
     }
-    if texts.iter().map(String::len).sum::<usize>() > MAX_INVOICE_BYTES {
-        return Ok(Vec::new());
+
+    fn add_payments(&mut self, workspace: &Workspace, order: &OrderView) -> Result<()> {
+        let payments = order.invoices.iter().flat_map(|invoice| &invoice.payments);
+        let mut openings = Vec::new();
+        for record in payments.filter_map(|payment| parse_record_id(payment.record.as_deref()?)) {
+            openings.extend(openings_of(workspace, &record, &[AMOUNT_FIELD])?);
+        }
+        self.add(openings, &order.number);
+        Ok(())
     }
-    Ok(texts.into_iter().map(Value::String).collect())
+
+    /// Adds the invoices if they depart from the orders' prices. One that also bills other orders stays private.
+    fn add_invoices(&mut self, workspace: &Workspace, shipment: &Subject, orders: &[OrderView]) -> Result<()> {
+        let invoices = if_here(invoices_of(&PendingView::new(workspace), shipment))?.unwrap_or_default();
+        let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
+        if !billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced)) {
+            return Ok(());
+        }
+        for invoice in &invoices {
+            let mut billed_orders = invoice.more_orders.iter().chain([&invoice.order]);
+            let is_of_shipment = billed_orders.all(|billed| orders.iter().any(|order| order.subject == *billed));
+            let Some(record) = parse_record_id(&invoice.record).filter(|_| is_of_shipment) else {
+                self.left_out.insert(invoice.number.clone());
+                continue;
+            };
+            let openings = openings_of(workspace, &record, &[AMOUNT_FIELD, BILLED_FIELD])?;
+            let texts = openings.iter().map(|opening| Value::String(opening.to_string()));
+            self.add(texts.collect(), &invoice.number);
+        }
+        Ok(())
+    }
 }
 
-/// Derives the private field of a declaration to an authority; empty if the prices are not disclosed to the declarant.
-pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+/// The openings of these fields of a record, with the pieces of large ones.
+fn openings_of(workspace: &Workspace, record: &Hash, fields: &[&str]) -> Result<Vec<Value>> {
+    let mut openings = private::readable_openings(workspace, record)?;
+    openings.retain(|opening| fields.contains(&field_of(&opening.name)));
+    Ok(openings.iter().map(|opening| json!(opening)).collect())
+}
+
+/// Empty unless the payload is a declaration to an authority, and the prices are disclosed to the declarant.
+fn enclosure(workspace: &Workspace, payload: &Payload) -> Result<Enclosure> {
+    let mut enclosure = Enclosure::default();
     let shipment = match payload {
         Payload::FilingMade(record) if record.declaration.authority.is_some() => Some(record.shipment.clone()),
         Payload::FilingAmended(record) if record.declaration.authority.is_some() => {
@@ -68,29 +119,28 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
         _ => None,
     };
     let Some(shipment) = shipment else {
-        return Ok(PrivateValues::new());
+        return Ok(enclosure);
     };
     let orders = shipment_orders(&PendingView::new(workspace), &shipment)?;
-    let payments = orders
-        .iter()
-        .flat_map(|order| &order.invoices)
-        .flat_map(|invoice| &invoice.payments);
-    let records = orders
-        .iter()
-        .map(|order| &order.prices)
-        .chain(payments.map(|payment| &payment.record));
-    let mut openings = Vec::new();
-    for record in records
-        .filter_map(|record| parse_record_id(record.as_deref()?))
-        .take(MAX_OPENINGS)
-    {
-        let own = private::readable_openings(workspace, &record)?.into_iter();
-        openings.extend(
-            own.filter(|opening| matches!(opening.name.as_str(), "prices" | "amount") || changes_values(opening)),
-        );
+    for order in &orders {
+        enclosure.add_prices(workspace, order)?;
     }
-    let mut openings = Vec::from_iter(openings.iter().map(|opening| json!(opening)));
-    openings.extend(invoice_openings(workspace, &shipment, &orders)?);
+    for order in &orders {
+        enclosure.add_payments(workspace, order)?;
+    }
+    enclosure.add_invoices(workspace, &shipment, &orders)?;
+    Ok(enclosure)
+}
+
+/// Names the documents that the declarant has to attach.
+pub(super) fn omission_warning(workspace: &Workspace, payload: &Payload) -> Result<Option<SigningEffect>> {
+    let numbers = Vec::from_iter(enclosure(workspace, payload)?.left_out).join(", ");
+    Ok((!numbers.is_empty()).then(|| effect_message("consequence.not-enclosed", []).with_value("numbers", numbers)))
+}
+
+/// Derives the private field of a declaration.
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+    let openings = enclosure(workspace, payload)?.openings;
     Ok(PrivateValues::from_iter(
         (!openings.is_empty()).then(|| (ENCLOSED_FIELD.to_owned(), json!(openings))),
     ))

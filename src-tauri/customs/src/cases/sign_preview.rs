@@ -1,6 +1,7 @@
 //! Previews the effects of signing a customs record on the goods and the orders that wait for them.
 
 use super::case::contradiction_warning;
+use super::enclosed::omission_warning;
 use base::error::Result;
 use ledger::Subject;
 use systems::Payload;
@@ -14,11 +15,11 @@ use workspace::signing::types::SigningEffect;
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     match signing.payload {
         Payload::CustomsDecided(record) => decision_effects(signing.workspace, record),
-        other => Ok(Vec::from_iter(contradiction_warning(
-            signing.workspace,
-            other,
-            signing.private,
-        ))),
+        other => {
+            let mut effects = Vec::from_iter(contradiction_warning(signing.workspace, other, signing.private));
+            effects.extend(omission_warning(signing.workspace, other)?);
+            Ok(effects)
+        }
     }
 }
 

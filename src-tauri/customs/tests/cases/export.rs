@@ -540,3 +540,30 @@ fn an_unpacked_part_shipment_declares_its_own_quantities() {
     assert_eq!(amendment["rows"][0]["quantity"], pieces(400));
     assert_eq!(amendment["private"]["values"]["lines"], json!([410_000]));
 }
+
+#[test]
+fn officer_gets_the_discount_of_a_long_invoice() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let [exporter, authority] = ["manufacturer", "authority"].map(|role| party_with_role(&app, role));
+    call_ok(&app, json!({ "call": "step-into", "party": exporter }));
+    let firm = Factory::with_products(app, exporter, folder, 1);
+    // 400 lamps for USD 4,000, each on a line of its own, so that the invoice is stored in pieces.
+    let line = json!({ "product": { "known": firm.product(0) }, "quantity": pieces(1), "price": 100_000 });
+    firm.sell("SO-1", (1, 400), "FOB", &json!({ "lines": vec![line; 400] }));
+    let shipment = firm.ship("SO-1", (1, 40, 10), &json!({}));
+    let invoice = json!({ "about": shipment, "number": "LONG", "reduction": 100_000, "reason": "Late" });
+    firm.sign(&firm.call(json!({ "call": "billing-review", "input": invoice })));
+    let mut input = firm.first_input(1);
+    input["costs"] = json!({});
+    input["authority"] = json!(authority);
+    let filing = firm.declare(&shipment, &input);
+    firm.call(json!({ "call": "step-into", "party": authority }));
+    let case = &firm.call(json!({ "call": "customs-check", "filing": filing }))[0];
+    assert_eq!(case["file"]["papers"]["packed"][0]["value"], "3000");
+    assert!(
+        !members(&case["findings"], "check").contains(&"amount"),
+        "{}",
+        case["findings"]
+    );
+}

@@ -212,7 +212,8 @@ fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Valu
             found.entry(forwarded.record).or_default().insert(forwarded.name, value);
         }
     }
-    json!(found)
+    let joined = found.into_iter().map(|(record, fields)| (record, pieces::join(fields)));
+    json!(BTreeMap::from_iter(joined))
 }
 
 /// Deserialises a private field of a record; `None` if it is not disclosed to us or is malformed.
