@@ -183,8 +183,10 @@ fn check_customs_previews(deal: &PreviewFixture) {
         "Orders that wait for these goods: 1.",
     ];
     deal.assert_preview(&authority, "customs.decided", &decided("hold"), &held);
-    let released =
-        ["The goods are released and the case is closed. You cannot hold them under this declaration afterwards."];
+    let released = [
+        "The goods are released and the case is closed. You cannot undo this: to hold them afterwards, \
+        you need a new declaration from the trader.",
+    ];
     deal.assert_preview(&authority, "customs.decided", &decided("release"), &released);
 }
 

@@ -102,6 +102,11 @@ function GoodsBackground({ file, filing }: { file: CaseFile; filing: string }) {
   );
 }
 
+function MistakenRelease() {
+  const { t } = useTranslation();
+  return <Hint data-testid="mistaken-release">{t("customs.mistaken-release")}</Hint>;
+}
+
 function CaseHead({ detail: { names, row }, view }: { detail: Detail; view: FilingView }) {
   const { t } = useTranslation();
   return (
@@ -158,6 +163,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />
       )}
       {hasOutcome && <CaseStatus view={view} />}
+      {isAuthority && view.status === "released" && <MistakenRelease />}
       {isAuthority && <FilingAssessment filing={view.subject} />}
       <Correspondence view={view} names={names} />
       {!isAuthority && isUndecided(view) && (
