@@ -376,6 +376,7 @@ error_codes! {
     ImportTooLarge = "import.too-large",
     ImportTooLong = "import.too-long",
     ImportTooManyCells = "import.too-many-cells",
+    ImportTooManySheets = "import.too-many-sheets",
     ImportTooMuchText = "import.too-much-text",
     ImportTooWide = "import.too-wide",
     ImportUnconfirmed = "import.unconfirmed",

@@ -388,3 +388,19 @@ fn a_list_that_lost_its_entries_is_an_error_until_it_is_imported_again() {
     firm.call(import("sdn.csv", SDN));
     assert_eq!(hits(firm.app(), "Juri Subrilow").len(), 1);
 }
+
+#[test]
+fn a_workbook_is_read_whole_or_not_at_all() {
+    let with_sheets = |count: usize| {
+        let mut book = rust_xlsxwriter::Workbook::new();
+        for at in 0..count {
+            let name = format!("Orchid {at}");
+            book.add_worksheet()
+                .write_column(0, 0, ["Name", name.as_str()])
+                .unwrap();
+        }
+        read(&book.save_to_buffer().unwrap())
+    };
+    assert_eq!(with_sheets(9).unwrap().entries.len(), 9);
+    assert_eq!(with_sheets(65).unwrap_err().code, "import.too-many-sheets");
+}
