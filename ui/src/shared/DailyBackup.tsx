@@ -1,6 +1,6 @@
 // Chooses the folder of the daily backups, and shows when the last was written or why it failed.
 
-import { TextInput } from "@mantine/core";
+import { Space, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../api/errors";
 import type { DailyBackup } from "../api/generated";
@@ -82,6 +82,7 @@ export function DailyBackupSection({ title, hint }: { title?: string; hint?: str
           {data.folder && <QuietButton onClick={() => choose(null)}>{t("backups.stop")}</QuietButton>}
         </ButtonRow>
       </SubmitForm>
+      <Space h="sm" />
       <ErrorBanner error={mutation.error} />
       {staysOnComputer(data) && <SameDriveWarning folder={data.folder} />}
       {data.folder && !data.on_same_drive && <Hint>{t("backups.built-in")}</Hint>}
