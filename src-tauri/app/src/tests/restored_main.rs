@@ -393,3 +393,17 @@ fn work_goes_on_after_the_main_computers_clock_was_ahead() {
     }
     main.call(json!({ "call": "open", "subject": main.subject("product", "P") }));
 }
+
+#[test]
+fn a_colleague_still_lists_all_work_long_after_the_main_computer_is_lost() {
+    let mut dead = main_computer();
+    let mut colleague = add_colleague(&dead, "Li Na");
+    colleague.wait_until_sent();
+    dead.stop();
+    ship(&colleague, "S2");
+    colleague.start_on_day(90);
+    let list = json!({ "call": "list", "table": "shipments", "text": "", "chip": "active", "sort": "at",
+        "descending": true, "offset": 0, "limit": 10 });
+    colleague.wait_until(&list, "both shipments", |page| page["total"] == 2);
+    wait_for_shipment(&colleague, "S2");
+}
