@@ -16,8 +16,12 @@ calls!(
         /// All orders that the shipment is to carry.
         #[ts(optional, type = "Array<string>")]
         orders: Option<Vec<ledger::Subject>>,
+        /// Proposes a lorry within Europe, and not only within our country.
+        #[ts(optional)]
+        road_in_europe: Option<bool>,
     ) -> Result<PackingDraft> {
-        super::draft::prefill(workspace, &parse_subject(&subject)?, orders.as_deref())
+        let road_in_europe = road_in_europe == Some(true);
+        super::draft::prefill(workspace, &parse_subject(&subject)?, orders.as_deref(), road_in_europe)
     }
 
     /// The packing list that an input would give, and its problems.

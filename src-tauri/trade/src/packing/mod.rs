@@ -50,7 +50,7 @@ pub const DETAILS: &[Declaration] = &[
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
 pub fn draft(workspace: &Workspace, subject: &str) -> Result<PackingDraft> {
-    draft::prefill(workspace, &parse_subject(subject)?, None)
+    draft::prefill(workspace, &parse_subject(subject)?, None, false)
 }
 
 /// The packing list of a shipment.

@@ -22,8 +22,11 @@ calls!(
         /// The other side, once chosen.
         #[ts(optional)]
         party: Option<systems::shared::goods::PartyRef>,
+        /// Proposes DAP for a sale within Europe, and not only within our country.
+        #[ts(optional)]
+        road_in_europe: Option<bool>,
     ) -> Result<OrderDraft> {
-        super::order_draft(workspace, purpose, party.as_ref())
+        super::order_draft(workspace, purpose, party.as_ref(), road_in_europe == Some(true))
     }
 
     /// Review an enquiry, quotation, order or change, with its new products.

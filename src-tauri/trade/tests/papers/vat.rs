@@ -262,10 +262,10 @@ fn a_sale_warns_of_a_repeated_customer_number_and_of_a_start_at_the_customer() {
     let review = |call: Value| export.firm.call(call).to_string();
     for customer in ["FR", "CH"] {
         let party = json!({ "partner": export.firm.subject("partner", customer) });
-        let form = export
-            .firm
-            .call(json!({ "call": "order-draft", "purpose": "sale", "party": party }));
-        assert_eq!(form["usual"]["incoterm"], "DAP");
+        let mut draft = json!({ "call": "order-draft", "purpose": "sale", "party": party });
+        assert_ne!(export.firm.call(draft.clone())["usual"]["incoterm"], "DAP");
+        draft["road_in_europe"] = json!(true);
+        assert_eq!(export.firm.call(draft)["usual"]["incoterm"], "DAP");
     }
     export.sign(request("A", "FR", "PO-4471"));
     assert!(review(request("B", "FR", "po4471")).contains("consequence.sale-repeated"));

@@ -98,7 +98,12 @@ function useUsualTerms(
   party: string | undefined,
   apply: (usual: FormValues) => void,
 ) {
-  const request = { call: "order-draft", purpose, party: party ? partyRef(party) : undefined } as const;
+  const request = {
+    call: "order-draft",
+    purpose,
+    road_in_europe: true,
+    party: party ? partyRef(party) : undefined,
+  } as const;
   const query = useCall(request);
   const national = nationalCurrency(useSession().party_view?.profile.country);
   const draft = query.isFetching ? undefined : query.data;
