@@ -1,7 +1,7 @@
 //! Compares what the product's lists, pages, Home, exports and recall previews say with the model.
 
 use crate::books::{Books, Ending, Holder, PRODUCTS, Stage, is_past_due};
-use crate::clerk::cents_in_workbook;
+use crate::clerk::{cents_in_workbook, first_sheet};
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
 use std::fmt::Debug;
@@ -238,10 +238,20 @@ fn invoice_list(office: &Office, books: &Books, subjects: &[Value]) -> Outcome {
             .flat_map(|column| items(&home[column])),
     );
     cancelled_goods(books, &on_home)?;
-    let exported = cents_in_workbook(
-        &office
-            .call(json!({ "call": "export-list", "query": query("invoices"), "format": "xlsx", "language": "en" }))?,
-    );
+    let file = office
+        .call(json!({ "call": "export-list", "query": query("invoices"), "format": "xlsx", "language": "en" }))?;
+    let exported = cents_in_workbook(&file);
+    same(
+        "exported as partly paid",
+        first_sheet(&file)
+            .rows()
+            .flatten()
+            .filter(|cell| **cell == "Partly paid")
+            .count(),
+        items(&listed["trade"])
+            .filter(|facts| facts["is_part_paid"] == true)
+            .count(),
+    )?;
     for (at, subject) in subjects.iter().enumerate() {
         let (row, facts) = row(&listed, subject.as_str().unwrap())?;
         let open = books.open(at);

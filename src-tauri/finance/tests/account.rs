@@ -458,3 +458,13 @@ fn new_order_for_a_duplicate_is_proposed_for_its_survivor() {
     let draft = firm.call(json!({ "call": "order-draft", "purpose": "sale", "party": { "partner": ruhr } }));
     assert_eq!(draft["survivor"], json!({ "partner": rhine }));
 }
+
+#[test]
+fn the_export_calls_a_part_paid_invoice_so() {
+    let seller = Seller::new();
+    let invoice = seller.invoice(&seller.rhine, "R1", 10);
+    seller.sign(receipt(json!({ "about": invoice, "amount": 100 })));
+    let query = json!({ "table": "invoices", "text": "", "chip": "all", "sort": "number", "descending": false });
+    let file = seller.file(json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }));
+    assert!(String::from_utf8(file).unwrap().contains("Partly paid"));
+}

@@ -304,6 +304,7 @@ impl Reader<'_> {
         let is_held = row.transport.as_ref().is_some_and(|transport| transport.held);
         let status = if is_held { "held" } else { &row.status };
         let status = facts.with_rejections.map_or(status, |_| "with-rejections");
+        let status = facts.is_part_paid.map_or(status, |_| "part-paid");
         let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
         let mut line = field_values::collect(vec![
             ("name", self.local(&row.name)),

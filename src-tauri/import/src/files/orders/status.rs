@@ -47,7 +47,7 @@ const FILLERS: &str = "order line item sales by the customer buyer position vom 
 
 /// The states of our own orders and invoices that stand.
 const OWN_STATES: &str = "ordered agreed packed underway delivered received late willbelate orderclosed orderreceived \
-    invoiceopen invoicelate invoiceclosed invoiceincredit owed disputed reported settled pledged";
+    invoiceopen invoicelate invoiceclosed invoiceincredit owed disputed reported settled pledged partpaid";
 
 /// The labels of our own lists.
 static LABELS: LazyLock<Vec<(String, &'static str)>> = LazyLock::new(|| {
