@@ -257,3 +257,24 @@ fn one_refund_returns_a_credit_and_the_rest_of_the_deposit() {
     let book = buyer.call(json!({ "call": "payable-book", "subject": purchase }));
     assert_eq!(book["advances"][0]["free"], 0);
 }
+
+#[test]
+fn instalments_become_one_with_the_invoice_of_the_file() {
+    let firms = Firms::new();
+    let purchase = &firms.order("O-1");
+    let supplier = &open(&firms.buyer, purchase)["view"]["seller"]["partner"].take();
+    let today = workspace::query::days::today(&firms.buyer.app().workspace().unwrap());
+    for (number, amount, paid) in [("I-1", 100_000, 30_000), ("I-1 (2099-01-01)", 26_250, 6_000)] {
+        let mut part = entry(supplier, number, amount);
+        part["invoice"]["day"] = json!(today.to_string());
+        part["invoice"]["due"] = json!("2099-01-01");
+        firms.buyer.call(part);
+        firms.post(supplier, number, "payment", paid);
+    }
+    assert_eq!(firms.owed(), json!({ "I-1": 70_000, "I-1 (2099-01-01)": 20_250 }));
+    firms.invoice("O-1", "I-1");
+    firms.book("invoice", "I-1", 30_000);
+    firms.send("O-1");
+    assert_eq!(firms.owed(), json!({ "I-1": 90_250 }));
+    crate::testing::read_model::assert_equals_rebuilt(firms.buyer.app());
+}

@@ -2,7 +2,7 @@
 
 use super::balance::Invoice;
 use super::journal::{self, Entered, Fact, InvoiceRef, Mark, OwnLine, new_id};
-use super::numbers::{is_same, split_revision, stem_key};
+use super::numbers::{invoice_of_instalment, is_same, split_revision, stem_key};
 use super::paying::new_line;
 use super::query::{Located, find, locate};
 use super::reader::Reader;
@@ -132,6 +132,17 @@ pub fn invoice_changes(
     entry_changes(workspace, holder, invoice, earlier, paid)
 }
 
+/// Lets an instalment and its invoice find each other, since the supplier states them as one.
+fn instalment_links(workspace: &Workspace, holder: &Subject, number: &str) -> Result<Vec<Change>> {
+    let Some(whole) = invoice_of_instalment(number) else {
+        return Ok(Vec::new());
+    };
+    Ok(vec![
+        Fact::Number(number.to_owned()).store_under(workspace, holder, whole)?,
+        Fact::Number(whole.to_owned()).store_under(workspace, holder, number)?,
+    ])
+}
+
 /// The same for a checked invoice, which replaces `earlier`.
 fn entry_changes(
     workspace: &Workspace,
@@ -157,6 +168,7 @@ fn entry_changes(
         lines = earlier.lines;
     } else {
         changes.push(Fact::Number(number.clone()).store_on(workspace, holder)?);
+        changes.extend(instalment_links(workspace, holder, &number)?);
         changes.push(Fact::Invoice(entered.clone()).store_under(workspace, holder, &number)?);
     }
     if let Some((day, amount)) = paid.filter(|(_, amount)| *amount != 0) {
@@ -235,6 +247,7 @@ pub(super) fn revise(
             is_removed: input.is_none(),
         };
         if *old != new.number {
+            changes.extend(instalment_links(workspace, holder, &new.number)?);
             changes.push(Fact::Number(new.number.clone()).store_under(workspace, holder, old)?);
         }
         if stem_key(old) != stem_key(&new.number) {

@@ -4,7 +4,7 @@ use super::balance::Invoice;
 use super::bookings::BookingKind;
 use super::documents::Document;
 use super::journal::{self, Entered, Fact, InvoiceRef, OwnLine};
-use super::numbers::{is_same, split_revision, stem_key};
+use super::numbers::{invoice_of_instalment, is_same, split_revision, stem_key};
 use super::reader::Facts;
 use super::tally::day_number;
 use super::types::{PayableSource, StatedInvoice};
@@ -219,7 +219,10 @@ impl Groups {
             self.entered.insert(entered.id.clone(), credited);
             return;
         }
-        let stated = self.stated(number).filter(|position| {
+        let stated = self
+            .stated(number)
+            .or_else(|| self.stated(invoice_of_instalment(number)?));
+        let stated = stated.filter(|position| {
             let known = &self.invoices[*position];
             let days_apart = (day_number(&known.heading.day) - day_number(&heading.day)).abs();
             known.is_on(holder)

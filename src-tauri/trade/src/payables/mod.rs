@@ -31,7 +31,7 @@ pub use documents::statement_key;
 pub use entering::{invoice_changes, is_currency};
 pub use grouping::SAME_SERIES_DAYS;
 pub use journal::{holder_in, new_id, paid_holder, payment_in};
-pub use numbers::split_revision;
+pub use numbers::{instalment_number, split_revision};
 pub use paying::{add_line, remove_line};
 pub use place::{EntryPlace, entry_place};
 pub use query::{

@@ -1,5 +1,6 @@
 //! Compares suppliers' invoice numbers.
 
+use chrono::NaiveDate;
 use formats::spelling::spelling_key;
 
 /// `INV-7` and 2 of `INV-7-R2`; any other number is its own first revision.
@@ -10,6 +11,17 @@ pub fn split_revision(number: &str) -> (&str, u32) {
         ((2..100).contains(&revision) && !counter.starts_with('0')).then_some((stem, revision))
     });
     revised.unwrap_or((number, 1))
+}
+
+/// The number under which a later instalment is entered by itself.
+pub fn instalment_number(invoice: &str, due: NaiveDate) -> String {
+    format!("{invoice} ({due})")
+}
+
+/// The invoice in an [`instalment_number`].
+pub(super) fn invoice_of_instalment(number: &str) -> Option<&str> {
+    let (invoice, due) = number.strip_suffix(')')?.rsplit_once(" (")?;
+    due.parse::<NaiveDate>().is_ok().then_some(invoice)
 }
 
 /// What all spellings and revisions of a number share.

@@ -8,6 +8,7 @@ use crate::files::rows::RowParser;
 use chrono::NaiveDate;
 use formats::answers::question_id;
 use std::collections::{BTreeMap, BTreeSet};
+use trade::payables::instalment_number;
 
 const TOPIC: &str = "instalments";
 /// One answer holds for all invoices.
@@ -18,10 +19,6 @@ pub(in crate::files) struct Instalments {
     /// Those of settled rows too.
     days: BTreeSet<NaiveDate>,
     open: BTreeMap<NaiveDate, i128>,
-}
-
-fn entry_number(invoice: &str, due: NaiveDate) -> String {
-    format!("{invoice} ({due})")
 }
 
 impl Instalments {
@@ -46,12 +43,12 @@ impl Instalments {
 
     /// The numbers under which an earlier import may have entered the later instalments.
     pub(super) fn numbers(&self, invoice: &str) -> Vec<String> {
-        self.days.iter().map(|due| entry_number(invoice, *due)).collect()
+        self.days.iter().map(|due| instalment_number(invoice, *due)).collect()
     }
 }
 
 /// The entries of a new invoice. The window asks whether instalments are wanted apart; a script has to say so.
-/// One on a purchase may not be divided, since the supplier's file would state it whole beside its parts.
+/// One on a purchase may not be divided, since it has one share of that purchase and of its deposit.
 pub(super) fn entries(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
@@ -76,7 +73,7 @@ pub(super) fn entries(
     let mut all = Vec::new();
     for (due, amount) in open.into_iter().skip(1) {
         let Ok(total) = i64::try_from(amount) else { continue };
-        let number = entry_number(&whole.number, due);
+        let number = instalment_number(&whole.number, due);
         context.note("import.instalments-apart", number.clone());
         whole.total -= total;
         all.push(InvoiceRow {
