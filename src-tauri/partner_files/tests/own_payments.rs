@@ -152,6 +152,7 @@ fn a_payment_that_the_supplier_books_in_another_currency_counts_once() {
     firms.book("invoice", "I-2", 11_000);
     firms.send("O-2");
     assert!(is_asked(), "neither side states both amounts");
+    assert_eq!(firms.owed(), json!({ "I-1": 60_000, "I-2": TOTAL }));
 }
 
 #[test]

@@ -6,6 +6,7 @@ use super::journal::{self, Fact, OwnLine, new_id};
 use super::numbers::is_same;
 use super::query::{Located, locate};
 use super::reader::Reader;
+use super::reconcile;
 use super::tally::is_near;
 use super::types::{Payable, PlacedLine, SupplierLine, SupplierLineKind};
 use crate::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
@@ -120,12 +121,13 @@ pub(super) fn add_to_invoice(reader: &mut Reader<'_>, invoice: &Invoice, line: S
         .iter()
         .filter(|removed| removed.line.payment() == own.line.payment());
     let has_report = originals.any(|original| original.line.report.is_some());
+    let has_no_booking = payable.unrecorded == 0 && reconcile::doubtful(workspace, &payable.id)? == 0;
     own.is_reported = !has_report
         && standing.is_some_and(|standing| standing != InvoiceStatus::Settled)
         && own.line.kind == SupplierLineKind::Payment
         && own.line.transfer.moved.is_none()
         && own.line.amount > 0
-        && (payable.unrecorded == 0 || unconfirmed >= own.line.gross());
+        && (has_no_booking || unconfirmed >= own.line.gross());
     let mut changes = Vec::new();
     if own.is_reported {
         changes.push(report(&invoice.holder, &own.line)?);

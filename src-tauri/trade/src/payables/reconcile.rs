@@ -6,7 +6,7 @@
 
 use super::bookings::{Booking, BookingKind};
 use super::journal::OwnLine;
-use super::tally::{DATE_TOLERANCE, day_number, is_near};
+use super::tally::{day_number, is_near};
 use super::types::SupplierLineKind;
 use crate::billing::query::pro_rata;
 use crate::billing::roles::MONEY_HOLDERS;
@@ -149,7 +149,7 @@ pub(super) fn recorded_elsewhere(workspace: &Workspace, item: &str) -> Result<i6
     Ok(workspace.local_store.get_as(ELSEWHERE, item)?.unwrap_or_default())
 }
 
-/// What only the supplier has booked on an item, just after an unconfirmed payment of ours in another currency. Neither
+/// The part of [`recorded_elsewhere`] that only follows an unconfirmed payment of ours in another currency. Neither
 /// side has stated a rate, so only a person can tell whether they are the same money.
 pub(super) fn doubtful(workspace: &Workspace, item: &str) -> Result<i64> {
     Ok(workspace.local_store.get_as(DOUBTFUL, item)?.unwrap_or_default())
@@ -227,14 +227,28 @@ fn match_account(model: ReadModel<'_>, account: &str, found: &mut Matches) -> Re
             }
         }
     }
-    for (booked, surplus) in theirs.iter().filter(|(_, surplus)| surplus.amount > 0) {
-        let start = ours.partition_point(|(paid, _)| paid + DATE_TOLERANCE < *booked);
-        let mut recent = ours.iter().skip(start).take_while(|(paid, _)| paid <= booked);
-        if recent.any(|(_, payment)| payment.amount > 0 && payment.comparable(surplus).is_none()) {
-            *found.doubtful.entry(surplus.item.clone()).or_default() += surplus.amount;
+    match_without_rate(&ours, &mut theirs, found);
+    Ok(())
+}
+
+/// Takes what the supplier has booked next in another currency, on one day, for a payment that nothing else explains.
+/// A debt that stays listed is noticed, and one that the same money has paid twice is not.
+fn match_without_rate(ours: &[(i64, Unmatched)], theirs: &mut [(i64, Unmatched)], found: &mut Matches) {
+    for (paid, payment) in ours.iter().filter(|(_, payment)| payment.amount > 0) {
+        let start = theirs.partition_point(|(booked, _)| booked < paid);
+        let mut last_day = paid + BOOKING_DAYS;
+        for (booked, surplus) in theirs.iter_mut().skip(start) {
+            if *booked > last_day {
+                break;
+            }
+            if surplus.amount > 0 && payment.comparable(surplus).is_none() {
+                last_day = *booked;
+                let amount = std::mem::take(&mut surplus.amount);
+                *found.elsewhere.entry(surplus.item.clone()).or_default() += amount;
+                *found.doubtful.entry(surplus.item.clone()).or_default() += amount;
+            }
         }
     }
-    Ok(())
 }
 
 /// Returns whether anything has changed.
