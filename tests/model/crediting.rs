@@ -178,6 +178,17 @@ fn take(office: &Office, step: Step, invoices: &[Invoice]) -> Outcome<Value> {
     }
 }
 
+/// December's debit comes back in January, which leaves all as it was.
+fn bounce_debit(office: &Office, invoice: &Invoice) -> Outcome<Value> {
+    let subject = office.numbered("invoice", &invoice.number);
+    office.sign(json!({ "call": "receipt-review", "input": { "about": subject, "day": date(DAYS[0]) } }))?;
+    let page = office.call(json!({ "call": "billing", "subject": subject }))?;
+    office.sign(
+        json!({ "call": "receipt-review", "input": { "returned": date(DAYS[1]) },
+        "corrects": { "record": page["invoices"][0]["payments"][0]["record"] } }),
+    )
+}
+
 fn order_page(office: &Office, invoices: &[Invoice]) -> Outcome {
     let page = office.call(json!({ "call": "billing", "subject": office.subject("order", 0) }))?;
     let shown = items(&page["invoices"]).map(|sheet| (sheet["number"].as_str(), whole(&sheet["balance"]["open"])));
@@ -237,6 +248,12 @@ fn play(mut story: Story, choices: &[Choice], counts: &mut Counts) -> Outcome {
                 vec![order_page(&office, &invoices), sales(&office, &invoices)]
             })?;
         }
+    }
+    if let Some(invoice) = invoices.first() {
+        bounce_debit(&office, invoice)?;
+        story.expect(false, || {
+            vec![order_page(&office, &invoices), sales(&office, &invoices)]
+        })?;
     }
     story.finish()
 }

@@ -468,3 +468,45 @@ fn the_export_calls_a_part_paid_invoice_so() {
     let file = seller.file(json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }));
     assert!(String::from_utf8(file).unwrap().contains("Partly paid"));
 }
+
+#[test]
+fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
+    let seller = Seller::new();
+    let rhine = &seller.rhine;
+    let day = |offset: i64| days::day_of(seller.in_days(offset)).to_string();
+    let invoices = ["R1", "R2"].map(|number| seller.invoice(rhine, number, 10));
+    let open = || invoices.each_ref().map(|invoice| seller.open(invoice));
+    let debit = json!({ "about": rhine, "amount": 199_000, "charges": 1_000, "day": day(-3) });
+    seller.sign(receipt(debit.clone()));
+    let paid = seller.first_payment(&invoices[0]);
+    for (offset, code) in [(-4, "billing.early-day"), (2, "billing.future-day")] {
+        assert_eq!(
+            seller.refusal(correction(&paid, json!({ "returned": day(offset) }))),
+            code
+        );
+    }
+    seller.sign(correction(&paid, json!({ "returned": day(-1) })));
+    assert_eq!(open(), [100_000; 2]);
+    assert_eq!(seller.on_account(rhine, "USD"), 0);
+    assert_eq!(seller.stated("reversal"), 199_000);
+    let workspace = seller.firm.app().workspace().unwrap();
+    let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&day(-2))).unwrap();
+    assert_eq!(earlier.currencies[0].closing, -200_000);
+    assert!(
+        !seller
+            .firm
+            .call(receipt(debit))
+            .to_string()
+            .contains("receipt-repeated")
+    );
+
+    let account = seller
+        .firm
+        .call(json!({ "call": "customer-account", "subject": rhine, "limit": 9 }));
+    seller.sign(correction(
+        &account["payments"][0]["line"]["record"],
+        json!({ "returned": "" }),
+    ));
+    assert_eq!(open(), [0; 2]);
+    assert_eq!(seller.stated("reversal"), 0);
+}

@@ -279,3 +279,21 @@ fn instalments_become_one_with_the_invoice_of_the_file() {
     assert_eq!(firms.owed(), json!({ "I-1": 90_250 }));
     crate::testing::read_model::assert_equals_rebuilt(firms.buyer.app());
 }
+
+#[test]
+fn a_transfer_that_the_bank_returns_is_owed_again() {
+    let firms = Firms::new();
+    let buyer = &firms.buyer;
+    let purchase = &firms.order("O-1");
+    buyer.call(entry(purchase, "I-1", TOTAL));
+    let input = json!({ "side": "supplier", "about": purchase, "pays_invoices": true, "day": "2020-02-01" });
+    sign(buyer, &buyer.call(json!({ "call": "receipt-review", "input": input })));
+    let book = buyer.call(json!({ "call": "payable-book", "subject": purchase }));
+    let returned = json!({ "call": "receipt-review", "input": { "side": "supplier", "returned": "2020-02-04" },
+        "corrects": { "record": book["invoices"][0]["lines"][0]["transfer"]["receipt"] } });
+    sign(buyer, &buyer.call(returned));
+    assert_eq!(firms.owed(), json!({ "I-1": TOTAL }));
+    let account = buyer.call(json!({ "call": "customer-account", "subject": book["supplier"], "side": "supplier" }));
+    assert_eq!(account["payments"][0]["line"]["amount"], -TOTAL);
+    assert_eq!(account["payments"][0]["line"]["transfer"]["day"], "2020-02-04");
+}

@@ -129,6 +129,7 @@ impl CashReceiptDraft {
             reference: self.reference.clone(),
             receipt: Some(receipt.to_owned()),
             moved: self.source.as_ref().map(|_| true),
+            returned: self.returned.clone(),
             ..BankTransfer::default()
         };
         Ok(Part {
@@ -199,6 +200,11 @@ impl CashReceiptDraft {
             rest.line.transfer.received = self.received_by(self.gross());
             parts.push(rest);
             parts.extend(withdrawal(self.rest)?);
+        }
+        if let Some(day) = &self.returned {
+            let mut reversal = self.part(receipt, &self.customer, -self.rest, -charges_left)?;
+            reversal.line.transfer.day.clone_from(day);
+            parts.push(reversal);
         }
         Ok(parts)
     }

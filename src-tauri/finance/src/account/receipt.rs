@@ -5,6 +5,7 @@ use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInp
 use super::{corrections, credits, money, proposal, supplier};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
@@ -76,7 +77,12 @@ fn inherit(input: &mut CashReceiptInput, replaced: &[Part]) -> Result<()> {
         && input.currency.is_none()
         && input.worth.is_none()
         && input.exchange_difference.is_none();
-    if input.allocations.is_none() && input.customer.as_ref().is_none_or(|chosen| *chosen == customer) {
+    let returned = first.line.transfer.returned.as_ref();
+    input.returned = input.returned.take().or_else(|| returned.cloned());
+    if returned.is_none()
+        && input.allocations.is_none()
+        && input.customer.as_ref().is_none_or(|chosen| *chosen == customer)
+    {
         let mut allocations = Vec::<AllocationInput>::new();
         for part in paid.iter().filter(|part| !part.is_on_account()) {
             allocations.push(AllocationInput {
@@ -203,7 +209,7 @@ impl Basis<'_> {
     fn funds(&self, currency: &str) -> Vec<(String, i64)> {
         let mut funds = Vec::new();
         for (paid_in, line) in &self.about.lines {
-            if paid_in == currency && line.gross() > 0 {
+            if paid_in == currency && line.gross() > 0 && line.transfer.returned.is_none() {
                 funds.push((line.transfer.value_day().to_owned(), line.gross()));
             }
         }
@@ -380,6 +386,27 @@ impl Basis<'_> {
         Ok(())
     }
 
+    fn add_return(&self, draft: &mut CashReceiptDraft, paid: NaiveDate, today: NaiveDate) -> Result<()> {
+        let Some(returned) = &self.input.returned else {
+            return Ok(());
+        };
+        if self.moves() {
+            return Err(ErrorCode::AccountNoReceipt.at("returned"));
+        }
+        let day = days::parse_day(returned, "returned")?;
+        if day < paid {
+            draft
+                .problems
+                .push(ErrorCode::BillingEarlyDay.at("returned").with("expected", paid));
+        } else if day > today {
+            draft
+                .problems
+                .push(ErrorCode::BillingFutureDay.at("returned").with("value", day));
+        }
+        draft.returned = Some(day.to_string());
+        Ok(())
+    }
+
     fn draft(&self) -> Result<CashReceiptDraft> {
         let workspace = self.pending.workspace;
         let input = &self.input;
@@ -415,13 +442,14 @@ impl Basis<'_> {
                 .problems
                 .push(ErrorCode::BillingFutureDay.at("day").with("value", day));
         }
+        self.add_return(&mut draft, day, today)?;
         self.add_money(&mut draft, &items)?;
         if self.side == AccountSide::Supplier {
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
         } else if !self.moves() {
             draft.pledged = pledged_invoices(workspace, &self.aliases)?;
         }
-        if !self.moves() && draft.amount > 0 {
+        if !self.moves() && draft.amount > 0 && draft.returned.is_none() {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
             draft.repeats = proposal::repeated(workspace, &self.aliases, &draft, day, replaced)?;
         }
@@ -456,9 +484,16 @@ pub(super) fn draft(
         payables::current(workspace)?;
     }
     let pending = PendingView::new(workspace);
-    let replaced = replaced_parts(workspace, side, corrects)?;
+    let mut replaced = replaced_parts(workspace, side, corrects)?;
+    // A reversal follows from its payment.
+    replaced.retain(|part| part.line.gross() >= 0 || part.line.transfer.returned.is_none());
     if corrects.is_some() {
         inherit(&mut input, &replaced)?;
+    }
+    input.returned = input.returned.take().filter(|day| !day.trim().is_empty());
+    if input.returned.is_some() {
+        input.allocations = Some(Vec::new());
+        input.credits = None;
     }
     let about = read_holder(&pending, side, &input.about)?;
     if let Some(item) = &about.item {
@@ -519,6 +554,9 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
     ];
     for (code, amount, currency) in sums.into_iter().filter(|(_, amount, _)| *amount > 0) {
         correction.explain(effect_message(code, [("amount", money(amount, currency))]));
+    }
+    if let Some(day) = &draft.returned {
+        correction.explain(effect_message("consequence.receipt-returned", []).with_value("day", day));
     }
 }
 

@@ -110,6 +110,7 @@ impl Tables<'_> {
             EntryKind::Deposit,
             EntryKind::OnAccount,
             EntryKind::Refund,
+            EntryKind::Reversal,
             EntryKind::Move,
         ];
         if let Some(id) = entry.record.filter(|_| is_any(&transfers))

@@ -56,7 +56,7 @@ pub(super) fn paid_since(
             if line.transfer.day < first {
                 return Ok(paid);
             }
-            if line.kind == SupplierLineKind::Payment && line.amount > 0 && line.transfer.moved.is_none() {
+            if line.kind == SupplierLineKind::Payment && line.amount > 0 && line.transfer.is_new_money() {
                 paid.push((line.currency.clone(), payment_line(line)));
             }
         }

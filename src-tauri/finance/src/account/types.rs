@@ -54,6 +54,8 @@ pub struct CashReceiptInput {
     pub exchange_difference: Option<bool>,
     /// The day; none for today.
     pub day: Option<String>,
+    /// The day on which the bank took the money back, so that it pays nothing; empty if it did not.
+    pub returned: Option<String>,
     /// The bank's or payer's reference.
     pub reference: Option<String>,
     /// Invoices and orders in one currency, at most 400. The rest stays on account.
@@ -117,6 +119,10 @@ pub struct CashReceiptDraft {
     pub difference: i64,
     /// Its day.
     pub day: String,
+    /// The day on which the bank took it back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub returned: Option<String>,
     /// Its reference.
     pub reference: String,
     /// What it pays.

@@ -162,7 +162,7 @@ impl Sale<'_> {
             let day = line.transfer.day.parse::<NaiveDate>().unwrap_or_default();
             let rank = newest_first(&transfer.day, millis_of(&derivation.row.at) + position);
             derivation.relate_ranked(RECEIVED_FROM, buyer, rank, Some(position.to_string()));
-            let is_new_money = line.amount > 0 && transfer.moved.is_none();
+            let is_new_money = line.amount > 0 && transfer.is_new_money();
             if is_new_money {
                 if crate::repeated::note_receipt(derivation, buyer, currency, line).is_err() {
                     derivation.mark_unreadable();

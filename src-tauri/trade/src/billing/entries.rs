@@ -25,6 +25,7 @@ pub enum EntryKind {
     BankCharge,
     Waiver,
     Refund,
+    Reversal,
     Deposit,
     DepositUse,
     OnAccount,
@@ -43,6 +44,7 @@ impl EntryKind {
             Self::BankCharge => "bank-charge",
             Self::Waiver => "waiver",
             Self::Refund => "refund",
+            Self::Reversal => "reversal",
             Self::Deposit => "deposit",
             Self::DepositUse => "deposit-use",
             Self::OnAccount => "on-account",
@@ -85,6 +87,7 @@ pub(crate) struct Entry {
 pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
     let kind = match line.transfer.moved {
         Some(true) => EntryKind::Move,
+        _ if line.amount < 0 && line.transfer.returned.is_some() => EntryKind::Reversal,
         _ if line.amount < 0 => EntryKind::Refund,
         _ if line.transfer.set_off.is_some() => EntryKind::SetOff,
         _ => kind,

@@ -244,6 +244,10 @@ pub struct BankTransfer {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub received: Option<String>,
+    /// Of a payment that the bank took back, and of its reversal: the day of that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub returned: Option<String>,
     /// Of a payment to a supplier: the cash discount or other rest that we deduct beside it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -267,6 +271,11 @@ pub struct BankTransfer {
 }
 
 impl BankTransfer {
+    /// Whether it passed the bank and was not taken back.
+    pub const fn is_new_money(&self) -> bool {
+        self.moved.is_none() && self.returned.is_none()
+    }
+
     /// The day from which it counts as paid.
     pub fn value_day(&self) -> &str {
         self.received.as_ref().unwrap_or(&self.day)

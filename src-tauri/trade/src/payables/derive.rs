@@ -244,7 +244,7 @@ impl Account<'_> {
     fn add_lines(&self, item: &str, number: &str, lines: &[OwnLine]) -> Result<()> {
         for OwnLine { line, record, .. } in lines.iter().rev() {
             if let Some(record) =
-                record.filter(|_| line.kind == SupplierLineKind::Payment && line.transfer.moved.is_none())
+                record.filter(|_| line.kind == SupplierLineKind::Payment && line.transfer.is_new_money())
             {
                 let part = PaymentLine {
                     record: record.to_string(),

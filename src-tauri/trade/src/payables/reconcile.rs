@@ -86,7 +86,7 @@ impl Unmatched {
             let amount = sent.min(left);
             let is_money = own.line.kind == SupplierLineKind::Payment && transfer.set_off.is_none();
             // A small rest is what banks have kept.
-            if !is_money || amount <= 0 || is_near(sent, sent - amount) {
+            if !is_money || transfer.returned.is_some() || amount <= 0 || is_near(sent, sent - amount) {
                 continue;
             }
             left -= amount;

@@ -37,6 +37,7 @@ impl<'a> Entries<'a> {
             SupplierLineKind::Waiver => EntryKind::Waiver,
             SupplierLineKind::Payment if transfer.moved.is_some() => EntryKind::Move,
             SupplierLineKind::Payment if transfer.set_off.is_some() => EntryKind::SetOff,
+            SupplierLineKind::Payment if line.is_refund() && transfer.returned.is_some() => EntryKind::Reversal,
             SupplierLineKind::Payment if line.is_refund() => EntryKind::Refund,
             SupplierLineKind::Payment => payment,
         };

@@ -65,11 +65,14 @@ export function PaymentNotes({
   currency: string;
 }) {
   const { t, f } = useLocale();
-  const { moved, foreign, difference, discount, fee } = transfer;
+  const { moved, returned, foreign, difference, discount, fee } = transfer;
   const sent = foreign && /^[A-Z]{3}$/.test(foreign.currency) ? foreign : undefined;
   const notes = joinParts(
     transfer.set_off && t("kinds.billing.set-off"),
-    moved ? t(amount < 0 ? "account.moved-out" : "account.moved-in") : amount < 0 && t("kinds.billing.refund"),
+    moved
+      ? t(amount < 0 ? "account.moved-out" : "account.moved-in")
+      : amount < 0 && !returned && t("kinds.billing.refund"),
+    returned && t("account.returned"),
     sent && f.money(sent),
     discount && f.pair(t("account.supplier.deducted"), f.money({ amount: discount, currency })),
     fee && f.pair(t("account.supplier.fee"), f.money({ amount: fee, currency: sent?.currency ?? currency })),

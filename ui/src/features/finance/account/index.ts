@@ -32,7 +32,8 @@ function correction(entry: TimelineEntry, about: string) {
   if (kind === "marketplace.paid" && transfer?.receipt) return supplierPayment(about, transfer.receipt);
   if (kind === "marketplace.paid" || kind === "marketplace.payment-confirmed") return { parts: ["form", kind] };
   if (kind !== "marketplace.annotated" || !amount || !transfer) return undefined;
-  return { parts: ["form", amount.amount < 0 && !transfer.moved ? "billing.refund" : "billing.receipt"] };
+  const isRefund = amount.amount < 0 && !transfer.moved && !transfer.returned;
+  return { parts: ["form", isRefund ? "billing.refund" : "billing.receipt"] };
 }
 
 export const account = {

@@ -26,7 +26,7 @@ import { MOVE_KIND, PAYMENT_KIND, RECEIPT_KIND, SUPPLIER_MOVE_KIND } from "./kin
 import { Payees } from "./Payees";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
 
-const FIELD = /^(amount|charges|fee|day|reference|worth|rate|inverse|allocations\.\d+)$/;
+const FIELD = /^(amount|charges|fee|day|returned|reference|worth|rate|inverse|allocations\.\d+)$/;
 const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-pledged", "receipt-repeated", "supplier-repeated"];
 const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing"];
 const RATE_DIGITS = 4;
@@ -132,17 +132,43 @@ function Conversion({ draft, typed, problems, set }: ReceiptProps) {
   );
 }
 
-function ReceiptFields(
-  props: ReceiptProps & { about: string; isCorrection: boolean; search: string; onSearch(text: string): void },
-) {
+type FieldsProps = ReceiptProps & {
+  about: string;
+  isCorrection: boolean;
+  search: string;
+  onSearch(text: string): void;
+};
+
+function ReceiptFields(props: FieldsProps) {
+  const { t } = useLocale();
+  const { draft, typed, problems, set } = props;
+  return (
+    <div className="sr-bill-stack">
+      <MoneyFields {...props} />
+      {props.isCorrection && !draft.source && (
+        <div className="sr-bill-fields">
+          <TextField
+            {...{ problems, set }}
+            name="returned"
+            label={t("account.returned-on")}
+            hint={t("account.returned-hint")}
+            value={typed.returned ?? dayText(draft.returned ?? null)}
+          />
+        </div>
+      )}
+      {!draft.returned && <AllocationFields {...props} />}
+    </div>
+  );
+}
+
+function AllocationFields(props: FieldsProps) {
   const { t, f } = useLocale();
   const { draft, typed, search } = props;
   const isFixed = props.isCorrection || (!draft.worth && !!(draft.source ?? typed.amount));
   const items = draft.allocations.map(({ item }) => item);
   const main = items.length === 1 ? items[0] : items.find(({ subject }) => subject === props.about);
   return (
-    <div className="sr-bill-stack">
-      <MoneyFields {...props} />
+    <>
       {(draft.more > 0 || search !== "") && (
         <TextInput
           label={t("account.search")}
@@ -166,7 +192,7 @@ function ReceiptFields(
           })}
         />
       )}
-    </div>
+    </>
   );
 }
 

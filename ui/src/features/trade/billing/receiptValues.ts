@@ -16,6 +16,7 @@ export interface ReceiptValues {
   charges?: string;
   fee?: string;
   day?: string;
+  returned?: string;
   reference?: string;
   /** The last edited of the three fields that say what the money is worth in `currency`. */
   conversion?: { field: "worth" | "rate" | "inverse"; text: string; currency: string; isInFull?: boolean };
@@ -48,6 +49,7 @@ export function assembleReceipt(about: string, moves: boolean, typed: ReceiptVal
     worth: parseWorth(parser, typed, (amount ?? 0) + (charges ?? 0), currency),
     exchange_difference: typed.isDifference,
     day: parser.day("day", typed.day),
+    returned: typed.returned?.trim() && parser.day("returned", typed.returned),
     reference: typed.reference,
     credits: typed.credits,
     allocations: typed.allocations?.map(({ text, currency: itemCurrency, ...rest }, n) => ({
