@@ -79,6 +79,19 @@ fn assert_seller_is_warned(seller: &Office, buyer: &Office) {
     });
 }
 
+/// The window's form is refused, and what a script has recorded all the same is on Home.
+fn assert_second_entry_is_noticed(seller: &Office, buyer: &Office) {
+    let input = json!({ "about": format!("party:{}:self", buyer.party), "amount": 300_000, "currency": "EUR" });
+    let mut request = json!({ "call": "receipt-review", "input": input });
+    seller.sign(request.clone()).unwrap();
+    request["input"]["not_pledged"] = json!(false);
+    assert!(seller.call(request).unwrap_err().contains("account.pledged"));
+    poll(|| {
+        let home = seller.call(json!({ "call": "home" }))?.to_string();
+        home.contains("pledged-paid-twice").then_some(()).ok_or(home)
+    });
+}
+
 #[test]
 fn a_lenders_exposure_equals_the_model() {
     let (seller, invitation) = Office::validating();
@@ -120,4 +133,5 @@ fn a_lenders_exposure_equals_the_model() {
         open = (open - stated.or(reported).unwrap()).max(0);
         assert_exposure(&lender, &finance, open);
     }
+    assert_second_entry_is_noticed(&seller, &buyer);
 }

@@ -42,6 +42,7 @@ error_codes! {
     AccountNothingChosen = "account.nothing-chosen",
     AccountOverallocated = "account.overallocated",
     AccountPeriod = "account.period",
+    AccountPledged = "account.pledged",
     AccountRateMissing = "account.rate-missing",
     AccountSetOff = "account.set-off",
     AccountSpent = "account.spent",

@@ -446,8 +446,11 @@ impl Basis<'_> {
         self.add_money(&mut draft, &items)?;
         if self.side == AccountSide::Supplier {
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
-        } else if !self.moves() {
+        } else if !self.moves() && draft.returned.is_none() {
             draft.pledged = pledged_invoices(workspace, &self.aliases)?;
+            if draft.pledged.is_some() && input.not_pledged == Some(false) {
+                draft.problems.push(ErrorCode::AccountPledged.into());
+            }
         }
         if !self.moves() && draft.amount > 0 && draft.returned.is_none() {
             let replaced = self.replaced.first().map(|part| part.line.receipt());
@@ -528,7 +531,7 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
             -draft.difference,
         ),
     };
-    if let Some(numbers) = draft.pledged.as_ref().filter(|_| draft.rest > 0) {
+    if let Some(numbers) = &draft.pledged {
         correction.explain(effect_message("consequence.receipt-pledged", []).with_value("numbers", numbers));
     }
     if let Some(day) = &draft.repeats {
@@ -562,7 +565,9 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
 
 /// Reviews the records of a receipt. Its first problem is the error.
 pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: Option<&Correcting>) -> Result<Review> {
-    let draft = draft(workspace, input, corrects)?;
+    let is_confirmed = input.not_pledged == Some(true);
+    let mut draft = draft(workspace, input, corrects)?;
+    draft.pledged.take_if(|_| is_confirmed);
     if let Some(problem) = draft.problems.first() {
         return Err(problem.clone());
     }

@@ -62,6 +62,8 @@ pub struct CashReceiptInput {
     pub allocations: Option<Vec<AllocationInput>>,
     /// Of a new payment to a supplier: the ids of the credits to deduct. Without `allocations` they are proposed.
     pub credits: Option<Vec<String>>,
+    /// If the customer has pledged invoices: true confirms that the money is for none of them, and false refuses it.
+    pub not_pledged: Option<bool>,
     /// Of a draft: lists only the further open items whose number contains this.
     pub search: Option<String>,
 }

@@ -46,6 +46,8 @@ const DAY_BITS: u32 = 20;
 const OPEN_FIRST: i64 = -(1 << (TIME_BITS + DAY_BITS));
 /// For how long Home points out two payments that look the same; both may be right.
 const REPEATED_DAYS: chrono::Days = chrono::Days::new(30);
+/// For how long after a pledged invoice is paid Home looks for the same money on the customer's account.
+const FORWARDED_DAYS: chrono::Days = chrono::Days::new(90);
 
 /// Invoices, payments and customers' accounts.
 pub struct Billing;
@@ -257,6 +259,36 @@ impl Sale<'_> {
         }
     }
 
+    /// Money that we have passed on to a lender counts on its invoice, and must leave the customer's account.
+    fn warn_of_forwarded(&self, sheet: &InvoiceSheet) -> Result<()> {
+        let Some(balance) = sheet
+            .balance
+            .as_ref()
+            .filter(|sums| sheet.lender.is_some() && sums.paid > 0)
+        else {
+            return Ok(());
+        };
+        // Old invoices must not depend on each new entry on the account.
+        let paid_on = balance.paid_on.as_ref().and_then(|day| day.parse::<NaiveDate>().ok());
+        let last_day = paid_on.and_then(|day| day.checked_add_days(FORWARDED_DAYS));
+        if last_day.is_some_and(|day| self.derivation.is_day_past(day)) {
+            return Ok(());
+        }
+        let (mut lines, _) = account_payments(self.derivation.pending, &self.buyer)?;
+        lines.retain(|(currency, line)| *currency == balance.currency && line.transfer.day >= sheet.day);
+        let held: i64 = lines.iter().map(|(_, line)| line.gross()).sum();
+        let confirmed = sheet
+            .payments
+            .iter()
+            .filter(|line| line.confirmed)
+            .map(PaymentLine::gross);
+        let is_held = |amount: &i64| *amount <= held && lines.iter().any(|(_, line)| line.gross() == *amount);
+        if let Some(amount) = confirmed.chain([balance.paid, balance.amount]).find(is_held) {
+            self.warn_of_excess("pledged-paid-twice", amount, &balance.currency);
+        }
+        Ok(())
+    }
+
     /// Returns whether all amounts of the order and its invoices are here.
     fn add_order(&self) -> Result<bool> {
         let derivation = self.derivation;
@@ -366,7 +398,10 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
             buyer: names::subject_of(&view.buyer),
         };
         match &sheet {
-            Ok(sheet) => sale.add_invoice(view, sheet),
+            Ok(sheet) => {
+                sale.add_invoice(view, sheet);
+                derivation.or_mark(sale.warn_of_forwarded(sheet))?;
+            }
             Err(_) => {
                 sale.post(RECEIVABLE, "", None, &[EntryKind::Invoice.summary(None)]);
                 derivation.relate_ranked(UNREAD_INVOICE, "", 0, None);

@@ -1,6 +1,6 @@
 // The form that records money from a customer or to a supplier, moves earlier money, or corrects any of these.
 
-import { TextInput } from "@mantine/core";
+import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { CashReceiptDraft, Review, UserError } from "../../../api/generated";
 import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
@@ -28,7 +28,7 @@ import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum }
 
 const FIELD = /^(amount|charges|fee|day|returned|reference|worth|rate|inverse|allocations\.\d+)$/;
 const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-pledged", "receipt-repeated", "supplier-repeated"];
-const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing"];
+const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing", "account.pledged"];
 const RATE_DIGITS = 4;
 
 function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
@@ -44,7 +44,8 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
         side={draft.side}
         value={typed.customer ?? draft.customer}
         onChange={(customer) =>
-          customer && set({ customer, allocations: undefined, credits: undefined, conversion: undefined })
+          customer &&
+          set({ customer, allocations: undefined, credits: undefined, conversion: undefined, isNotPledged: false })
         }
       />
       <div className="sr-bill-fields">
@@ -182,7 +183,16 @@ function AllocationFields(props: FieldsProps) {
       <Conversion {...props} />
       <Difference {...props} />
       <Payees draft={draft} />
-      {draft.pledged && <Banner tone="late" title={t("consequences.receipt-pledged", { numbers: draft.pledged })} />}
+      {draft.pledged && (
+        <Banner tone="late" title={t("consequences.receipt-pledged", { numbers: draft.pledged })}>
+          <Checkbox
+            label={t("account.not-pledged")}
+            checked={typed.isNotPledged ?? false}
+            onChange={(event) => props.set({ isNotPledged: event.currentTarget.checked })}
+            data-testid="field-not-pledged"
+          />
+        </Banner>
+      )}
       {draft.repeats && (
         <Banner
           tone="late"

@@ -21,6 +21,7 @@ export interface ReceiptValues {
   /** The last edited of the three fields that say what the money is worth in `currency`. */
   conversion?: { field: "worth" | "rate" | "inverse"; text: string; currency: string; isInFull?: boolean };
   isDifference?: boolean;
+  isNotPledged?: boolean;
   allocations?: TypedAllocation[];
   credits?: string[];
 }
@@ -52,6 +53,7 @@ export function assembleReceipt(about: string, moves: boolean, typed: ReceiptVal
     returned: typed.returned?.trim() && parser.day("returned", typed.returned),
     reference: typed.reference,
     credits: typed.credits,
+    not_pledged: typed.isNotPledged ?? false,
     allocations: typed.allocations?.map(({ text, currency: itemCurrency, ...rest }, n) => ({
       ...rest,
       amount: parser.money(`allocations.${n}`, text, itemCurrency),
