@@ -79,6 +79,7 @@ pub(crate) const DETAILS: &[&[Declaration]] = &[
     shipping::temperature::DETAILS,
     shipping::tracking::DETAILS,
     shipping::waybills::DETAILS,
+    trade::billing::DETAILS,
     trade::consumers::DETAILS,
     trade::dispatches::DETAILS,
     trade::marketplace::DETAILS,

@@ -122,6 +122,7 @@ error_codes! {
     BillingLine = "billing.line",
     BillingNoPrices = "billing.no-prices",
     BillingNoSetOff = "billing.no-set-off",
+    BillingNoValue = "billing.no-value",
     BillingNotSeller = "billing.not-seller",
     BillingNumberTaken = "billing.number-taken",
     BillingOneOrder = "billing.one-order",

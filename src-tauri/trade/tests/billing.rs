@@ -135,6 +135,9 @@ fn ship_orders(
     }
     let mut plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": customer,
         "legs": [{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel" }], "orders": orders });
+    if orders.is_empty() {
+        plan.as_object_mut().unwrap().remove("orders");
+    }
     if let Some(days) = leaves_in {
         plan["legs"][0]["departs"] = json!(in_days(firm, days));
     }

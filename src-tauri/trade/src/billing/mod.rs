@@ -52,10 +52,12 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::Change;
+use workspace::records::details::{Change, Declaration};
 use workspace::signing::correction::replacing;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::{Correcting, Review};
+
+pub const DETAILS: &[Declaration] = &[Declaration::of::<query::orderless::ShipmentInvoice>()];
 
 /// A document with the records that issue it.
 type Prepared = (BillingDraft, Vec<Change>);

@@ -99,7 +99,8 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
 }
 
 pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<()> {
-    if !(derivation.is_ours() && sheet.order.is_empty() && stands(sheet)) {
+    let is_packed = sheet.billed.as_ref().is_some_and(|billed| billed.shipment.is_some());
+    if is_packed || !(derivation.is_ours() && sheet.order.is_empty() && stands(sheet)) {
         return Ok(());
     }
     for (position, line) in (0_i64..).zip(sheet.billed.iter().flat_map(|billed| &billed.lines)) {

@@ -177,8 +177,10 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
     };
     let totals = trade.packing.totals;
     let has_goods = !trade.lines.is_empty();
+    // Customs want an invoice for samples and replacements too.
+    let needs_invoice = !trade.orders.is_empty() || trade.seller.country != trade.buyer.country;
     let checks = [
-        (Gap::Invoice, trade.invoices.is_empty() && !trade.orders.is_empty()),
+        (Gap::Invoice, trade.invoices.is_empty() && needs_invoice),
         (Gap::InvoiceDiffers, trade.differs_from_invoices),
         (Gap::Bank, lacks_bank),
         (

@@ -408,3 +408,27 @@ fn shares_ignore_an_earlier_price_and_further_cartons_replace_the_invoice() {
     let balance = firm.call(billing(&unshipped))["order"].take();
     assert_eq!([&balance["uninvoiced"], &balance["deposit_open"]], [0, 0]);
 }
+
+#[test]
+fn samples_without_an_order_get_an_invoice_for_customs() {
+    let (firm, customer, _) = factory();
+    let shipment = ship_orders(&firm, (&[], &customer), "S1", [3, 2], None);
+    let mut input = json!({ "about": shipment, "number": "N1" });
+    assert_eq!(draft(&firm, input.clone())["problems"][0]["code"], "billing.no-value");
+    input["lines"] = json!([("A", 3), ("B", 2)].map(|(product, count)| {
+        let mut free = line(&firm, product, count, Some(70_000));
+        free["discount"] = json!({ "rate": 10_000 });
+        free
+    }));
+    sign(&firm, bill(input));
+    assert_eq!(sheet(&firm, "N1")["balance"]["total"], 0);
+
+    let mut correction = bill(json!({ "about": firm.subject("invoice", "N1"), "note": "Samples" }));
+    correction["corrects"] = json!({ "record": sheet(&firm, "N1")["record"] });
+    sign(&firm, correction);
+    let options = firm.call(json!({ "call": "paper-options", "subject": shipment }));
+    assert_eq!(options["papers"][0]["number"], "N1-R2");
+    let workspace = firm.app().workspace().unwrap();
+    let declared = trade::papers::consignment::of_shipment(&workspace, &shipment.parse().unwrap()).unwrap();
+    assert_eq!(declared.charges.unwrap().total, 3_500);
+}

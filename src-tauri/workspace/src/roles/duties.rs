@@ -18,7 +18,10 @@ pub enum Duty {
 /// Fields by duty. A test requires every type of sealed details here.
 const FIELDS: &[(Duty, &str)] = &[
     (Duty::Money, "amount transfer not_to_invoice customer_terms price_lists"),
-    (Duty::Money, "payable_entry supplier_invoices supplier_invoice_paid"),
+    (
+        Duty::Money,
+        "payable_entry supplier_invoices supplier_invoice_paid shipment_invoice",
+    ),
     (Duty::Lending, "lending_limits"),
     (
         Duty::Shipping,

@@ -10,6 +10,7 @@ mod without_order;
 
 use super::query::bank::{BANK_FIELD, bank_accounts, proposed_account};
 use super::query::invoice::{BILLED_FIELD, MAX_BILLED};
+use super::query::orderless::ShipmentInvoice;
 use super::replaced::Replaced;
 use super::types::{Billed, BillingDraft, BillingInput};
 use super::{Prepared, billed_fields, check_text, day_or_today, money_text, numbers, set_off, settlement};
@@ -28,7 +29,7 @@ use taxation::{RateChange, Taxation};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
-use workspace::records::details::Change;
+use workspace::records::details::{self, Change};
 use workspace::records::private::{PARTNER_NOTE, printed_note};
 
 /// What is asked for.
@@ -38,6 +39,8 @@ struct Request<'a> {
     about: &'a Subject,
     input: &'a BillingInput,
     replaced: Option<&'a Replaced>,
+    /// The shipment that is invoiced, if it has no order.
+    orderless: Option<without_order::Shipment>,
 }
 
 impl Request<'_> {
@@ -84,6 +87,17 @@ impl Request<'_> {
         };
         let note = note.map(|note| note.trim().replace("\r\n", "\n").replace('\t', " "));
         Ok(note.filter(|note| !note.is_empty()))
+    }
+
+    fn add_heading(&self, day: chrono::NaiveDate, draft: &mut BillingDraft) -> Result<()> {
+        draft.number = self.number(day)?;
+        draft.bank = self.bank(draft)?;
+        draft.note = self.note()?;
+        if numbers::is_taken(self.workspace, &draft.number)? {
+            let problem = ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number);
+            draft.problems.push(problem);
+        }
+        Ok(())
     }
 
     /// Adds the texts: as entered, as they were, or else as the orders state them.
@@ -161,6 +175,13 @@ fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Res
     let invoice = Subject::owned("invoice", &workspace.party(), &record.number).ok();
     let mut changes = vec![(Payload::Invoiced(record), fields)];
     changes.extend(set_offs);
+    if let Some(shipment) = request.orderless.as_ref().filter(|_| draft.orders.is_empty()) {
+        changes.push(details::change(
+            workspace,
+            &shipment.subject,
+            &ShipmentInvoice(draft.number.clone()),
+        )?);
+    }
     if let Some(invoice) = invoice.filter(|_| draft.billed.payable() <= 0) {
         changes.push(settlement(workspace, &invoice)?);
     }
@@ -180,6 +201,7 @@ pub(super) fn prepare(
         about,
         input,
         replaced,
+        orderless: without_order::Shipment::find(workspace, about, replaced)?,
     };
     let (buyer, mut orders) = selection::choose(&request)?;
     let target = orders
@@ -220,12 +242,7 @@ pub(super) fn prepare(
         let problem = ErrorCode::BillingDueNeeded.at("due").with("value", text);
         draft.problems.push(problem);
     }
-    (draft.number, draft.bank, draft.note) = (request.number(day)?, request.bank(&draft)?, request.note()?);
-    if numbers::is_taken(workspace, &draft.number)? {
-        draft
-            .problems
-            .push(ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number));
-    }
+    request.add_heading(day, &mut draft)?;
     let mut subjects = orders.into_iter().map(|basis| basis.book.subject);
     let order = subjects.next();
     let more = subjects.collect::<BTreeSet<Subject>>();

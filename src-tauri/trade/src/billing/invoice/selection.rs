@@ -56,6 +56,7 @@ fn listed_orders(request: &Request<'_>) -> Result<Option<Vec<Subject>>> {
         .map(|replaced| replaced.orders().cloned().collect::<Vec<_>>());
     Ok(match request.about.type_name() {
         "party" | "partner" => Some(Vec::new()),
+        "shipment" if request.orderless.is_some() => Some(Vec::new()),
         "order" => former.filter(|orders| orders.contains(request.about)),
         _ => former,
     })
@@ -202,7 +203,17 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
     let buyer = match (orders.first(), former) {
         (Some(first), _) => first.book.view.buyer.clone(),
         (None, Some(former)) if request.about.type_name() == "invoice" => former,
-        (None, _) => names::survivor(request.workspace, &firm_of(request.about)?)?,
+        (None, _) => {
+            let consignee = request
+                .orderless
+                .as_ref()
+                .filter(|shipment| shipment.subject == *request.about);
+            let named = consignee.map_or_else(
+                || firm_of(request.about),
+                |shipment| Ok(shipment.view.consignee.clone()),
+            )?;
+            names::survivor(request.workspace, &named)?
+        }
     };
     Ok((buyer, orders))
 }

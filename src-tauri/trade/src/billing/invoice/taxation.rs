@@ -74,7 +74,11 @@ impl Facts {
             facts.add_routes(request, basis)?;
         }
         let kept_lines = request.carried_over().map_or(0, |kept| kept.lines.len());
-        if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
+        if let Some(shipment) = request.orderless.as_ref().filter(|_| orders.is_empty()) {
+            let legs = &shipment.view.legs;
+            let from = legs.first().and_then(|leg| known_country(&leg.from));
+            facts.add_route(from, legs.last().and_then(|leg| known_country(&leg.to)));
+        } else if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
             facts.add_route(None, None);
         }
         Ok(Some(facts))

@@ -6,16 +6,76 @@ use super::taxation::RateChange;
 use crate::billing::check_amount;
 use crate::billing::lines::Whole;
 use crate::billing::query::invoice::MAX_BILLED;
-use crate::billing::types::{Billed, BilledPart, BillingDraft, BillingFee, BillingQuantity};
-use crate::pricing::{CommercialLine, Fee, FeeKind, Pricing};
+use crate::billing::query::orderless;
+use crate::billing::replaced::Replaced;
+use crate::billing::types::{Billed, BilledPart, BilledShipment, BillingDraft, BillingFee, BillingQuantity};
+use crate::packing::query::{orders_of, packing_list};
+use crate::pricing::{CommercialLine, Discount, Fee, FeeKind, Pricing};
 use crate::sales::query::customer_terms;
+use crate::sales::types::UnitPrice;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use ledger::Subject;
 use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::shared::money::Bps;
+use systems::view::ShipmentView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
 
 /// Proposed for a customer whose terms name no currency.
 const USUAL_CURRENCY: &str = "USD";
+const FREE: Discount = Discount::Rate(Bps(10_000));
+
+/// Goods that we have packed without an order, such as samples or replacements.
+pub(super) struct Shipment {
+    pub subject: Subject,
+    pub view: ShipmentView,
+    /// Its products, at a price of zero.
+    lines: Vec<CommercialLine>,
+}
+
+impl Shipment {
+    /// The one that the input is about, or that the replaced invoice names.
+    pub(super) fn find(workspace: &Workspace, about: &Subject, replaced: Option<&Replaced>) -> Result<Option<Self>> {
+        let former = replaced.filter(|replaced| replaced.orders().next().is_none());
+        let former = former.and_then(|replaced| replaced.billed.as_ref()?.shipment.as_deref());
+        let subject = former.map_or_else(|| Ok(about.clone()), parse_subject)?;
+        if subject.type_name() != "shipment" || !orders_of(workspace, &subject)?.is_empty() {
+            return Ok(None);
+        }
+        let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(&subject)? else {
+            return Ok(None);
+        };
+        let us = PartyRef::Party(workspace.party());
+        if view.consignor != us || view.consignee == us {
+            return Ok(None);
+        }
+        let packed = packing_list(workspace, &subject)?.lines.into_iter();
+        let lines = Vec::from_iter(packed.map(|line| CommercialLine {
+            price: Some(UnitPrice(0)),
+            ..CommercialLine::unpriced(line.product, line.quantity)
+        }));
+        Ok((!lines.is_empty()).then_some(Self { subject, view, lines }))
+    }
+
+    /// Names it in the invoice, and asks for the values that customs need.
+    fn add_to(&self, request: &Request<'_>, part: &mut BilledPart, draft: &mut BillingDraft) -> Result<()> {
+        part.shipments.push(BilledShipment {
+            shipment: self.subject.to_string(),
+            goods: Vec::new(),
+        });
+        let earlier = orderless::invoices(&request.pending, &self.subject)?;
+        draft.earlier.extend(earlier.into_iter().map(|sheet| sheet.number));
+        if let Some(index) = part.calculation.lines.iter().position(|line| line.price.0 == 0) {
+            draft
+                .problems
+                .push(ErrorCode::BillingNoValue.at(&format!("lines.{index}.price")));
+        }
+        Ok(())
+    }
+}
 
 fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<CommercialLine>> {
     let mut lines: Vec<CommercialLine> = Vec::new();
@@ -33,9 +93,11 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
         if entry.quantity.millionths().is_none_or(|quantity| quantity == 0) {
             return Err(ErrorCode::BillingAmount.at(&format!("{field}.quantity")));
         }
+        let free = request.orderless.is_some() && entry.discount == Some(FREE);
         lines.push(CommercialLine {
+            free,
             price: entry.price,
-            discount: entry.discount.and_then(unless_zero),
+            discount: entry.discount.and_then(unless_zero).filter(|_| !free),
             ..CommercialLine::unpriced(product, entry.quantity.clone())
         });
     }
@@ -48,7 +110,12 @@ fn pricing(request: &Request<'_>, buyer: &PartyRef, rates: RateChange) -> Result
         Some(kept) => kept.calculation().to_pricing(),
         None => {
             let agreed = customer_terms(request.workspace, buyer)?.and_then(|terms| terms.currency);
-            Pricing::plain(agreed.as_deref().unwrap_or(USUAL_CURRENCY), Vec::new(), 0)
+            let packed = request.orderless.as_ref().map(|shipment| shipment.lines.clone());
+            Pricing::plain(
+                agreed.as_deref().unwrap_or(USUAL_CURRENCY),
+                packed.unwrap_or_default(),
+                0,
+            )
         }
     };
     pricing.currency = input.currency.clone().unwrap_or(pricing.currency);
@@ -100,12 +167,15 @@ pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, rates: RateChange, d
     let deposit = check_amount(input.deposit, "deposit")?
         .filter(|_| !opening)
         .unwrap_or_default();
-    let part = BilledPart {
+    let mut part = BilledPart {
         calculation,
         adjustment,
         deposit,
         ..BilledPart::default()
     };
+    if let Some(shipment) = &request.orderless {
+        shipment.add_to(request, &mut part, draft)?;
+    }
     draft.billed = Billed {
         opening,
         ..Billed::of_parts(vec![part]).ok_or(ErrorCode::BillingEmpty)?

@@ -8,6 +8,7 @@ mod forgone;
 pub mod invoice;
 pub(super) mod known_accounts;
 pub mod order;
+pub(crate) mod orderless;
 pub mod payable;
 pub(crate) mod rejected;
 pub(crate) mod return_shipments;
@@ -97,6 +98,9 @@ pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) ->
                 found.push(invoice);
             }
         }
+    }
+    for sheet in orderless::invoices(&pending, shipment)? {
+        found.push(parse_subject(&sheet.subject)?);
     }
     Ok(found)
 }

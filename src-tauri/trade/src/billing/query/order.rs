@@ -305,6 +305,11 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
                     invoices.extend(book.invoices_of(subject.as_str()).cloned().map(without_lines));
                 }
             }
+            invoices.extend(
+                super::orderless::invoices(&pending, subject)?
+                    .into_iter()
+                    .map(without_lines),
+            );
             let mut seen = std::collections::BTreeSet::new();
             invoices.retain(|sheet| seen.insert(sheet.subject.clone()));
         }

@@ -82,6 +82,9 @@ pub(crate) fn supply_days(pending: &PendingView<'_>, billed: &Billed, orders: &[
     if !named.is_empty() || carrying.len() > 1 {
         carrying.retain(|shipment| named.contains(shipment));
     }
+    if orders.is_empty() {
+        carrying.extend(named.into_iter().filter(|shipment| parse_subject(shipment).is_ok()));
+    }
     for shipment in carrying {
         let Some(view) = if_here(shipments::shipment_view(pending, &parse_subject(shipment)?))? else {
             continue;

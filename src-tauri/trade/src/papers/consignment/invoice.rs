@@ -53,6 +53,7 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     match (named.len(), tracked.len()) {
         (0, 1) => named.extend(tracked),
         (0, _) => add_origins(workspace, &mut consignment, &tracked)?,
+        _ if orders.is_empty() && sheet.seller == workspace.party().to_string() => {}
         // Another firm's invoice may name any shipment.
         _ => named.retain(|shipment| tracked.contains(shipment)),
     }

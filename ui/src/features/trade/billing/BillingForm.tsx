@@ -223,6 +223,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
   if (review) {
     const issuing = review.records.find(({ payload }) => payload.kind === `${kind}.1`);
     const invoice = issuing?.subjects.find((row) => row.type === "invoice")?.subject ?? about;
+    const steps = review.records.filter(({ payload }) => payload.kind !== "marketplace.annotated.1");
     const shown = {
       review,
       kind,
@@ -232,7 +233,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
     };
     return (
       <>
-        {review.records.length > 1 && !replaces && !typed.set_off && <Hint>{t("billing.closes")}</Hint>}
+        {steps.length > 1 && !replaces && !typed.set_off && <Hint>{t("billing.closes")}</Hint>}
         <ReviewScreen {...shown} onBack={() => setReview(null)} />
       </>
     );

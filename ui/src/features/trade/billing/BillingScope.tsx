@@ -59,7 +59,12 @@ export function BillingScope({ about, draft, typed, problems, set }: PartProps) 
     <div className="sr-bill-fields">
       {hasNoOrder(draft) && (
         <>
-          <CustomerField subject={typed.customer ?? draft.target.subject} onChange={(customer) => set({ customer })} />
+          {!needsOrder && (
+            <CustomerField
+              subject={typed.customer ?? draft.target.subject}
+              onChange={(customer) => set({ customer })}
+            />
+          )}
           <TextField
             {...{ problems, set }}
             name="currency"
@@ -75,7 +80,7 @@ export function BillingScope({ about, draft, typed, problems, set }: PartProps) 
         chosen={typed.shipments ?? chosenOf(draft.shipments)}
         onChange={(shipments) => set({ ...RESET, orders, shipments })}
       />
-      {!draft.billed.opening && (
+      {!draft.billed.opening && !(needsOrder && hasNoOrder(draft)) && (
         <SubjectField
           key={orders.length}
           label={t("billing.add-order")}

@@ -143,7 +143,12 @@ export function lineRows(draft: BillingDraft, rows: GridRow[] | undefined): Grid
   const { currency } = draft.billed;
   const proposed = draft.lines.map((line): GridRow => {
     const { price } = priceChangeOf(draft, line);
-    return { ...rowOf(line, currency), ...(price !== undefined && { new_price: priceText(price, currency) }) };
+    const isFree = hasNoOrder(draft) && line.billed.free;
+    return {
+      ...rowOf(line, currency),
+      ...(isFree && { discount: "100%" }),
+      ...(price !== undefined && { new_price: priceText(price, currency) }),
+    };
   });
   if (!rows) return proposed;
   if (hasNoOrder(draft)) return rows.map((row) => ({ ...row, key: row.quantity?.trim() && proposed.shift()?.key }));

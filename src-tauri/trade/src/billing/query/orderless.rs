@@ -1,0 +1,46 @@
+//! Links a shipment without an order to its invoices. No record of the ledger names both.
+
+use super::read_invoice;
+use crate::billing::types::InvoiceSheet;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+use workspace::query::pending::PendingView;
+use workspace::records::details::{Details, Merge};
+use workspace::records::private::read_private_field;
+
+/// The number of an invoice of ours for the shipment.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct ShipmentInvoice(pub String);
+
+impl Details for ShipmentInvoice {
+    const NAME: &'static str = "shipment_invoice";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
+}
+
+/// Those that are not cancelled, oldest first.
+pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<InvoiceSheet>> {
+    let workspace = pending.workspace;
+    let us = workspace.party();
+    let mut found = Vec::<InvoiceSheet>::new();
+    for decoded in pending.history(&notes_subject(&us, shipment, false))? {
+        let record = &decoded.stored.record;
+        if record.commits().iter().any(|field| field.name == ShipmentInvoice::NAME)
+            && let Some(number) = read_private_field::<String>(workspace, &record.id(), ShipmentInvoice::NAME)?
+            && found.iter().all(|known| known.number != number)
+            && let Ok(invoice) = Subject::owned("invoice", &us, &number)
+            && pending.try_state(&invoice)?.is_some()
+        {
+            found.push(read_invoice(pending, &invoice)?);
+        }
+    }
+    // A colleague's invoice may have taken the number first.
+    found.retain(|sheet| {
+        let billed = sheet.billed.as_ref();
+        !sheet.cancelled && billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))
+    });
+    Ok(found)
+}
