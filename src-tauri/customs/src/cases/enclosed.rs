@@ -82,7 +82,9 @@ impl Enclosure {
     fn add_invoices(&mut self, workspace: &Workspace, shipment: &Subject, orders: &[OrderView]) -> Result<()> {
         let invoices = if_here(invoices_of(&PendingView::new(workspace), shipment))?.unwrap_or_default();
         let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
-        if !billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced)) {
+        let departs = billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced));
+        // Customs learn from an order whether its invoice stands, so one without an order has to be attached.
+        if !departs && invoices.iter().all(|invoice| !invoice.order.is_empty()) {
             return Ok(());
         }
         for invoice in &invoices {

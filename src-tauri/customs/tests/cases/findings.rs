@@ -380,3 +380,27 @@ fn customs_accept_the_discount_of_an_enclosed_invoice() {
         assert_eq!(found.contains("amount declaration.lines.0.total"), is_found, "{found}");
     }
 }
+
+#[test]
+fn the_review_names_an_invoice_that_customs_do_not_get() {
+    let trade = TradeFixture::new();
+    let goods = create_goods(&trade);
+    let mut draft = ship_and_draft(&trade, "SAMPLES", &goods, None, "eu-h1");
+    let input = json!({ "about": draft["body"]["shipment"], "number": "INV-S", "currency": "EUR",
+        "lines": [{ "product": goods.0, "quantity": pieces(20), "price": 10_000 }] });
+    let invoice = call_ok(&trade.app, json!({ "call": "billing-review", "input": input }));
+    call_ok(
+        &trade.app,
+        json!({ "call": "sign", "review": invoice["review"], "draft": null }),
+    );
+    draft["body"]["declaration"]["authority"] = json!(party_with_role(&trade.app, "authority"));
+    draft["private"]["values"] = json!({ "currency": "EUR", "freight": 0, "lines": [2_000] });
+    let payload = json!({ "kind": "customs.filed.1", "body": draft["body"] });
+    let review = call_ok(
+        &trade.app,
+        json!({ "call": "review", "payloads": [payload], "private": [draft["private"]] }),
+    );
+    let mut effects = review["records"][0]["consequences"].as_array().unwrap().iter();
+    let warning = effects.find(|effect| effect["code"] == "consequence.not-enclosed");
+    assert_eq!(warning.unwrap()["values"]["numbers"], "INV-S");
+}
