@@ -72,16 +72,12 @@ fn product_page(clerk: &Clerk, book: &Book, product: usize) -> Outcome {
     same(
         ("stock in the list of products", product),
         ["stock", "recalled", "in_transit", "lot_unknown"].map(|sum| amount(&in_list[sum][0])),
-        [on_hand, recalled, in_transit, book.shipped_with_lot_unknown(product)],
+        [on_hand, recalled, in_transit, book.gone(product)],
     )?;
     let unknown = clerk
         .office
         .call(json!({ "call": "unknown-lots-total", "product": subject }))?;
-    same(
-        ("lot unknown", product),
-        amount(&unknown),
-        book.shipped_with_lot_unknown(product),
-    )
+    same(("lot unknown", product), amount(&unknown), book.gone(product))
 }
 
 /// Whether the importer has been told what a delivery holds.

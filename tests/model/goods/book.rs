@@ -184,6 +184,12 @@ impl Book {
         unknown.map(|parcel| parcel.pieces).sum()
     }
 
+    /// What has left, and is still in the lots.
+    pub fn gone(&self, product: usize) -> i64 {
+        let sold = self.only_invoiced.iter().filter(|(sold, _)| *sold == product);
+        sold.map(|(_, pieces)| pieces).sum::<i64>() + self.shipped_with_lot_unknown(product)
+    }
+
     pub fn is_pickable(&self, lot: usize) -> bool {
         let Lot {
             expires, is_recalled, ..

@@ -7,7 +7,7 @@ use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine, Step};
 use crate::office::Office;
 
 /// Twenty pieces of each of these lots, of which the last is new.
-fn delivery(delivery: usize, lots: &[usize], is_in_count: bool) -> [Step; 2] {
+pub fn delivery(delivery: usize, lots: &[usize], is_in_count: bool) -> [Step; 2] {
     let new = Lot {
         supplier: Some(Channel::Typed),
         ..Lot::default()

@@ -8,6 +8,7 @@ pub mod clerk;
 mod draw;
 pub mod forms;
 mod late_receipts;
+mod leaving;
 mod shop;
 mod steps;
 

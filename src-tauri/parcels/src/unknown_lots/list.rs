@@ -67,6 +67,9 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         let Some(&(unit, since)) = known.get(&goods.product) else {
             continue;
         };
+        if goods.cause == UnknownLotCause::Unpacked && !is_in_stock(goods, since) {
+            continue;
+        }
         let picked = goods.picked.iter().filter(|one| one.type_name() == "lot");
         reply.rows.push(UnknownLotRow {
             subject: goods.subject.clone(),

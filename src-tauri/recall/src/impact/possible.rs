@@ -58,6 +58,7 @@ fn line(workspace: &Workspace, unknown: &UnknownGoods, goods: &ImpactGoods, unit
         stage: match unknown.cause {
             UnknownLotCause::Rejected | UnknownLotCause::Overdrawn => ImpactStage::InTransit,
             UnknownLotCause::Elsewhere | UnknownLotCause::Unexplained => ImpactStage::Delivered,
+            UnknownLotCause::Unpacked => ImpactStage::Sold,
         },
         shipment: Some(ImpactShipment {
             orders: unknown.orders.iter().map(number_of).collect(),
@@ -126,7 +127,8 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
             .filter_map(|lot| lot.goods.product.parse::<Subject>().ok()),
     );
     let mut all = unknown::of_products(workspace, &products)?;
-    all.retain(|unknown| unknown.sent > unknown.returned);
+    // Unpacked sales follow below, with all that may have left.
+    all.retain(|unknown| unknown.sent > unknown.returned && unknown.cause != UnknownLotCause::Unpacked);
     // The recall of an overdrawn lot lists these customers as holders already.
     let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
     all.retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));

@@ -47,6 +47,35 @@ fn customers_without_a_packing_list_may_hold_the_goods_and_get_a_letter() {
 }
 
 #[test]
+fn sales_without_a_packing_list_are_gone_until_the_stock_is_counted() {
+    let mut firm = Firm::new(&["Billed", "Cargo"]);
+    firm.go_back(3);
+    firm.make("L1", 100, None);
+    firm.sign();
+    let total = json!({ "call": "unknown-lots-total", "product": firm.own("product", "P") });
+    let gone = |firm: &Firm| firm.machine.call(total.clone())["value"].take();
+    let leg = json!({ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" });
+    let plan = json!({ "number": "S1", "consignor": firm.who(US), "consignee": firm.who("Cargo"), "legs": [leg],
+        "orders": [firm.order("sale", "Cargo", 10)], "cargo": { "description": "Things", "packages": 1 } });
+    firm.add("logistics.shipment-planned", plan);
+    firm.sign();
+    let billed = firm.order("sale", "Billed", 30);
+    firm.sign_call(json!({ "call": "billing-review", "input": { "about": billed, "number": "I1" } }));
+    assert_eq!(gone(&firm), 0);
+
+    firm.go_back(0);
+    let departure = json!({ "shipment": firm.own("shipment", "S1"), "mode": "rail" });
+    firm.add_event("logistics.departed", departure);
+    firm.sign();
+    assert_eq!(gone(&firm), 10);
+    firm.sign_call(json!({ "call": "order-step-review", "orders": [billed], "step": "close", "reason": "Collected" }));
+    assert_eq!(gone(&firm), 40);
+    let lines = json!([{ "lot": firm.own("lot", "L1"), "quantity": pieces(60) }]);
+    firm.sign_call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
+    assert_eq!(gone(&firm), 0);
+}
+
+#[test]
 fn home_names_a_closed_recall_until_a_customer_that_was_entered_late_is_told() {
     let mut firm = Firm::new(&["Early", "Late"]);
     firm.go_back(9);

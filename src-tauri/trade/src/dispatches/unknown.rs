@@ -1,6 +1,7 @@
 //! Answers what was shipped with its lot unknown. Stock, recalls and Home all ask here.
 
 use super::overdrawn;
+use super::unpacked::UnpackedSale;
 use crate::consumers::types::{ConsumerOrder, ShopSale};
 use crate::consumers::{self, elsewhere};
 use base::convert::parse_subject;
@@ -24,6 +25,8 @@ use workspace::read_model::{Derivation, Role};
 const DISPATCHED: Role = Role::new("lot-unknown-shipment", &["shipment"]);
 /// Consumers' orders with goods that were sent elsewhere, by product.
 const SENT_ELSEWHERE: Role = Role::new("lot-unknown-order", &["order"]);
+/// Sales that have left without a packing list, by product.
+const LEFT_UNPACKED: Role = Role::new("lot-unknown-sale", &["order", "invoice"]);
 const ALL: &str = "all";
 const PIECE: i64 = 1_000_000;
 
@@ -39,6 +42,8 @@ pub enum UnknownLotCause {
     Unexplained,
     /// The packing names goods that were missing or rejected.
     Overdrawn,
+    /// They were sold without a packing list. Only a count takes them out of their lots.
+    Unpacked,
 }
 
 /// What has left of one product, in one shipment or for one consumer's order. Amounts are in millionths.
@@ -232,9 +237,35 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &ConsumerOrder) -
     elsewhere::derive(derivation, order)
 }
 
+/// `position` is that of the line, since two lines may be equal.
+pub(super) fn derive_sale(derivation: &Derivation<'_>, product: Subject, position: i64, sale: UnpackedSale, at: Time) {
+    let goods = UnknownGoods {
+        subject: sale.subject,
+        orders: Vec::new(),
+        holder: sale.holder,
+        product,
+        cause: UnknownLotCause::Unpacked,
+        at,
+        sent: sale.quantity.millionths_in(sale.quantity.unit),
+        returned: 0,
+        unit: Some(sale.quantity.unit),
+        picked: Vec::new(),
+        is_deducted: false,
+    };
+    if goods.sent > 0 {
+        derivation.add_relation(
+            LEFT_UNPACKED,
+            goods.product.as_str(),
+            position,
+            json!(goods).to_string(),
+        );
+    }
+}
+
 /// Leaves out those that cannot have subjects, since a query first derives all of their type.
 fn roles(workspace: &Workspace) -> Result<Vec<Role>> {
     let mut roles = Vec::from_iter(workspace.is_alliance().then_some(DISPATCHED));
+    roles.push(LEFT_UNPACKED);
     workspace.node.wait_for_views();
     if !consumers::shop_partners(workspace)?.is_empty() {
         roles.push(SENT_ELSEWHERE);

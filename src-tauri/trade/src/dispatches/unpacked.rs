@@ -1,6 +1,7 @@
 //! Finds what was sold without a packing list: as described cargo, on an order that was closed without a shipment, or
-//! by an invoice alone. No record says how much of it has left, so recalls list it and the stock does not deduct it.
+//! by an invoice alone. Recalls list all that may have left; the stock deducts what a departure or an invoice shows.
 
+use super::unknown;
 use crate::billing::query::book::OrderBook;
 use crate::billing::types::InvoiceSheet;
 use crate::packing::query::shipped_of;
@@ -8,7 +9,7 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use goods::supply_chain::articles::our_product;
 use goods::supply_chain::stock::on_hand;
-use ledger::Subject;
+use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
@@ -73,6 +75,74 @@ fn invoiced(book: &OrderBook) -> Option<BTreeMap<String, i64>> {
     Some(sums)
 }
 
+/// When the goods of an invoice were handed over. A count on a past day of supply follows that.
+fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
+    let stated = sheet
+        .billed
+        .as_ref()
+        .and_then(|billed| billed.supply.as_ref()?.day.as_ref());
+    let day = days::parse_day(stated.unwrap_or(&sheet.day), "day")?;
+    match sheet.made.parse::<Time>() {
+        Ok(issued) if days::day_of(issued) <= day => Ok(issued),
+        _ => Ok(days::start_of(day)?.time),
+    }
+}
+
+/// When the last of an order's described cargo left.
+fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<Time>> {
+    let mut latest = None;
+    for tracked in &order.shipments {
+        let shipment = parse_subject(&tracked.subject)?;
+        if matches!(pending.signed_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.cargo.is_some())
+        {
+            let history = pending.history(&shipment)?;
+            let movements = history.iter().filter_map(|decoded| match &decoded.payload {
+                Payload::Departed(departed) => Some(departed.at.time),
+                Payload::Arrived(arrived) => Some(arrived.at.time),
+                _ => None,
+            });
+            latest = latest.max(movements.min());
+        }
+    }
+    Ok(latest)
+}
+
+/// An open order may be invoiced in advance, and one that is closed without an invoice may have been given up.
+fn left_at(pending: &PendingView<'_>, book: &OrderBook) -> Result<Option<Time>> {
+    if !book.view.shipments.is_empty() {
+        return cargo_left_at(pending, &book.view);
+    }
+    let last = book.invoices.iter().rfind(|sheet| stands(sheet) && !sheet.cancelled);
+    last.filter(|_| book.view.closed).map(supplied_at).transpose()
+}
+
+/// What has left is what the customer has counted, or else what is invoiced, or else what is ordered.
+fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    let view = &book.view;
+    let is_our_sale = view.seller == PartyRef::Party(derivation.workspace.party());
+    let Some(at) = left_at(derivation.pending, book)?.filter(|_| is_our_sale) else {
+        return Ok(());
+    };
+    let is_counted = !view.shipments.is_empty() && view.shipments.iter().all(|sent| sent.counted);
+    let billed = invoiced(book).filter(|sums| !sums.is_empty());
+    let packed = shipped_of(derivation.workspace, view)?.lines;
+    for (position, (line, agreed)) in (0_i64..).zip(packed.iter().zip(&view.lines)) {
+        let unit = line.ordered.unit;
+        let sent = match &billed {
+            _ if is_counted => agreed.received.millionths_in(unit),
+            Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
+            None => line.ordered.millionths_in(unit),
+        };
+        let sale = UnpackedSale {
+            subject: book.subject.clone(),
+            holder: view.buyer.clone(),
+            quantity: Quantity::from_millionths((sent - line.shipped.millionths_in(unit)).max(0), unit),
+        };
+        unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
+    }
+    Ok(())
+}
+
 pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
     let view = &book.view;
     let is_all_sent = (view.closed && view.shipments.is_empty()) || has_cargo(derivation.pending, view)?;
@@ -95,7 +165,7 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
         };
         relate(derivation, &line.product, position, &sale)?;
     }
-    Ok(())
+    derive_departed(derivation, book)
 }
 
 pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<()> {
@@ -109,7 +179,11 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
             holder: sheet.buyer.clone(),
             quantity: line.quantity.clone(),
         };
-        relate(derivation, &parse_subject(&line.product)?, position, &sale)?;
+        let product = parse_subject(&line.product)?;
+        relate(derivation, &product, position, &sale)?;
+        if !sheet.cancelled {
+            unknown::derive_sale(derivation, product, position, sale, supplied_at(sheet)?);
+        }
     }
     Ok(())
 }

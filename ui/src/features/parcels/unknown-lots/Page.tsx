@@ -14,10 +14,10 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { Answer } from "./Answer";
 
 const PAGE_SIZE = 50;
-const GROUPS = ["rejected", "overdrawn", "elsewhere", "earlier"];
+const GROUPS = ["rejected", "overdrawn", "elsewhere", "unpacked", "earlier"];
 
 function groupOf(row: UnknownLotRow) {
-  if (row.cause === "rejected" || row.cause === "overdrawn") return row.cause;
+  if (row.cause === "rejected" || row.cause === "overdrawn" || row.cause === "unpacked") return row.cause;
   return row.is_in_stock ? "elsewhere" : "earlier";
 }
 
@@ -32,6 +32,7 @@ function Rows({ rows, unticked, setUnticked }: RowsProps) {
   const [turnedTo, setOffset] = useState(0);
   const offset = turnedTo < rows.length ? turnedTo : 0;
   const areAllTicked = rows.every((row) => !unticked.has(row.subject));
+  const canAnswer = rows.some((row) => row.cause !== "unpacked");
   const toggle = (subject: string) => {
     const next = new Set(unticked);
     if (!next.delete(subject)) next.add(subject);
@@ -39,14 +40,22 @@ function Rows({ rows, unticked, setUnticked }: RowsProps) {
   };
   return (
     <Stack gap="xs" data-testid="unknown-lots">
-      <Checkbox
-        label={t("unknown-lots.all")}
-        checked={areAllTicked}
-        onChange={() => setUnticked(new Set(areAllTicked ? rows.map((row) => row.subject) : []))}
-      />
+      {canAnswer && (
+        <Checkbox
+          label={t("unknown-lots.all")}
+          checked={areAllTicked}
+          onChange={() => setUnticked(new Set(areAllTicked ? rows.map((row) => row.subject) : []))}
+        />
+      )}
       {rows.slice(offset, offset + PAGE_SIZE).map((row) => (
         <Group key={`${row.subject} ${row.product}`} gap="sm" wrap="nowrap">
-          <Checkbox aria-label={row.number} checked={!unticked.has(row.subject)} onChange={() => toggle(row.subject)} />
+          {canAnswer && (
+            <Checkbox
+              aria-label={row.number}
+              checked={!unticked.has(row.subject)}
+              onChange={() => toggle(row.subject)}
+            />
+          )}
           <Link href={subjectUrl(row.subject)}>{row.number}</Link>
           <span>
             {joinParts(
@@ -105,15 +114,23 @@ export function UnknownLotsPage() {
           )}
         </Group>
         <Paragraph>{t(rows.length > 0 ? `unknown-lots.why.${group}` : "unknown-lots.none")}</Paragraph>
-        <WhenUnlocked>
-          <Answer
-            key={group}
-            rows={rows.filter((row) => !unticked.has(row.subject))}
-            products={asked.data.products}
-            // A second click must not reach the next group.
-            onSubmit={() => setGroup(group)}
-          />
-        </WhenUnlocked>
+        {group === "unpacked" ? (
+          [...new Set(rows.map((row) => row.product))].map((product) => (
+            <Link key={product} href={subjectUrl(product)}>
+              {joinParts(t("unknown-lots.count"), shortId(product))}
+            </Link>
+          ))
+        ) : (
+          <WhenUnlocked>
+            <Answer
+              key={group}
+              rows={rows.filter((row) => !unticked.has(row.subject))}
+              products={asked.data.products}
+              // A second click must not reach the next group.
+              onSubmit={() => setGroup(group)}
+            />
+          </WhenUnlocked>
+        )}
         {rows.length > 0 && <Rows rows={rows} unticked={unticked} setUnticked={setUnticked} />}
       </Stack>
     </PageFrame>
