@@ -201,6 +201,17 @@ fn goods_that_have_left_are_not_shipped_again_unannounced() {
     assert_eq!(lamps(app), json!([3, 3, 3]));
 }
 
+#[test]
+fn goods_that_waited_during_a_count_leave_after_it() {
+    let firm = ShopFixture::new();
+    let app = &firm.app;
+    let waiting = AHEAD.replace("fulfilled", "pending").replace("partial", "unfulfilled");
+    import_orders(app, &waiting, 3);
+    count_lamps(&firm, 99);
+    firm.call(json!({ "call": "parcels-mark", "orders": [order(app, "#1")], "mark": "shipped-elsewhere" }));
+    assert_eq!(lamps(app), json!([99, 2, 2]));
+}
+
 fn count_lamps(firm: &ShopFixture, count: i64) {
     let lines = json!([{ "lot": firm.subject("lot", "LAMP-1"), "quantity": pieces(count) }]);
     let review = firm.call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));

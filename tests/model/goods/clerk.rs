@@ -114,6 +114,11 @@ impl Clerk {
             }
             Step::ParcelBack(parcel) => self.take_parcel_back(parcel, book),
             Step::SentAhead { .. } => self.import_order(book.parcels.len() - 1, true, book),
+            Step::SentAfterCount(Load { lot, .. }) => {
+                self.import_order(book.parcels.len() - 1, false, book)?;
+                self.count(lot, TODAY, book.on_hand(lot), book)?;
+                self.mark_as_sent(book.parcels.len() - 1)
+            }
             Step::TwoDesks { named, .. } => {
                 self.ship_at_two_desks(book)?;
                 named.map_or(Ok(()), |lot| self.name_lot(book.parcels.len() - 1, lot, book))

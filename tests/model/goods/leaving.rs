@@ -1,7 +1,7 @@
 //! Stories in which goods leave without a packing list.
 
 use super::answers;
-use super::book::{Book, Channel, Purchase};
+use super::book::{Book, Channel, Load, Purchase};
 use super::clerk::Clerk;
 use super::late_receipts::delivery;
 use super::steps::Step;
@@ -26,4 +26,9 @@ fn compare_after(steps: &[Step]) {
 #[test]
 fn goods_that_were_only_invoiced_have_left() {
     compare_after(&[Step::InvoiceOnly { product: 0, pieces: 3 }]);
+}
+
+#[test]
+fn an_order_that_waited_during_a_count_leaves_after_it() {
+    compare_after(&[Step::SentAfterCount(Load { lot: 0, pieces: 3 })]);
 }

@@ -48,6 +48,12 @@ impl Clerk {
         Ok(items(&found).next().ok_or("the shop's order is not listed")?.clone())
     }
 
+    pub fn mark_as_sent(&self, parcel: usize) -> Outcome {
+        let request =
+            json!({ "call": "parcels-mark", "orders": [self.shop_order(parcel)?], "mark": "shipped-elsewhere" });
+        self.office.call(request).map(drop)
+    }
+
     pub fn ship_parcel(&self, parcel: usize) -> Outcome {
         let orders = json!([self.shop_order(parcel)?]);
         let reply = self

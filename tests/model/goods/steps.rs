@@ -1,7 +1,7 @@
 //! What the importer and its suppliers do, and the moves that follow from it.
 
 use super::book::Place::{Consumers, OnHand, Outside, Processed, Rejected, Retailer, SentBack};
-use super::book::{ASSEMBLED, Book, Cause, Day, Delivery, Load, Lot, Move, Parcel, Purchase, Sale};
+use super::book::{ASSEMBLED, Book, Cause, Day, Delivery, Load, Lot, Move, Parcel, Purchase, Sale, TODAY};
 
 #[derive(Clone, Debug)]
 pub enum Step {
@@ -50,6 +50,8 @@ pub enum Step {
         product: usize,
         pieces: i64,
     },
+    /// An order waits while its lot is counted one short, and is then marked as shipped elsewhere.
+    SentAfterCount(Load),
     /// While apart, one desk ships all of the first lot and the other these pieces of it.
     TwoDesks {
         product: usize,
@@ -133,6 +135,10 @@ impl Book {
                 }
             }
             Step::SentAhead { product, pieces } => self.add_parcel(product, pieces),
+            Step::SentAfterCount(Load { lot, pieces }) => {
+                self.count(lot, TODAY, self.on_hand(lot) - 1);
+                self.add_parcel(self.lots[lot].product, pieces);
+            }
             Step::TwoDesks { product, pieces, named } => {
                 self.ship_parcel(product, self.shelf(product)[0].pieces);
                 self.add_parcel(product, pieces);

@@ -19,6 +19,7 @@ use workspace::records::details::Declaration;
 
 pub use address::{readdress, readdress_further};
 pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, settle, sign_aligned, update};
+pub(crate) use query::waited_until;
 pub use query::{
     by_number, by_number_in, by_token, by_tracking, country_place, in_same_box, is_shop_subject, order_subject, read,
     read_found, require, tracking_key, versions,

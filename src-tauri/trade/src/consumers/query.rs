@@ -219,6 +219,27 @@ pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject,
     versions.map_or_else(|| Ok(Vec::new()), |all| all.held(name))
 }
 
+/// When a product of an order ceased to be ours to ship; `None` if it never was, or still is.
+pub(crate) fn waited_until(pending: &PendingView<'_>, order: &Subject, product: &Subject) -> Result<Option<Time>> {
+    let Some(found) = pending.find_with_outbox(order)? else {
+        return Ok(None);
+    };
+    let Some(versions) = Versions::read(pending, order, &found)?.filter(|all| !all.notes.is_empty()) else {
+        return Ok(None);
+    };
+    let mut until = None;
+    let newest_first = versions.notes.iter().rev().chain([versions.entered]);
+    for decoded in newest_first.filter(|decoded| has_field(decoded, SALE_FIELD)) {
+        if let Some(sale) = versions.field::<ShopSale>(&decoded.stored.record.id(), SALE_FIELD)? {
+            if !sale.is_shipped_elsewhere && sale.lines.iter().any(|line| line.product.as_ref() == Some(product)) {
+                return Ok(until);
+            }
+            until = Some(days::signed_at(&decoded.stored));
+        }
+    }
+    Ok(None)
+}
+
 /// A consumer's order; `None` if the subject is anything else, or void.
 pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
     pending

@@ -127,11 +127,12 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         .collect())
 }
 
-/// When goods were sent elsewhere: on the day that the export states, or else on that of the order.
-fn left_at(order: &ConsumerOrder) -> Result<Time> {
+/// When goods were sent elsewhere: on the day that the export states, or else when we learnt of it. An order that
+/// was shipped when it first came may be years old, and has its own day.
+fn left_at(pending: &PendingView<'_>, order: &ConsumerOrder, product: &Subject) -> Result<Time> {
     let ordered = days::end_of(days::parse_day(&order.sale.ordered_on, "ordered")?)?.min(order.entered_at);
     let Some(day) = &order.sale.shipped_on else {
-        return Ok(ordered);
+        return Ok(consumers::waited_until(pending, &order.order, product)?.unwrap_or(ordered));
     };
     Ok(days::start_of(days::parse_day(day, "shipped")?)?.time.max(ordered))
 }
@@ -144,7 +145,7 @@ pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
         let Some(product) = count.product.filter(|_| sent > 0) else {
             continue;
         };
-        let at = left_at(order)?;
+        let at = left_at(pending, order, &product)?;
         let goods = by_product.entry(product.clone()).or_insert_with(|| UnknownGoods {
             subject: order.order.clone(),
             orders: vec![order.order.clone()],
