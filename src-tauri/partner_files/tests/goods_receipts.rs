@@ -237,6 +237,18 @@ fn goods_that_are_received_before_a_member_packs_count_once_and_follow_its_lots(
     buyer.wait_until(&json!({ "call": "home" }), "the question", |home| {
         home.to_string().contains("receipt-ahead")
     });
+    let shipment = seller.subject("shipment", "S-1");
+    let now = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+00:00" });
+    let hamburg = place("Hamburg", "DEHAM");
+    let arrival = json!({ "shipment": shipment, "place": hamburg, "at": now, "mode": "vessel" });
+    seller.sign("logistics.arrived.1", arrival, json!({}));
+    let delivery = json!({ "shipment": shipment, "place": hamburg, "at": now, "packages": 1 });
+    seller.sign("logistics.delivered.1", delivery, json!({}));
+    let page = json!({ "call": "open", "subject": shipment });
+    buyer.wait_until(&page, "the delivery", |page| page["view"]["stage"] == "delivered");
+    assert_eq!(purchase.books(), [100, 0, 100]);
+    let draft = buyer.call(json!({ "call": "goods-receipt-draft", "order": purchase.order }));
+    assert_eq!(draft["lines"][0]["received"], pieces(0));
     let of_late_shipment = |count: i64| {
         let mut request = purchase.request(&[("YA", count, 0), ("YB", 0, 0)]);
         request["input"]["shipment"] = json!(seller.subject("shipment", "S-1"));

@@ -72,6 +72,14 @@ impl<'a> Delivery<'a> {
         if let State::Shipment(state) = &*found.entry.state {
             delivery.is_cancelled = state.stage == Stage::Cancelled;
         }
+        let workspace = derivation.workspace;
+        if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
+            for system in workspace.systems {
+                if derivation.or_mark(system.may_repeat_receipt(workspace, shipment))? == Some(true) {
+                    delivery.handed_over = None;
+                }
+            }
+        }
         Ok(delivery)
     }
 

@@ -1,9 +1,12 @@
 //! Follows up a receipt that was entered before a member had packed its goods.
 //!
 //! Such a receipt makes its own shipment and bought-in lots, as a typed one does. Only a person can tell whether a
-//! shipment that the member packs afterwards is that delivery or a further one.
+//! shipment that the member packs afterwards is that delivery or a further one, so it adds no stock until its receipt.
 
-use super::entry::Entry;
+use super::delivery::Delivery;
+use super::draft::has_receipt;
+use super::entry::{Entry, Line, total};
+use super::expected::purchases_of;
 use super::purchase::Purchase;
 use base::error::Result;
 use ledger::Subject;
@@ -25,4 +28,37 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
         }
     }
     Ok(None)
+}
+
+/// Whether a shipment may repeat such a receipt, and has none of its own.
+pub(super) fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
+    let mut may_repeat = false;
+    for purchase in if_here(purchases_of(workspace, sent))?.unwrap_or_default() {
+        if if_here(has_receipt(workspace, &purchase, sent))? == Some(true) {
+            return Ok(false);
+        }
+        may_repeat |= repeated_by(workspace, &purchase, sent)?.is_some();
+    }
+    Ok(may_repeat)
+}
+
+/// Takes the lots of such a receipt off the proposed lines, if the purchase has no room for both.
+pub(super) fn deduct(workspace: &Workspace, delivery: &Delivery<'_>, lines: &mut [Line]) -> Result<()> {
+    let purchase = delivery.purchase;
+    let Some(earlier) = repeated_by(workspace, purchase, &delivery.shipment)? else {
+        return Ok(());
+    };
+    let earlier = Delivery::load(workspace, purchase, &earlier)?;
+    for article in &purchase.articles {
+        if total(lines, article).received <= article.open() {
+            continue;
+        }
+        for booked in earlier.standing_lines(article) {
+            let is_same = |line: &&mut Line| line.product == booked.product && line.number == booked.number;
+            if let Some(line) = lines.iter_mut().find(is_same) {
+                line.received = article.quantity((line.amounts().received - booked.amounts().received).max(0));
+            }
+        }
+    }
+    Ok(())
 }

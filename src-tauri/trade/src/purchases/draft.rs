@@ -6,7 +6,7 @@ use super::entry::{Entry, Line, total};
 use super::expected::declared_goods;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
-use super::warnings;
+use super::{ahead, warnings};
 use base::convert::{parse_subject, short_hash};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -177,7 +177,9 @@ fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsRecei
     let articles = &delivery.purchase.articles;
     let is_new = delivery.arrived().is_none();
     let lines = if is_new {
-        proposed_lines(workspace, delivery)?
+        let mut proposed = proposed_lines(workspace, delivery)?;
+        ahead::deduct(workspace, delivery, &mut proposed)?;
+        proposed
     } else {
         Vec::from_iter(articles.iter().flat_map(|article| delivery.standing_lines(article)))
     };

@@ -63,6 +63,10 @@ impl BusinessSystem for GoodsReceipts {
         warnings::derive(derivation)
     }
 
+    fn may_repeat_receipt(&self, workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+        ahead::is_undecided(workspace, shipment)
+    }
+
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         warnings::of_packed_items(signing.workspace, signing.payload)
     }

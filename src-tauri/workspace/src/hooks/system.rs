@@ -115,6 +115,11 @@ pub trait BusinessSystem: Sync {
         Ok(Vec::new())
     }
 
+    /// Whether another firm's shipment may repeat goods that we have booked, so that only its receipt adds stock.
+    fn may_repeat_receipt(&self, workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+        Ok(false)
+    }
+
     /// The lots that may hold recalled goods and about which nobody has decided, each with the time of the recall.
     fn suspected_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
         Ok(Vec::new())
