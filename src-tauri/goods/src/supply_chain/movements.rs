@@ -240,7 +240,7 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     }
     let page = listed.iter().skip(offset as usize).take(PAGE_SIZE as usize);
     let stocks = page.map(|stock| stock_row(&pending, stock, recalled.contains(&stock.lot)));
-    let beside = beside_lots::read(workspace, Some(goods))?
+    let beside = beside_lots::read(workspace, Some(goods), None)?
         .into_values()
         .next()
         .unwrap_or_default();

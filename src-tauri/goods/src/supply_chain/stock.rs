@@ -6,11 +6,11 @@
 
 use super::arrival::Delivery;
 use super::articles::stock_product;
-use super::beside_lots::WITH_ITEMS;
 use super::booking::{booking_day, closes_day, entry_order};
 use super::counts::Stock;
+use super::items::WITH_ITEMS;
 use super::lot_records::{LotRecords, first_booked};
-use super::{inbound, receipts};
+use super::{inbound, receipts, received_items};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -406,6 +406,9 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
     let opened_on = open_lot(derivation, lot, with_corrections(making, lot, later))?.unwrap_or(made_on);
     if lot.singled > 0 {
         derivation.relate_ranked(WITH_ITEMS, "", 0, None);
+        if let Some(product) = product_of(lot) {
+            derivation.relate_ranked(WITH_ITEMS, product.as_str(), lot.at.millis(), None);
+        }
         derivation.add_stock(new_move(None, "serialised", opened_on, -lot.singled));
     }
     for DecodedRecord { stored, payload } in later {
@@ -470,6 +473,7 @@ pub(super) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let Some(found) = derivation.found()? else {
         return Ok(());
     };
+    received_items::derive(derivation, shipment, &found.records)?;
     let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
     let mut first_packing = None;
     for decoded in &found.records {

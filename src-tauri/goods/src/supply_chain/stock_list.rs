@@ -54,7 +54,7 @@ pub struct ProductStock {
     pub name: LocalText,
     /// The sum of its lots, once for each unit that cannot be converted.
     pub on_hand: Vec<Quantity>,
-    /// Our single items that are with us today, which `on_hand` leaves out.
+    /// The single items that are with us, which `on_hand` leaves out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
     pub items: Vec<Quantity>,
@@ -191,18 +191,16 @@ fn listed_lot(
 
 fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usize) -> Result<StockList> {
     let today = today(workspace);
+    let past_day = selection.day.filter(|day| *day < today);
     let mut by_product = BTreeMap::<_, Vec<StockBalance>>::new();
-    for balance in selection.balances(workspace, selection.day.filter(|day| *day < today))? {
+    for balance in selection.balances(workspace, past_day)? {
         by_product
             .entry((number_of(&balance.product), balance.product.clone()))
             .or_default()
             .push(balance);
     }
     let pending = PendingView::new(workspace);
-    let mut all_beside = BTreeMap::new();
-    if selection.day.is_none_or(|day| day >= today) {
-        all_beside = beside_lots::read(workspace, selection.goods.as_ref())?;
-    }
+    let mut all_beside = beside_lots::read(workspace, selection.goods.as_ref(), past_day)?;
     for product in all_beside.keys() {
         by_product.entry((number_of(product), product.clone())).or_default();
     }

@@ -1,5 +1,6 @@
-//! Adds up the stock of whole products, without reading their lots.
+//! Adds up the stock of whole products.
 
+use super::beside_lots::items_held;
 use super::blocking::blocked_now;
 use super::counts::stock_model;
 use base::error::Result;
@@ -11,6 +12,7 @@ use workspace::open_ledger::Workspace;
 
 /// The stock of a product, with one sum for each unit that cannot be converted.
 pub struct ProductTotals {
+    /// Single items included.
     pub on_hand: Vec<Quantity>,
     /// The part of it that a recall blocks.
     pub recalled: Vec<Quantity>,
@@ -59,26 +61,30 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
             0
         }
     };
-    let totals = stocks.iter().map(|balances| ProductTotals {
-        on_hand: total(balances, |balance| balance.millionths),
-        recalled: total(balances, recalled),
-        in_transit: total(balances, |balance| balance.in_transit),
-    });
-    Ok(totals.collect())
+    let mut totals = Vec::new();
+    for (product, balances) in products.iter().zip(&stocks) {
+        let items = items_held(workspace, Some(product), None)?.into_values().flatten();
+        totals.push(ProductTotals {
+            on_hand: sum_by_unit(items.chain(total(balances, |balance| balance.millionths))),
+            recalled: total(balances, recalled),
+            in_transit: total(balances, |balance| balance.in_transit),
+        });
+    }
+    Ok(totals)
 }
 
 /// What is on hand of all products that have any stock.
 pub fn all_on_hand(workspace: &Workspace) -> Result<Vec<(Subject, Vec<Quantity>)>> {
-    let all = stock_model(workspace)?.held_stock_balances()?;
-    let by_product = all.chunk_by(|one, next| one.product == next.product);
-    Ok(by_product
-        .map(|balances| {
-            (
-                balances[0].product.clone(),
-                total(balances, |balance| balance.millionths),
-            )
-        })
-        .collect())
+    let mut all = items_held(workspace, None, None)?;
+    for balance in stock_model(workspace)?.held_stock_balances()? {
+        if balance.millionths > 0 {
+            let quantity = Quantity::from_millionths(balance.millionths, balance.unit);
+            all.entry(balance.product).or_default().push(quantity);
+        }
+    }
+    Ok(Vec::from_iter(
+        all.into_iter().map(|(product, parts)| (product, sum_by_unit(parts))),
+    ))
 }
 
 #[cfg(test)]

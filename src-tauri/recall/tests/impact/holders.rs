@@ -132,6 +132,30 @@ fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
 }
 
 #[test]
+fn single_items_are_picked_last_and_stay_in_the_stock_of_a_past_day() {
+    let mut firm = Firm::new(&["Shop"]);
+    let product = firm.own("product", "P");
+    firm.go_back(6);
+    firm.make("L1", 4, None);
+    for serial in ["1", "2", "3"] {
+        let item = json!({ "serial": serial, "product": product, "lot": firm.own("lot", "L1") });
+        firm.add_event("supply-chain.serial-made", item);
+    }
+    firm.sign();
+    let order = firm.order("sale", "Shop", 3);
+    let mut input = firm.machine.call(json!({ "call": "packing-draft", "subject": order }))["input"].take();
+    input["legs"] = json!([{ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" }]);
+    input["rows"] = json!([{ "cartons": 1, "per_carton": "2", "product": product },
+        { "cartons": 1, "per_carton": "1", "product": product, "lot": "P.3" }]);
+    firm.sign_call(json!({ "call": "packing-review", "input": input, "skip_doubtful": true }));
+    for (day, loose, items) in [(None, 0, 1), (Some(firm.go_back(3)), 1, 3)] {
+        let listed = firm.machine.call(json!({ "call": "stock-list", "day": day }))["products"][0].take();
+        assert_eq!(listed["on_hand"], json!([pieces(loose)]));
+        assert_eq!(listed["items"], json!([pieces(items)]));
+    }
+}
+
+#[test]
 fn packing_an_item_warns_while_its_receipt_rejects_any() {
     let mut firm = Firm::new(&["Maker"]);
     firm.go_back(3);

@@ -11,12 +11,13 @@ use super::types::{LotToMake, PackingInput, PackingList};
 use super::{StockDraw, stated, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
+use formats::table::join_names;
 use goods::serials::query::product_of;
 use goods::supply_chain::articles::PackedAs;
-use goods::supply_chain::beside_lots::lot_with_items;
 use goods::supply_chain::blocking::CarriesRecalled;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
+use goods::supply_chain::items::lot_with_items;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
@@ -209,7 +210,7 @@ fn lots_left_out(pending: &PendingView<'_>, stock: &Stock, cartons: &[Cartons]) 
             warnings.push(effect_message(code, []).with_value("lot", number));
         }
         if is_short {
-            let with_items = lot_with_items(pending, product)?;
+            let with_items = lot_with_items(pending, product)?.filter(|_| !stock.has_items(product));
             warnings.extend(lot_warnings(pending, MADE_FOR_ITEMS, with_items.as_ref())?);
             warnings.extend(lot_warnings(
                 pending,
@@ -236,6 +237,14 @@ fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<Stoc
         });
     }
     draws
+}
+
+/// Says which single items must go into the cartons.
+fn items_taken(packages: &[Package]) -> Option<SigningEffect> {
+    let contents = packages.iter().flat_map(|package| &package.contents);
+    let items = contents.filter(|content| content.subject.type_name() == "item");
+    let numbers = join_names(items.map(|content| number_of(&content.subject)));
+    (!numbers.is_empty()).then(|| effect_message("consequence.stock-items-taken", []).with_value("lots", numbers))
 }
 
 /// One warning for each carton number.
@@ -297,12 +306,8 @@ fn pack(
     let (place, usual) = usual_event(workspace, target, start);
     let mut at = input.at.clone().unwrap_or(usual);
     // Until departure, changed cartons may take lots that are younger than the first packing.
-    let is_open = input.at.is_none()
-        && target
-            .former
-            .as_ref()
-            .is_some_and(|former| !former.shipment.has_departed());
-    let made_by = if is_open {
+    let is_open = matches!(&target.former, Some(former) if !former.shipment.has_departed());
+    let made_by = if is_open && input.at.is_none() {
         at.time.max(workspace.clock.now())
     } else {
         at.time
@@ -318,6 +323,10 @@ fn pack(
     }
     stock.ask_about_counts(cartons);
     stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
+    // A released script may pack its items by hand afterwards.
+    if !target.takes_doubtful {
+        stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;
+    }
     let unreserved = stock.clone();
     stock.reserve(&pending, cartons, |product| explains_recall(target, product))?;
     planned.draws = stock_draws(&unreserved, &stock, cartons);
@@ -435,7 +444,9 @@ pub(super) fn plan(
     }
     let mut packages = target.packages().to_vec();
     if !added.is_empty() {
-        packages.extend(pack(workspace, target, (input, &start.from), &added, &mut planned)?);
+        let packed = pack(workspace, target, (input, &start.from), &added, &mut planned)?;
+        planned.left_out.extend(items_taken(&packed));
+        packages.extend(packed);
         planned
             .changes
             .extend(packed_as_record(workspace, target, &planned.shipment, &packages)?);

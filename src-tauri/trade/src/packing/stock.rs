@@ -2,6 +2,7 @@
 //! for what is short.
 
 mod for_consumers;
+mod items;
 mod recalled;
 
 use super::checks::package;
@@ -35,7 +36,7 @@ const NUMBER_PREFIX: usize = 50;
 #[derive(Clone)]
 struct StockLot {
     lot: Subject,
-    /// Of a surplus, the lot whose labels it bears.
+    /// Of a surplus or a single item, the lot whose labels it bears.
     found_with: Option<Subject>,
     /// The shipment that brought it, if it was bought or returned.
     received_in: Option<Subject>,

@@ -1,7 +1,7 @@
 //! Says in the review and on Home where a receipt may be wrong, or the stock does not follow it.
 
 use super::arrival::explain;
-use super::delivery::Delivery;
+use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Article, Purchase};
@@ -14,6 +14,7 @@ use goods::supply_chain::corrections::quantity_text;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::receipts::versions;
+use goods::supply_chain::received_items;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -232,6 +233,19 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
     Ok(Vec::new())
 }
 
+/// Keeps rejected and missing items out of the stock.
+fn derive_unaccepted_items(derivation: &Derivation<'_>, delivery: &Delivery<'_>) {
+    for article in &delivery.purchase.articles {
+        let items = delivery.lots_of(article).filter(|lot| lot.stock.is_none());
+        let sent: i64 = items.map(|lot| lot.sent).sum();
+        let lots = delivery.lots_of(article).filter(|lot| lot.stock.is_some());
+        let accepted = (delivery.found(article).accepted() - lots.map(DeliveredLot::booked).sum::<i64>()).max(0);
+        if sent > accepted {
+            received_items::derive_unaccepted(derivation, &article.our_product, &delivery.shipment, sent - accepted);
+        }
+    }
+}
+
 /// Adds the receipts of a purchase that need a look to Home.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let workspace = derivation.workspace;
@@ -253,6 +267,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             }
             continue;
         };
+        derive_unaccepted_items(derivation, &delivery);
         if if_here(differences(workspace, &delivery))?.is_some_and(|found| !found.is_empty()) {
             derivation.add_task(HomeColumn::Now, task("receipt-differs"));
         } else if !sent.to_count && draft::status(workspace, &delivery)? == GoodsReceiptStatus::ToComplete {

@@ -19,6 +19,7 @@ export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detai
     <KeyFigures
       figures={[
         (isOurs || Boolean(stock?.total)) && sum(t("goods.left"), stock?.totals),
+        sum(t("stock.items"), stock?.items),
         sum(t("stock.gone"), gone?.value ? [gone] : undefined, "refused"),
         sum(t("stock.recalled"), stock?.recalled, "refused"),
         sum(t("stock.places.in-transit"), stock?.under_way),

@@ -1,0 +1,70 @@
+//! Lets a packing take single items once the loose pieces run out, or if a row names them.
+
+use super::{Cartons, Catalogue, Stock, StockLot, lot_origin};
+use base::error::Result;
+use goods::supply_chain::items::{self, FreeItem, PIECE};
+use goods::supply_chain::picking::Priority;
+use ledger::{Subject, Time};
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+
+/// What cartons take of a product.
+#[derive(Default)]
+struct Need<'a> {
+    millionths: i64,
+    has_fractions: bool,
+    named: BTreeSet<&'a str>,
+}
+
+impl Stock {
+    pub(in crate::packing) fn has_items(&self, product: &Subject) -> bool {
+        let mut free = self.free.get(product).into_iter().flatten();
+        free.any(|held| held.lot.type_name() == "item")
+    }
+
+    pub(in crate::packing) fn add_items(
+        &mut self,
+        pending: &PendingView<'_>,
+        catalogue: &mut Catalogue,
+        cartons: &[Cartons],
+        time: Time,
+    ) -> Result<()> {
+        let mut needs = BTreeMap::<_, Need<'_>>::new();
+        for range in cartons {
+            for (product, each) in &range.contents {
+                let amount = each.millionths_in(each.unit);
+                let need = needs.entry((product, each.unit)).or_default();
+                need.millionths = need
+                    .millionths
+                    .saturating_add(amount.saturating_mul(range.count().into()));
+                need.has_fractions |= amount % PIECE != 0;
+                need.named
+                    .extend(range.lots.get(product).map(|named| named.number.as_str()));
+            }
+        }
+        for ((product, unit), need) in needs {
+            if need.has_fractions || (need.named.is_empty() && need.millionths <= self.held(product)) {
+                continue;
+            }
+            let lots = self.free.entry(product.clone()).or_default();
+            let freed = BTreeSet::from_iter(lots.iter().map(|known| known.lot.clone()));
+            let is_named = |item: &Subject| need.named.contains(number_of(item).as_str());
+            for FreeItem { item, lot, made } in items::free(pending, product, time, need.millionths, is_named)? {
+                let Some(state) = pending.signed_state(&item)?.filter(|_| !freed.contains(&item)) else {
+                    continue;
+                };
+                catalogue.add_goods(item.clone(), product.clone(), lot_origin(pending, &item, &state)?);
+                lots.push_back(StockLot {
+                    lot: item,
+                    found_with: Some(lot),
+                    received_in: None,
+                    priority: Priority::of_lot(made),
+                    unit,
+                    left: PIECE,
+                });
+            }
+        }
+        Ok(())
+    }
+}
