@@ -311,6 +311,33 @@ fn a_recall_of_single_items_follows_shipping_events() {
 }
 
 #[test]
+fn goods_that_events_have_shipped_since_a_count_are_gone_on_any_day() {
+    let firm = firm();
+    let shipped = |day, count| {
+        moved(
+            day,
+            "shipping",
+            json!({ "quantityList": [amount(LAMP, "L1", count)] }),
+            SHOP,
+        )
+    };
+    take(
+        &firm,
+        &[made(1, amount(LAMP, "L1", 100)), shipped(5, 30), shipped(20, 8)],
+    );
+    let view = lot(&firm, "L1");
+    let gone = |day: Option<&str>| {
+        firm.call(json!({ "call": "unknown-lots-total", "product": view["product"], "day": day }))["value"].take()
+    };
+    assert_eq!([gone(Some("2026-01-08")), gone(None)], [30, 38]);
+    let lines = json!([{ "lot": view["subject"], "quantity": { "value": 70, "scale": 0, "unit": "H87" } }]);
+    let review =
+        firm.call(json!({ "call": "review-stock-entry", "reason": "count", "day": "2026-01-10", "lines": lines }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    assert_eq!([gone(Some("2026-01-08")), gone(None)], [30, 8]);
+}
+
+#[test]
 fn recall_reaches_the_same_goods_when_events_arrive_in_reverse() {
     let firm = firm();
     name_weber(&firm);

@@ -2,6 +2,7 @@
 
 use super::event::{Event, Goods, combine, gln_of};
 use super::log::EventLog;
+use super::replay::ShippedChange;
 use super::resolver::Resolver;
 use crate::serials;
 use base::error::Result;
@@ -45,6 +46,8 @@ pub struct EventLinks {
     outputs: BTreeMap<Subject, Vec<EventLink>>,
     inputs: BTreeMap<Subject, Vec<EventLink>>,
     deliveries: BTreeMap<Subject, Vec<EventDelivery>>,
+    /// How the deliveries of each lot came about.
+    pub(crate) changes: BTreeMap<Subject, Vec<ShippedChange>>,
 }
 
 /// A lot of the ledger, or goods that only events know.
@@ -129,6 +132,7 @@ impl EventLinks {
 
     fn add_deliveries(&mut self, workspace: &Workspace, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
         let mut totals = BTreeMap::<(Subject, Option<&str>), (Option<Quantity>, usize)>::new();
+        let mut changes = Vec::new();
         let mut inbound = BTreeSet::new();
         let mut serials = BTreeMap::<_, Vec<String>>::new();
         for named in log.replay.named.values().filter(|named| !named.shipped.is_empty()) {
@@ -146,6 +150,9 @@ impl EventLinks {
                     .or_default()
                     .extend(named.goods.serial.clone());
                 totals.insert(key, total);
+            }
+            for (destination, change) in &named.changes {
+                changes.push(((lot.clone(), destination.as_deref().map(short_id)), change));
             }
             // A bought-in lot begins with its receipt, whose destination is therefore our own firm.
             let events = named.mentions.iter().filter_map(|one| log.events.get(one.event));
@@ -165,9 +172,15 @@ impl EventLinks {
         } else {
             firms_by_gln(workspace)?
         };
+        let us = PartyRef::Party(workspace.party());
+        for ((lot, destination), change) in changes.into_iter().filter(|(key, _)| !inbound.contains(key)) {
+            if destination.and_then(|gln| firms.get(gln)) != Some(&us) {
+                self.changes.entry(lot).or_default().push(change.clone());
+            }
+        }
         for ((lot, destination), (quantity, index)) in totals {
             let firm = destination.and_then(|gln| firms.get(gln)).cloned();
-            let is_ours = firm == Some(PartyRef::Party(workspace.party()));
+            let is_ours = firm.as_ref() == Some(&us);
             let serials = serials.remove(&(lot.clone(), destination)).unwrap_or_default();
             if let Some(event) = log.events.get(index).filter(|_| !is_ours) {
                 self.deliveries.entry(lot).or_default().push(EventDelivery {

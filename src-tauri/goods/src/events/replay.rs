@@ -3,6 +3,7 @@
 //! Source: EPCIS 2.0, sections 7.4.3 and 7.4.6, on the actions of aggregations and associations.
 
 use super::event::{Event, Goods, combine};
+use ledger::Time;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use systems::supply_chain::epcis::EventType;
@@ -40,6 +41,17 @@ pub struct Named {
     pub mentions: Vec<Mention>,
     /// The amount at each destination, with the event that last added to it.
     pub shipped: BTreeMap<Destination, (Option<Quantity>, usize)>,
+    /// How those amounts came about.
+    pub changes: Vec<(Destination, ShippedChange)>,
+}
+
+/// A quantity that went to a destination, or came away from it.
+#[derive(Clone)]
+pub struct ShippedChange {
+    pub time: Time,
+    pub quantity: Quantity,
+    /// 1 or -1.
+    pub sign: i64,
 }
 
 /// The state after a run of events.
@@ -118,6 +130,7 @@ impl Replay {
             goods: goods.clone(),
             mentions: Vec::new(),
             shipped: BTreeMap::new(),
+            changes: Vec::new(),
         });
         named.mentions.push(Mention {
             event,
@@ -203,7 +216,7 @@ impl Replay {
     /// Moves goods to the destination of a shipping event. Their receipt repeats that, so it counts only if the shipping
     /// is unknown or named no destination.
     fn ship(&mut self, index: usize, event: &Event, goods: &Goods, container: Option<&String>) {
-        let Some(Named { shipped, .. }) = self.named.get_mut(&goods.id) else {
+        let Some(Named { shipped, changes, .. }) = self.named.get_mut(&goods.id) else {
             return;
         };
         let content = container.and_then(|id| self.contents.get_mut(id)?.get_mut(&goods.id));
@@ -226,10 +239,21 @@ impl Replay {
             _ => return,
         };
         let quantity = goods.quantity.as_ref();
+        let time = event.at.time;
+        let mut note = |place: &Destination, moved: Option<&Quantity>, sign: i64| {
+            changes.extend(
+                moved
+                    .cloned()
+                    .map(|quantity| (place.clone(), ShippedChange { time, quantity, sign })),
+            );
+        };
         if let Some((from, (had, event))) = from.and_then(|from| shipped.remove_entry(&from)) {
             let left = combine(had.as_ref(), quantity, -1);
             if left.as_ref().is_none_or(|left| left.value > 0) {
+                note(&from, quantity, -1);
                 shipped.insert(from, (left, event));
+            } else {
+                note(&from, had.as_ref(), -1);
             }
         }
         if let Some(to) = &to {
@@ -237,6 +261,7 @@ impl Replay {
                 Some((had, _)) => combine(had.as_ref(), quantity, 1),
                 None => quantity.cloned(),
             };
+            note(to, quantity, 1);
             shipped.insert(to.clone(), (total, index));
         }
         if let Some(content) = content {

@@ -3,7 +3,7 @@
 mod actions;
 mod arrival;
 pub mod articles;
-pub mod beside_lots;
+mod beside_lots;
 pub mod blocking;
 pub mod booking;
 pub mod calls;
@@ -12,6 +12,7 @@ pub mod corrections;
 pub mod counts;
 mod derive;
 pub mod epcis;
+pub mod event_shipments;
 pub mod expiry;
 pub mod home;
 pub mod inbound;

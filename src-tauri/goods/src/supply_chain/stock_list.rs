@@ -58,7 +58,7 @@ pub struct ProductStock {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
     pub items: Vec<Quantity>,
-    /// At most this much of today's stock has left according to EPCIS events.
+    /// At most this much of the stock has left according to EPCIS events.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
     pub shipped_by_events: Vec<Quantity>,

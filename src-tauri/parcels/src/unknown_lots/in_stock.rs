@@ -1,12 +1,13 @@
-//! Tells how much of the lots' stock has left with its lot unknown. Shipping, packing and the stock list ask here.
+//! Tells how much of the lots' stock has left without a packing. Shipping, packing and the stock list ask here.
 
 use super::shelf::{Held, stocks_of, unit_of};
 use base::error::Result;
 use chrono::NaiveDate;
-use goods::supply_chain::articles::our_product;
+use goods::supply_chain::articles::{our_product, units_fit};
 use goods::supply_chain::counts::Stock;
+use goods::supply_chain::event_shipments::{self, ShippedByEvents};
 use ledger::{Subject, Time};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
 use workspace::open_ledger::Workspace;
@@ -53,6 +54,7 @@ pub(super) fn sum(
     pending: &PendingView<'_>,
     product: &Subject,
     all: &[UnknownGoods],
+    by_events: &[ShippedByEvents],
     past_day: Option<NaiveDate>,
 ) -> Result<Quantity> {
     let unit = unit_of(pending, product)?;
@@ -65,13 +67,31 @@ pub(super) fn sum(
         .iter()
         .filter(|goods| is_in_stock(goods, since) && past_day.is_none_or(|day| day_of(goods.at) <= day))
         .map(|goods| goods.quantity(goods.sent, unit).millionths_in(unit));
-    Ok(Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit))
+    let reported = by_events
+        .iter()
+        .filter(|shipped| shipped.product == *product && units_fit(shipped.at_least.unit, unit))
+        .map(|shipped| shipped.at_least.millionths_in(unit))
+        .fold(0, i64::saturating_add);
+    // A warehouse's events may report the very same goods.
+    Ok(Quantity::from_millionths(
+        amounts.fold(0, i64::saturating_add).max(reported),
+        unit,
+    ))
+}
+
+/// The products of which anything may have left.
+pub(super) fn products(workspace: &Workspace, by_events: &[ShippedByEvents]) -> Result<BTreeSet<Subject>> {
+    let mut all = unknown::products(workspace)?;
+    let shipped = by_events.iter().map(|shipped| shipped.product.clone());
+    all.extend(shipped.filter(|product| product.type_name() == "product"));
+    Ok(all)
 }
 
 pub(super) fn total(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Quantity> {
     let all = unknown::of_products(workspace, [product])?;
     let past_day = day.filter(|day| *day < today(workspace));
-    sum(&PendingView::new(workspace), product, &all, past_day)
+    let by_events = event_shipments::read(workspace, Some(product), past_day)?;
+    sum(&PendingView::new(workspace), product, &all, &by_events, past_day)
 }
 
 /// How much of its stock has left, for each wanted product that has any.
@@ -82,10 +102,13 @@ pub fn totals(
 ) -> Result<BTreeMap<Subject, Quantity>> {
     let pending = PendingView::new(workspace);
     let mut found = BTreeMap::new();
-    for product in unknown::products(workspace)? {
+    let past_day = day.filter(|day| *day < today(workspace));
+    let by_events = event_shipments::read(workspace, None, past_day)?;
+    for product in products(workspace, &by_events)? {
         // The SKU of an unexplained line may be that of a gift card.
         if is_wanted(&product) && pending.try_state(&product)?.is_some() {
-            let quantity = total(workspace, &product, day)?;
+            let all = unknown::of_products(workspace, [&product])?;
+            let quantity = sum(&pending, &product, &all, &by_events, past_day)?;
             if quantity.value > 0 {
                 found.insert(product, quantity);
             }

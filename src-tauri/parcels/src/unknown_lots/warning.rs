@@ -6,6 +6,7 @@ use base::error::Result;
 use formats::decimal::Decimal;
 use goods::supply_chain::articles::our_product;
 use goods::supply_chain::counts::Stock;
+use goods::supply_chain::event_shipments;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -90,7 +91,8 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
     if taken.is_empty() {
         return Ok(Vec::new());
     }
-    let products = unknown::products(workspace)?;
+    let by_events = event_shipments::read(workspace, None, None)?;
+    let products = in_stock::products(workspace, &by_events)?;
     if products.is_empty() {
         return Ok(Vec::new());
     }
@@ -106,8 +108,10 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
             let mut all = unknown::of_products(workspace, [product])?;
             // A packing settles its own shipment's dispatch.
             all.retain(|goods| !matches!(payload, Payload::Packed(packed) if packed.shipment == goods.subject));
-            let gone = in_stock::sum(pending, product, &all, None)?;
-            found.extend(warning(pending, product, &gone, &taken)?);
+            let gone = in_stock::sum(pending, product, &all, &by_events, None)?;
+            if gone.value > 0 {
+                found.extend(warning(pending, product, &gone, &taken)?);
+            }
         }
     }
     Ok(found)

@@ -77,6 +77,8 @@ export function UnknownLotsPage() {
   const { t } = useLocale();
   const { query } = useRoute();
   const asked = useCall({ call: "unknown-lots", product: query.get("product") ?? undefined }, { fresh: true });
+  const subject = query.get("product") ?? "";
+  const stock = useCall({ call: "stock-on-hand", subject, offset: 0 }, { enabled: subject !== "" }).data;
   const [chosenGroup, setGroup] = useState<string>();
   const [filter, setFilter] = useState({ number: query.get("number") ?? "", from: "", to: "" });
   const [unticked, setUnticked] = useState(new Set<string>());
@@ -114,6 +116,7 @@ export function UnknownLotsPage() {
           )}
         </Group>
         <Paragraph>{t(rows.length > 0 ? `unknown-lots.why.${group}` : "unknown-lots.none")}</Paragraph>
+        {stock?.shipped_by_events && <Paragraph>{t("unknown-lots.by-events")}</Paragraph>}
         {group === "unpacked" ? (
           [...new Set(rows.map((row) => row.product))].map((product) => (
             <Link key={product} href={subjectUrl(product)}>

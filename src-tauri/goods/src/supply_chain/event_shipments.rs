@@ -1,0 +1,135 @@
+//! Tells how much of the lots' stock has left according to EPCIS events. An event may repeat a packing, so there is an
+//! upper and a lower bound.
+
+use super::counts::{Stock, stock_model};
+use super::items;
+use crate::events::event::amount_in;
+use crate::events::links::EventLinks;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::{Subject, Time};
+use node::model::StockBalance;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
+use systems::shared::goods::Quantity;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+
+/// What events have shipped of one lot since its last count.
+pub struct ShippedByEvents {
+    pub product: Subject,
+    pub at_most: Quantity,
+    /// What no packing explains.
+    pub at_least: Quantity,
+}
+
+/// The days and millionths of a lot's packings for the firms that its events may mean.
+fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subject) -> Result<Vec<(NaiveDate, i64)>> {
+    let mut found = Vec::new();
+    for moved in stock_model(pending.workspace)?.stock_moves(lot, 0, u32::MAX)?.rows {
+        let mut firms = events.deliveries(lot).iter().map(|delivery| delivery.firm.as_ref());
+        if moved.kind == "packed"
+            && let Some(State::Shipment(sent)) = pending.signed_state(&moved.source)?.as_deref()
+            && firms.any(|firm| firm.is_none_or(|firm| *firm == sent.consignee))
+        {
+            found.push((moved.day, -moved.millionths));
+        }
+    }
+    Ok(found)
+}
+
+/// `loose` is the balance of the stock's lot at the end of the day.
+fn of_lot(
+    pending: &PendingView<'_>,
+    events: &EventLinks,
+    stock: &StockBalance,
+    loose: i64,
+    day: NaiveDate,
+) -> Result<ShippedByEvents> {
+    let lot = &stock.lot;
+    let entries = Stock::new(lot, stock.received_in.as_ref()).entries(pending)?;
+    let counts = entries.iter().filter(|(_, entry)| entry.counted.is_some());
+    let counted: Option<Time> = counts
+        .map(|(_, entry)| entry.at.time)
+        .filter(|time| day_of(*time) <= day)
+        .max();
+    let mut before = 0_i64;
+    let mut since = 0_i64;
+    let changes = events.changes.get(lot).into_iter().flatten();
+    for change in changes.filter(|change| day_of(change.time) <= day) {
+        if let Some(amount) = amount_in(&change.quantity, stock.unit) {
+            let sum = if Some(change.time) > counted {
+                &mut since
+            } else {
+                &mut before
+            };
+            *sum = sum.saturating_add(amount * change.sign);
+        }
+    }
+    let (items_held, mut packed_since) = items::held_and_sent(pending, lot, day)?;
+    let held = loose.saturating_add(items_held);
+    let mut packed_before = 0_i64;
+    if since > 0 && held > 0 {
+        for (packed_on, amount) in repeated_packings(pending, events, lot)? {
+            if Some(packed_on) < counted.map(day_of) {
+                packed_before += amount;
+            } else if packed_on <= day {
+                packed_since += amount;
+            }
+        }
+    }
+    // A count leaves out packed goods, which an event may ship later.
+    let explained = packed_since + (packed_before - before).max(0);
+    let quantity = |amount: i64| Quantity::from_millionths(amount.min(held).max(0), stock.unit);
+    Ok(ShippedByEvents {
+        product: stock.product.clone(),
+        at_most: quantity(since),
+        at_least: quantity(since - explained),
+    })
+}
+
+/// For one product or lot or else for all, now or at the end of a past day.
+pub fn read(
+    workspace: &Workspace,
+    goods: Option<&Subject>,
+    past_day: Option<NaiveDate>,
+) -> Result<Vec<ShippedByEvents>> {
+    let events = if_here(EventLinks::load(workspace))?.unwrap_or_default();
+    let mut lots = BTreeSet::from_iter(events.shipped_lots());
+    if lots.is_empty() {
+        return Ok(Vec::new());
+    }
+    let pending = PendingView::new(workspace);
+    let model = stock_model(workspace)?;
+    if let Some(goods) = goods {
+        let wanted = BTreeSet::from_iter(model.stock_balances(goods, true)?.into_iter().map(|stock| stock.lot));
+        lots.retain(|lot| wanted.contains(*lot));
+    }
+    let mut past_balances = BTreeMap::<Subject, i64>::new();
+    if let Some(day) = past_day {
+        let product = goods.filter(|goods| goods.type_name() == "product");
+        for stock in model.stock_balances_on(day, product, false)? {
+            *past_balances.entry(stock.lot).or_default() += stock.millionths;
+        }
+    }
+    let mut found = Vec::new();
+    for lot in lots {
+        let stocks = model.stock_balances(lot, true)?;
+        let Some(first) = stocks.first() else { continue };
+        let loose = match past_day {
+            Some(_) => past_balances.get(lot).copied().unwrap_or_default(),
+            None => stocks.iter().map(|stock| stock.millionths).sum(),
+        };
+        found.push(of_lot(
+            &pending,
+            &events,
+            first,
+            loose,
+            past_day.unwrap_or(NaiveDate::MAX),
+        )?);
+    }
+    found.retain(|shipped| shipped.at_most.value > 0);
+    Ok(found)
+}
