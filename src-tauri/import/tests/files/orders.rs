@@ -324,3 +324,23 @@ fn a_sheet_with_a_supplier_holds_purchases() {
     assert_eq!(json!(sheet(&app, "S-1").view.seller), us);
     assert_eq!(sheet(&app, "B-3").view.seller, purchase.view.seller);
 }
+
+#[test]
+fn a_second_import_names_a_new_remark() {
+    let folder = TestFolder::new();
+    let app = firm(&folder);
+    let warns = |remark: &str| {
+        let file = format!(
+            "Order,Customer,Country,SKU,Quantity,Price,Currency,Incoterm,Remarks\n\
+            SO-1,Fox Ltd,GB,DV-100,5,10,USD,FOB Ningbo,{remark}\n"
+        );
+        let report = run(&app, "orders", &file, json!({}));
+        problems(&report["doubtful"])
+            .concat()
+            .contains("remarks import.value-kept")
+    };
+    assert_eq!(
+        ["White zips; by air", "by air", "Black zips"].map(warns),
+        [false, false, true]
+    );
+}

@@ -101,10 +101,8 @@ fn read_order(
     stored: Option<OrderSheet>,
     mut left_out: BTreeSet<u32>,
 ) -> Result<Option<Document>> {
-    let number = group
-        .first()
-        .require("number")
-        .and_then(|_| group.first().parse_code("number"));
+    let first = group.first();
+    let number = first.require("number").and_then(|_| first.parse_code("number"));
     let side = OtherSide::read(context, group);
     let firm = side.firm(context, group, stored.as_ref())?;
     let mut stated = terms::read_delivery_and_payment(group);
@@ -143,8 +141,9 @@ fn read_order(
             .map(|sums| sums.to_prices().freight)
             .filter(|freight| has_freight || *freight > 0);
         let kept = stored::other_terms(group, &stored, &stated, freight, context.language);
-        let has_other_details = stored::warn_of_line_details(group, &stored, &read.lines);
-        return Ok(Document::keeping(group, kept).filter(|_| !has_other_details));
+        let mut differs = stored::warn_of_line_details(group, &stored, &read.lines);
+        differs |= stored::warn_of_remarks(context.workspace, group, &stored)?;
+        return Ok(Document::keeping(group, kept).filter(|_| !differs));
     }
     stated.currency = has_prices.then_some(currency);
     // An error names a line by its position, so the first rows of the lines lead.

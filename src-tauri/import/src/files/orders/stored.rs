@@ -26,7 +26,9 @@ use trade::sales;
 use trade::sales::types::{CustomerTerms, OrderSheet};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
+use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
+use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE, readable_fields};
 
 fn stage_label(stage: OrderStage, language: Language) -> String {
     i18n::translate(language, &format!("states.{stage:?}").to_lowercase(), &[])
@@ -92,6 +94,31 @@ pub(in crate::files) fn other_terms(
         kept.push(("freight", old));
     }
     kept
+}
+
+/// Warns of the rows whose remark is in none of the stored order's notes; true if there are any.
+pub(super) fn warn_of_remarks(workspace: &Workspace, group: &mut RowGroup<'_>, stored: &OrderSheet) -> Result<bool> {
+    if group.rows.iter().all(|row| row.given_text("remarks").is_none()) {
+        return Ok(false);
+    }
+    let mut notes = Vec::from_iter(stored.agreed.lines.iter().filter_map(|line| line.text.clone()));
+    for decoded in PendingView::new(workspace).history(&parse_subject(&stored.view.subject)?)? {
+        let fields = readable_fields(workspace, &decoded.stored.record.id())?;
+        for name in [INTERNAL_NOTE, PARTNER_NOTE, "note"] {
+            notes.extend(fields.get(name).and_then(serde_json::Value::as_str).map(str::to_owned));
+        }
+    }
+    let old = notes.last().map_or("—", String::as_str);
+    let mut differs = false;
+    for row in &mut group.rows {
+        if let Some(new) = row.given_text("remarks")
+            && !notes.iter().any(|note| note.contains(&new))
+        {
+            row.warn_of_stored("remarks", &new, "import.value-kept", old.to_owned());
+            differs = true;
+        }
+    }
+    Ok(differs)
 }
 
 /// Warns of the rows whose customer's number or selling unit the stored order does not have; true if there are any.
