@@ -249,8 +249,14 @@ impl Office {
 
     /// A firm with one computer goes on with a new one, from a backup.
     pub fn restore(&mut self) -> Outcome {
+        self.restore_after(|_| Ok(()))
+    }
+
+    /// Likewise, from a backup that lacks `later`.
+    pub fn restore_after(&mut self, later: impl FnOnce(&Self) -> Outcome) -> Outcome {
         if self.other.is_none() {
             let backup = self.call(json!({ "call": "backup" }))?;
+            later(self)?;
             let folder = TempFolder::new("model");
             self.app = Some(open(&folder));
             self.call(json!({ "call": "restore", "folder": backup["path"] }))?;

@@ -1,7 +1,7 @@
 //! Compares both parcels of a split order with a book, while the clerk and the shop act in various sequences.
 
 use crate::answers::same;
-use crate::office::{Office, Outcome};
+use crate::office::{Office, Outcome, items};
 use node::{Clock, SystemClock};
 use serde_json::{Value, json};
 
@@ -91,9 +91,19 @@ fn play(office: &Office, number: usize, steps: &[Step]) -> Outcome {
     Ok(())
 }
 
+fn erase_and_restore(office: &mut Office) -> Outcome {
+    let parcels = office.call(json!({ "call": "parcels-select", "filter": { "stage": "shipped" } }))?;
+    office.restore_after(|office| {
+        office
+            .call(json!({ "call": "parcels-erase", "orders": parcels }))
+            .map(drop)
+    })?;
+    items(&parcels).try_for_each(|parcel| same(parcel, &read(office, parcel)?["consumer"], &Value::Null))
+}
+
 #[test]
 fn split_orders_equal_the_model_after_every_step() -> Outcome {
-    let office = Office::alone();
+    let mut office = Office::alone();
     let product = json!({ "number": "N0", "name": { "en": "Lamp" }, "unit": "H87" });
     office.record("supply-chain.product-defined", &product)?;
     let lot = json!({ "number": "N0", "product": office.subject("product", 0), "origin": "DE",
@@ -109,5 +119,5 @@ fn split_orders_equal_the_model_after_every_step() -> Outcome {
         play(&office, 1_001 + round, &steps)?;
         steps.rotate_left(1);
     }
-    Ok(())
+    erase_and_restore(&mut office)
 }

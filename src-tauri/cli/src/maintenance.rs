@@ -274,6 +274,7 @@ pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     } else {
         node::restore(file, held.path(), None)?
     };
+    workspace::backup::erasures::collect(file, held.path(), None);
     drop(held);
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));

@@ -1,8 +1,8 @@
 //! Tests returns, recalls to consumers and erasure.
 
 use super::fixtures::{ShopFixture, consumer};
-use crate::testing::call_error_code;
 use crate::testing::pdf::read_pages;
+use crate::testing::{TestFolder, call_error_code, call_ok};
 use base::convert::{decode_base64, encode_base64};
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -345,6 +345,36 @@ fn erasure_leaves_no_byte_of_the_person_and_spares_namesakes() {
     firm.call(booking(&json!({}), 0));
     assert_eq!(firm.call(json!({ "call": "erasures" }))[0]["row"]["number"], "LUMA-1");
     assert_eq!(firm.call(json!({ "call": "fsck" }))["faults"], json!([]));
+}
+
+#[test]
+fn restoring_an_older_backup_repeats_the_erasures_that_we_have_signed() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#2"].map(|number| firm.order(number, &[("LAMP", 1)]));
+    let drive = TestFolder::new();
+    workspace::backup::daily::choose(&firm.workspace(), drive.0.to_str(), None).unwrap();
+    let backup = workspace::backup::search::backups_in(&drive.0).remove(0).path;
+    firm.call(json!({ "call": "parcels-erase", "orders": [orders[0]] }));
+    let erased_after_restore = || {
+        let folder = TestFolder::new();
+        let app = folder.open();
+        call_ok(
+            &app,
+            json!({ "call": "restore", "folder": backup, "passphrase": "correct horse" }),
+        );
+        let read = |order: &Subject| call_ok(&app, json!({ "call": "parcel", "order": order }));
+        orders
+            .each_ref()
+            .map(|order| read(order)["order"]["consumer"].is_null())
+    };
+    assert_eq!(erased_after_restore(), [true, false]);
+
+    for entry in std::fs::read_dir(drive.0.join("sealroad-erasures")).unwrap() {
+        let path = entry.unwrap().path();
+        let altered = std::fs::read_to_string(&path).unwrap().replace("true", "false");
+        std::fs::write(path, altered).unwrap();
+    }
+    assert_eq!(erased_after_restore(), [false, false]);
 }
 
 #[test]

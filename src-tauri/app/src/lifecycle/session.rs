@@ -114,6 +114,7 @@ pub(crate) fn restore(
         (None, None) => Err(UserError::new(ErrorCode::BackupEncrypted)),
     };
     let lacking = backup::restore::restore(backup, &app.folder, Some(&app.local_store), only_whole, secret)?;
+    backup::erasures::collect(backup, app.folder.path(), Some(&app.local_store));
     let losses = losses::save(&app.local_store, &lacking);
     *stage = app.stage_on_disk()?;
     drop(stage);

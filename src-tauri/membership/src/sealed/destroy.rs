@@ -3,7 +3,7 @@
 use super::mentions::PersonalValues;
 use super::statements::{Receipt, Request, Signed};
 use super::types::FieldId;
-use super::{receipts, sharing};
+use super::{backups, receipts, sharing};
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::{Hash, Opening, Party, Subject};
@@ -21,7 +21,7 @@ use workspace::records::profiles;
 /// The topic of mail with a request.
 const TOPIC: &str = "erasure";
 /// Local store namespace of all requests, by id.
-const REQUESTS_NAMESPACE: &str = "erasures";
+pub(super) const REQUESTS_NAMESPACE: &str = "erasures";
 /// Local store namespace of the requests that are not carried out yet, by id.
 const UNFINISHED_NAMESPACE: &str = "erasures-unfinished";
 /// By these a consumer is found in local data. A name would find namesakes too.
@@ -190,6 +190,7 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     warn_on_error("withdraw the mail of redacted values", firm_data::catch_up(workspace));
+    warn_on_error("note erasures for the backups", backups::note_requests(workspace));
     store.scrub()?;
     workspace::read_model::remove_erased(workspace)?;
     for (id, unfinished, retained) in done {

@@ -15,7 +15,7 @@ use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::LocalText;
-use workspace::backup::{BACKUP_FOLDER, list_folder};
+use workspace::backup::{BACKUP_FOLDER, erasures, list_folder};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties};
 use workspace::records::private::find_record;
@@ -183,7 +183,10 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
 pub fn backups_here(workspace: &Workspace) -> Result<u32> {
     match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
         Err(error) if error.code == ErrorCode::FileNotFound => Ok(0),
-        listed => Ok(saturating_u32(listed?.len() as u64)),
+        listed => {
+            let backups = listed?.into_iter().filter(|(name, _)| name != erasures::FOLDER);
+            Ok(saturating_u32(backups.count() as u64))
+        }
     }
 }
 

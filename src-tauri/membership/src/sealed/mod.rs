@@ -1,5 +1,6 @@
 //! Opens sealed profiles to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
 
+mod backups;
 pub mod calls;
 mod destroy;
 mod erasure;
@@ -14,6 +15,7 @@ pub use destroy::{damaged_erasures, discard_damaged_erasures};
 pub use erasure::{backups_here, erase_from_orders};
 
 use base::error::Result;
+use base::logging::warn_on_error;
 use erasure::{erase, preview_erasure};
 use ledger::{Hash, Record};
 use node::RecordCursor;
@@ -49,10 +51,12 @@ pub fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
     sharing::share_for(workspace, records)
 }
 
-/// Finishes the erasures that a crash interrupted.
+/// Finishes the erasures that a crash interrupted, and repeats those that a restore has undone.
 pub fn resume_erasures(workspace: &Workspace) -> Result<()> {
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
+    warn_on_error("find later erasures", backups::save_later_requests(workspace));
+    warn_on_error("note erasures for the backups", backups::note_requests(workspace));
     destroy::resume(workspace)
 }
 

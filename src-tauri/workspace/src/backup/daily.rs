@@ -3,7 +3,7 @@
 use super::origin::Origin;
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
-use super::{drive, losses, passphrase_file, successor};
+use super::{drive, erasures, losses, passphrase_file, successor};
 use crate::open_ledger::Workspace;
 use crate::{keys, protection};
 use base::background::BackgroundTask;
@@ -135,6 +135,7 @@ fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     let Some(folder) = status.folder.clone() else {
         return Ok(());
     };
+    erasures::copy_to_daily(workspace);
     // A backup that failed on closing is made up for.
     let must_be_current = must_be_current || status.failed.is_some();
     match write_if_due(workspace, Path::new(&folder), now, must_be_current) {

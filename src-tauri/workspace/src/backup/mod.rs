@@ -3,6 +3,7 @@
 pub mod calls;
 pub mod daily;
 mod drive;
+pub mod erasures;
 pub mod losses;
 mod origin;
 pub mod restore;
