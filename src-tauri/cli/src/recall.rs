@@ -162,9 +162,11 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
     let mut impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
     if let Some(page) = &known {
         impact.gaps.clone_from(&page.holdings.gaps);
+        impact.possible_holders.clone_from(&page.holdings.possible_holders);
     }
     if let Some(path) = &args.list {
-        let call = json!({ "call": "recall-list", "scope": scope, "language": context.language.tag() });
+        let id = known.as_ref().map(|page| &page.summary.id);
+        let call = json!({ "call": "recall-list", "scope": scope, "id": id, "language": context.language.tag() });
         save(&client, call, path)?;
     }
     if args.dry_run {

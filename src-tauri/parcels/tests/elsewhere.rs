@@ -325,3 +325,21 @@ fn goods_that_were_ordered_before_their_lot_leave_it_on_the_day_of_shipping() {
     settle(&firm.app, &json!([order(&firm.app, "#1")]), "named", &["LAMP-1"]);
     assert_eq!(lamps(&firm.app), json!([97, 0, null]));
 }
+
+#[test]
+fn a_recall_leaves_out_what_left_long_before_its_lot_unless_that_may_be_opening_stock() {
+    let firm = ShopFixture::new();
+    firm.lot("OPENING", "LAMP", 10, 60);
+    let old = day_of(firm.workspace().clock.now().plus_millis(-200 * DAY_MILLIS));
+    let collected = COLLECTED.replace("DAY", &old.to_string());
+    import_orders(&firm.app, &format!("{AHEAD}\n{collected}"), 20);
+    for (goods, pieces) in [
+        (firm.subject("lot", "LAMP-1"), 2),
+        (firm.subject("lot", "OPENING"), 5),
+        (lamp(&firm.app), 5),
+    ] {
+        let impact = firm.call(json!({ "call": "recall-impact", "scope": { "subjects": [goods] } }));
+        assert_eq!(impact["possible_holders"][0]["totals"][0]["quantity"]["value"], pieces);
+        assert_eq!(impact["gaps"].to_string().contains("sold-earlier"), pieces == 2);
+    }
+}

@@ -31,8 +31,11 @@ calls!(
         scope: RecallScope,
         /// `en`, `zh` or `de`.
         language: String,
+        /// The id of the recall, to list the same holders as its page.
+        #[ts(optional)]
+        id: Option<String>,
     ) -> Result<GeneratedFile> {
-        files::spreadsheet(workspace, &scope, &language)
+        files::spreadsheet(workspace, &scope, id.as_deref(), &language)
     }
 
     /// Prepare a recall for `sign`, which also sends its notices.

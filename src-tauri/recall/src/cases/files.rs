@@ -4,7 +4,7 @@ use super::render::{RecallPapers, needs_spreadsheet};
 use super::types::{RecallHolding, RecallPage, RecallPaper};
 use super::wording::Wording;
 use super::{holdings, page, untraced};
-use crate::impact::impact;
+use crate::impact::impact_of_case;
 use crate::impact::types::ImpactLine;
 use base::convert::{decode_base64, in_language, parse_language};
 use base::error::{ErrorCode, Result};
@@ -105,9 +105,15 @@ fn workbook(rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
 }
 
 /// The spreadsheet of who has how much.
-pub(crate) fn spreadsheet(workspace: &Workspace, scope: &RecallScope, language: &str) -> Result<GeneratedFile> {
+pub(crate) fn spreadsheet(
+    workspace: &Workspace,
+    scope: &RecallScope,
+    id: Option<&str>,
+    language: &str,
+) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
-    let impact = impact(workspace, scope)?;
+    let case = id.map_or(Ok(None), |id| recall_cases::find(workspace, id))?;
+    let impact = impact_of_case(workspace, scope, case.as_ref())?;
     let mut all = Vec::new();
     for holder in impact.holders.iter().chain(impact.possible_holders.iter().flatten()) {
         let who = (&holder.name, holder.country.as_deref().unwrap_or_default());

@@ -159,7 +159,7 @@ pub(crate) fn review(
         }
         let known = mail::notices(workspace)?.into_iter().find(|known| known.id == id);
         let known = known.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
-        page::impact_with_notice(workspace, scope, Some(&known), &[])?
+        page::impact_with_notice(workspace, scope, Some(&known), None)?
     } else {
         impact(workspace, scope)?
     };
@@ -265,7 +265,7 @@ fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
 /// The records that release the goods of a recall from it, and from no other.
 fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Change>> {
     let all = recall_cases::all(workspace)?;
-    let impact = page::impact_with_notice(workspace, &page::read(workspace, &case.details.id)?.scope, None, &[])?;
+    let impact = page::impact_with_notice(workspace, &page::read(workspace, &case.details.id)?.scope, None, None)?;
     let lots = impact.lots.iter().filter(|lot| lot.own).map(|lot| &lot.goods.lot);
     let mut records: BTreeMap<Hash, Vec<Subject>> = BTreeMap::new();
     for goods in impact.about.iter().chain(lots).collect::<BTreeSet<_>>() {

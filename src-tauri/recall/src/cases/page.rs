@@ -4,7 +4,7 @@ use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
 use super::{customers, extension, file_answers, holdings, late_holders, suspects, warnings};
 use crate::impact::types::{GapCode, ImpactGap, RecallImpact};
-use crate::impact::{impact, impact_keeping_apart};
+use crate::impact::{impact, impact_of_case};
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -54,12 +54,12 @@ pub(super) fn impact_with_notice(
     workspace: &Workspace,
     scope: &RecallScope,
     notice: Option<&Notice>,
-    apart: &[&String],
+    case: Option<&Case>,
 ) -> Result<RecallImpact> {
     let mut impact = if *scope == RecallScope::default() {
         RecallImpact::default()
     } else {
-        impact_keeping_apart(workspace, scope, apart)?
+        impact_of_case(workspace, scope, case)?
     };
     for lot in notice.iter().flat_map(|notice| &notice.possible) {
         let gap = ImpactGap {
@@ -77,9 +77,12 @@ pub(super) fn impact_with_notice(
 
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
     customers::remember(workspace, case, || {
-        // What was entered about a duplicate before it was merged must stay in sight.
-        let apart = Vec::from_iter(case.progress.keys());
-        let mut impact = impact_with_notice(workspace, &scope_of(case, notices), notice_of(case, notices), &apart)?;
+        let mut impact = impact_with_notice(
+            workspace,
+            &scope_of(case, notices),
+            notice_of(case, notices),
+            Some(case),
+        )?;
         if case.status() != RecallStatus::Withdrawn {
             let unmarked = extension::unmarked(workspace, &impact)?;
             impact.gaps.extend(unmarked);
@@ -213,7 +216,7 @@ pub fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
     let notice = notices.iter().find(|notice| notice.id == id);
     let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("id").with("value", id))?;
     let scope = notice_scope(notice, &[]);
-    let mut holdings = holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), &[])?)?;
+    let mut holdings = holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), None)?)?;
     suspects::apply_answers(workspace, id, &mut holdings)?;
     Ok(RecallPage {
         summary: notice_summary(workspace, notice)?,

@@ -1,5 +1,6 @@
 //! Adds those who may hold recalled goods: they got the product, and its lot is unknown.
 
+use super::period::{self, UntracedSales};
 use super::types::{
     GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactShipment, ImpactStage, ImpactTotal,
     RecallImpact,
@@ -7,11 +8,12 @@ use super::types::{
 use base::convert::in_language;
 use base::error::Result;
 use base::i18n::{Language, translate};
+use goods::supply_chain::recall_cases::Case;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
-use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
-use trade::dispatches::unpacked::{self, UnpackedSale};
+use trade::dispatches::unknown::{UnknownGoods, UnknownLotCause};
+use trade::dispatches::unpacked::UnpackedSale;
 use trade::packing::query::catalogue::plus;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
@@ -115,9 +117,51 @@ fn name_consumers(holder: &mut ImpactHolder) {
     }
 }
 
-/// Nobody is left out for the date, since stock is often entered long after it was made. `whole` are the products that
-/// are recalled with or without lots.
-pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut RecallImpact) -> Result<()> {
+/// The sales that may hold affected goods of a product. Adds their gaps.
+fn sales_of(
+    pending: &PendingView<'_>,
+    product: &Subject,
+    is_whole: bool,
+    case: Option<&Case>,
+    impact: &mut RecallImpact,
+) -> Result<UntracedSales> {
+    let mut sales = UntracedSales::read(pending.workspace, product, case)?;
+    // The recall of an overdrawn lot lists these customers as holders already.
+    let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
+    sales
+        .shipped
+        .retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
+    let count = sales.count();
+    if count > 0
+        && !is_whole
+        && let Some(first) = period::first_day(pending, product, impact)?
+    {
+        sales.retain(|day| day >= first);
+    }
+    let gap = |code| ImpactGap {
+        code,
+        subject: product.to_string(),
+        number: number_of(product),
+    };
+    impact
+        .gaps
+        .extend(sales.shipped.first().map(|_| gap(GapCode::LotUnknown)));
+    impact
+        .gaps
+        .extend(sales.sold.first().map(|_| gap(GapCode::SoldUnpacked)));
+    impact
+        .gaps
+        .extend((sales.count() < count).then(|| gap(GapCode::SoldEarlier)));
+    Ok(sales)
+}
+
+/// `whole` are the products that are recalled with or without lots.
+pub(super) fn add(
+    workspace: &Workspace,
+    whole: &BTreeSet<Subject>,
+    case: Option<&Case>,
+    impact: &mut RecallImpact,
+) -> Result<()> {
     let pending = PendingView::new(workspace);
     let mut products = whole.clone();
     products.extend(
@@ -126,16 +170,9 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
             .iter()
             .filter_map(|lot| lot.goods.product.parse::<Subject>().ok()),
     );
-    let mut all = unknown::of_products(workspace, &products)?;
-    // Unpacked sales follow below, with all that may have left.
-    all.retain(|unknown| unknown.sent > unknown.returned && unknown.cause != UnknownLotCause::Unpacked);
-    // The recall of an overdrawn lot lists these customers as holders already.
-    let is_recalled = |lot: &Subject| impact.lots.iter().any(|one| one.goods.lot == lot.as_str());
-    all.retain(|unknown| unknown.cause != UnknownLotCause::Overdrawn || !unknown.picked.iter().all(is_recalled));
     let mut by_holder = BTreeMap::<PartyRef, Vec<ImpactLine>>::new();
     for product in &products {
-        let shipped = Vec::from_iter(all.iter().filter(|unknown| unknown.product == *product));
-        let sold = unpacked::of_product(workspace, product)?;
+        let UntracedSales { shipped, sold } = sales_of(&pending, product, whole.contains(product), case, impact)?;
         if shipped.is_empty() && sold.is_empty() {
             continue;
         }
@@ -162,13 +199,6 @@ pub(super) fn add(workspace: &Workspace, whole: &BTreeSet<Subject>, impact: &mut
                 .or_default()
                 .push(line);
         }
-        let gap = |code| ImpactGap {
-            code,
-            subject: goods.product.clone(),
-            number: goods.article.clone(),
-        };
-        impact.gaps.extend(shipped.first().map(|_| gap(GapCode::LotUnknown)));
-        impact.gaps.extend(sold.first().map(|_| gap(GapCode::SoldUnpacked)));
     }
     let holders = by_holder.into_iter().map(|(who, lines)| holder(workspace, &who, lines));
     let mut holders = holders.collect::<Result<Vec<_>>>()?;

@@ -282,4 +282,6 @@ pub enum GapCode {
     SoldUnpacked,
     /// A customer was entered after the closing. The gap has its id and name.
     LateHolder,
+    /// Sales of an affected product from unknown lots are left out, because they precede its affected lots.
+    SoldEarlier,
 }

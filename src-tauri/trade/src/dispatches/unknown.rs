@@ -64,6 +64,8 @@ pub struct UnknownGoods {
     pub picked: Vec<Subject>,
     /// Somebody has said that the stock no longer includes them.
     pub is_deducted: bool,
+    /// The earliest day on which they can have left, if `at` is an estimate.
+    pub ordered_on: Option<String>,
 }
 
 impl UnknownGoods {
@@ -97,6 +99,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
         unit: Some(quantity.unit),
         picked: Vec::new(),
         is_deducted: false,
+        ordered_on: None,
     };
     if let Some(dispatch) = super::open(pending, shipment)? {
         let goods = dispatch.goods().into_iter().map(|(product, quantity)| {
@@ -158,6 +161,7 @@ pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
             unit: None,
             picked: Vec::new(),
             is_deducted: false,
+            ordered_on: order.sale.shipped_on.is_none().then(|| order.sale.ordered_on.clone()),
         });
         goods.sent += i64::from(sent) * PIECE;
         goods.returned += i64::from(count.returned) * PIECE;
@@ -204,6 +208,7 @@ fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
             unit: Some(overdraft.unit),
             picked: Vec::new(),
             is_deducted: false,
+            ordered_on: None,
         });
         goods.sent += overdraft.excess;
         goods.picked.push(overdraft.stock.lot);
@@ -252,6 +257,7 @@ pub(super) fn derive_sale(derivation: &Derivation<'_>, product: Subject, positio
         unit: Some(sale.quantity.unit),
         picked: Vec::new(),
         is_deducted: false,
+        ordered_on: None,
     };
     if goods.sent > 0 {
         derivation.add_relation(

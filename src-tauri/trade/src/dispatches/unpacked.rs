@@ -20,7 +20,7 @@ use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
+use workspace::query::days::{self, day_of, day_of_text, signed_at};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
@@ -36,6 +36,9 @@ pub struct UnpackedSale {
     pub subject: Subject,
     pub holder: PartyRef,
     pub quantity: Quantity,
+    /// The days around which it may have left, such as `2026-11-03`.
+    #[serde(default)]
+    pub days: Vec<String>,
 }
 
 fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &UnpackedSale) -> Result<()> {
@@ -83,7 +86,7 @@ fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
         .and_then(|billed| billed.supply.as_ref()?.day.as_ref());
     let day = days::parse_day(stated.unwrap_or(&sheet.day), "day")?;
     match sheet.made.parse::<Time>() {
-        Ok(issued) if days::day_of(issued) <= day => Ok(issued),
+        Ok(issued) if day_of(issued) <= day => Ok(issued),
         _ => Ok(days::start_of(day)?.time),
     }
 }
@@ -136,11 +139,23 @@ fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> 
         let sale = UnpackedSale {
             subject: book.subject.clone(),
             holder: view.buyer.clone(),
+            days: Vec::new(),
             quantity: Quantity::from_millionths((sent - line.shipped.millionths_in(unit)).max(0), unit),
         };
         unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
     }
     Ok(())
+}
+
+/// When an order was due and invoiced, and when it was closed or shipped at the latest.
+fn days_of(derivation: &Derivation<'_>, book: &OrderBook, is_all_sent: bool) -> Result<Vec<String>> {
+    let mut days = vec![day_of_text(&book.view.by).to_string()];
+    days.extend(book.invoices.iter().map(|sheet| sheet.day.clone()));
+    if is_all_sent {
+        let last = derivation.found()?.and_then(|found| found.records.last());
+        days.extend(last.map(|decoded| day_of(signed_at(&decoded.stored)).to_string()));
+    }
+    Ok(days)
 }
 
 pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
@@ -151,6 +166,7 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
     if view.void || !(is_all_sent || is_sold_by_invoice) {
         return Ok(());
     }
+    let days = days_of(derivation, book, is_all_sent)?;
     let billed = if is_all_sent { None } else { invoiced(book) };
     for (position, line) in (0_i64..).zip(shipped_of(derivation.workspace, view)?.lines) {
         let unit = line.ordered.unit;
@@ -161,6 +177,7 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
         let sale = UnpackedSale {
             subject: book.subject.clone(),
             holder: view.buyer.clone(),
+            days: days.clone(),
             quantity: Quantity::from_millionths((sold - line.shipped.millionths_in(unit)).max(0), unit),
         };
         relate(derivation, &line.product, position, &sale)?;
@@ -177,6 +194,7 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
         let sale = UnpackedSale {
             subject: derivation.subject.clone(),
             holder: sheet.buyer.clone(),
+            days: vec![sheet.day.clone()],
             quantity: line.quantity.clone(),
         };
         let product = parse_subject(&line.product)?;

@@ -211,7 +211,7 @@ function RecallButtons(props: {
           {t("recall.letters", { count })}
         </Action>
       )}
-      <SpreadsheetButton scope={page.scope} />
+      <SpreadsheetButton scope={page.scope} id={page.summary.id} />
       {status !== "withdrawn" && (
         <MenuButton label={t("recall.notice")} id="recall-notice" items={papers.inLanguages("notice")} />
       )}

@@ -50,10 +50,10 @@ export function ContactWarning({ terms }: { terms: Partial<RecallTerms> }) {
   return <Warning>{t("recall.contact-missing")}</Warning>;
 }
 
-export function SpreadsheetButton({ scope }: { scope: RecallScope }) {
+export function SpreadsheetButton({ scope, id }: { scope: RecallScope; id?: string }) {
   const { t, f } = useLocale();
   const made = useCallMutation<"recall-list">((file) => saveFile(file.name, file.content));
-  const save = () => made.mutate({ call: "recall-list", scope, language: f.language });
+  const save = () => made.mutate({ call: "recall-list", scope, id, language: f.language });
   return (
     <>
       <Action onClick={save} loading={made.isPending} data-testid="recall-list">

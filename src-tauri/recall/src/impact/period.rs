@@ -1,0 +1,84 @@
+//! Decides by their dates which sales of an unknown lot can hold recalled goods.
+
+use super::types::RecallImpact;
+use base::error::Result;
+use chrono::{Days, NaiveDate};
+use goods::supply_chain::recall_cases::Case;
+use ledger::Subject;
+use systems::State;
+use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
+use trade::dispatches::unpacked::{self, UnpackedSale};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, day_of_text};
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+
+/// A lot may be entered late, and goods may leave well after their order or invoice.
+const MARGIN: Days = Days::new(30);
+
+/// What has left of one product from no known lot.
+pub(crate) struct UntracedSales {
+    pub(crate) shipped: Vec<UnknownGoods>,
+    pub(crate) sold: Vec<UnpackedSale>,
+}
+
+impl UntracedSales {
+    /// Without what has left after the end of the recall, since the product goes on selling.
+    pub(crate) fn read(workspace: &Workspace, product: &Subject, case: Option<&Case>) -> Result<Self> {
+        let mut sales = Self {
+            shipped: unknown::of_products(workspace, [product])?,
+            sold: unpacked::of_product(workspace, product)?,
+        };
+        // `sold` has these already.
+        sales.shipped.retain(|goods| goods.cause != UnknownLotCause::Unpacked);
+        // In a recall that has begun, returns are progress.
+        sales
+            .shipped
+            .retain(|goods| case.is_some() || goods.sent > goods.returned);
+        if let Some(closing) = case.and_then(|case| case.details.closing.as_ref()) {
+            let last = day_of_text(&closing.at);
+            sales.retain(|day| day <= last);
+        }
+        Ok(sales)
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.shipped.len() + self.sold.len()
+    }
+
+    /// Keeps those of which any day is wanted or unknown.
+    pub(super) fn retain(&mut self, is_wanted: impl Fn(NaiveDate) -> bool) {
+        let may_be_wanted = |day: &String| day.parse::<NaiveDate>().ok().is_none_or(&is_wanted);
+        self.shipped
+            .retain(|goods| is_wanted(day_of(goods.at)) || goods.ordered_on.iter().any(may_be_wanted));
+        self.sold
+            .retain(|sale| sale.days.is_empty() || sale.days.iter().any(may_be_wanted));
+    }
+}
+
+/// The day before which none of a product's affected lots can have left. None unless it has an older lot, since opening
+/// stock is entered long after it was made.
+pub(super) fn first_day(
+    pending: &PendingView<'_>,
+    product: &Subject,
+    impact: &RecallImpact,
+) -> Result<Option<NaiveDate>> {
+    let lots = impact.lots.iter().filter(|lot| lot.goods.product == product.as_str());
+    let made = lots
+        .map(|lot| lot.made.as_ref()?.parse::<NaiveDate>().ok())
+        .min()
+        .flatten();
+    let Some(first) = made.and_then(|day| day.checked_sub_days(MARGIN)) else {
+        return Ok(None);
+    };
+    let model = read_model::current(pending.workspace, &["lot", "shipment"])?;
+    for balance in model.stock_balances(product, true)? {
+        if let Some(State::Lot(lot)) = pending.try_state(&balance.lot)?.as_deref()
+            && !lot.void
+            && day_of(lot.at) < first
+        {
+            return Ok(Some(first));
+        }
+    }
+    Ok(None)
+}
