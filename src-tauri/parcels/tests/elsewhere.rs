@@ -343,3 +343,34 @@ fn a_recall_leaves_out_what_left_long_before_its_lot_unless_that_may_be_opening_
         assert_eq!(impact["gaps"].to_string().contains("sold-earlier"), pieces == 2);
     }
 }
+
+fn recall_progress(firm: &ShopFixture, recall: &str, count: i64) -> Value {
+    let page = firm.call(json!({ "call": "recall-case", "id": recall }));
+    let recovered = json!([[lamp(&firm.app), crate::testing::trade::pieces(count)]]);
+    json!({ "call": "recall-progress", "id": recall, "holder": page["holdings"]["possible_holders"][0]["id"],
+        "progress": { "answer": "done", "recovered": recovered } })
+}
+
+#[test]
+fn a_possible_holder_takes_progress_up_to_what_it_got() {
+    let firm = ShopFixture::new();
+    import_orders(&firm.app, COLLECTED, 1);
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    let listed = firm.call(json!({ "call": "recall-cases" }));
+    let id = listed[0]["id"].as_str().unwrap();
+    assert_eq!(
+        call_error_code(&firm.app, recall_progress(&firm, id, 4)),
+        "recall.recovered"
+    );
+    firm.call(recall_progress(&firm, id, 2));
+    let page = firm.call(json!({ "call": "recall-case", "id": id }));
+    assert_eq!(
+        [&page["summary"]["customers"], &page["summary"]["acknowledged"]],
+        [1, 1]
+    );
+    let amount = &page["holdings"]["possible"][0]["amounts"][0];
+    assert_eq!(
+        ["affected", "possible", "recovered"].map(|name| &amount[name]["value"]),
+        [0, 3, 2]
+    );
+}

@@ -35,7 +35,7 @@ fn records_about(outbox: &[Record], subjects: &BTreeSet<Subject>) -> Vec<Hash> {
 }
 
 pub(super) fn ids(holdings: &RecallHoldings) -> Vec<String> {
-    holdings.customers.iter().map(|customer| customer.id.clone()).collect()
+    holdings.addressees().map(|customer| customer.id.clone()).collect()
 }
 
 fn store(workspace: &Workspace, id: &str, traced: &Traced) -> Result<()> {

@@ -220,13 +220,12 @@ fn single_letter(
     id: &str,
     language: Option<Language>,
 ) -> Result<(String, Vec<u8>)> {
-    let possible = holdings::possible_customers(workspace, &papers.page.holdings)?;
     let customer = papers
         .page
         .holdings
         .customers
         .iter()
-        .chain(&possible)
+        .chain(papers.page.holdings.possible_customers())
         .find(|customer| customer.id == id);
     let customer = customer.ok_or_else(|| ErrorCode::RecallHolder.at("customer").with("value", id))?;
     match <[_; 1]>::try_from(letter(workspace, papers, customer, language)?) {
@@ -257,8 +256,7 @@ pub(crate) fn paper(
     let page = page::read(workspace, &recall_cases::require(workspace, id)?.details.id)?;
     let papers = papers(workspace, &page)?;
     let number = &page.summary.number;
-    let possible = holdings::possible_customers(workspace, &page.holdings)?;
-    let customers = Vec::from_iter(page.holdings.customers.iter().chain(&possible));
+    let customers = Vec::from_iter(page.holdings.customers.iter().chain(page.holdings.possible_customers()));
     let chosen = language.unwrap_or_default();
     let named = |kind: &str| file_name(kind, &format!("{number}-{}", chosen.tag()), "pdf");
     let (name, content) = match (paper, customer) {

@@ -92,6 +92,7 @@ fn amounts(lines: &[ImpactLine], role: HolderRole) -> Vec<RecallAmount> {
             affected: Quantity::from_millionths(held.saturating_add(returned), unit),
             recovered: Quantity::from_millionths(returned, unit),
             taken_back: (taken_back > 0).then(|| Quantity::from_millionths(taken_back, unit)),
+            possible: None,
         },
     );
     all.collect()
@@ -121,14 +122,53 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     })
 }
 
-/// The addressees of letters who have no goods of a known lot.
-pub(super) fn possible_customers(workspace: &Workspace, holdings: &RecallHoldings) -> Result<Vec<RecallHolding>> {
-    let mut found = Vec::new();
-    for mut holder in holdings.possible_customers().cloned() {
-        holder.lines.clear();
-        found.push(holding(workspace, holder)?);
+/// Adds the goods of unknown lots to what a holder has.
+fn add_possible_amounts(holder: &mut RecallHolding, lines: &[ImpactLine]) {
+    // A notice in the application names only known lots.
+    holder.has_app = false;
+    for amount in amounts(lines, HolderRole::Customer) {
+        let unit = amount.affected.unit;
+        let mut known = holder.amounts.iter_mut();
+        match known.find(|known| known.product == amount.product && known.affected.unit == unit) {
+            Some(known) => known.possible = Some(amount.affected),
+            None => holder.amounts.push(RecallAmount {
+                affected: Quantity::from_millionths(0, unit),
+                possible: Some(amount.affected.clone()),
+                ..amount
+            }),
+        }
     }
-    Ok(found)
+}
+
+/// Adds the goods of unknown lots to the customers, and returns the holders who have no others.
+fn add_possible(
+    workspace: &Workspace,
+    customers: &mut [RecallHolding],
+    holders: &[ImpactHolder],
+) -> Result<Vec<RecallHolding>> {
+    let mut others = Vec::new();
+    for holder in holders {
+        if let Some(known) = customers.iter_mut().find(|known| known.id == holder.id) {
+            add_possible_amounts(known, &holder.lines);
+        } else {
+            let mut bare = holder.clone();
+            bare.lines.clear();
+            let mut other = holding(workspace, bare)?;
+            add_possible_amounts(&mut other, &holder.lines);
+            others.push(other);
+        }
+    }
+    Ok(others)
+}
+
+/// The most that can be recovered from a holder.
+pub(super) fn most(amount: &RecallAmount) -> Quantity {
+    let unit = amount.affected.unit;
+    let possible = amount
+        .possible
+        .as_ref()
+        .map_or(0, |possible| possible.millionths_in(unit));
+    Quantity::from_millionths(amount.affected.millionths_in(unit).saturating_add(possible), unit)
 }
 
 /// Our firm and its direct customers, without any progress.
@@ -150,6 +190,11 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
             HolderRole::Supplier => {}
         }
     }
+    let possible = add_possible(
+        workspace,
+        &mut customers,
+        impact.possible_holders.as_deref().unwrap_or_default(),
+    )?;
     Ok(RecallHoldings {
         lots: impact.lots,
         balances: impact.balances,
@@ -158,6 +203,7 @@ pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<R
         own: holding(workspace, own)?,
         customers,
         possible_holders: impact.possible_holders,
+        possible,
     })
 }
 

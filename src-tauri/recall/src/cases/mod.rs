@@ -220,17 +220,16 @@ pub(crate) fn save_progress(
     let case = recall_cases::require(workspace, id)?;
     let holdings = page::read(workspace, id)?.holdings;
     let known = holdings
-        .customers
-        .iter()
+        .addressees()
         .chain([&holdings.own])
         .find(|known| known.id == holder);
     let known = known.ok_or_else(|| ErrorCode::RecallHolder.at("holder").with("value", holder))?;
     for (at, (product, quantity)) in progress.recovered.iter().enumerate() {
         let mut amounts = known.amounts.iter();
         let amount = amounts.find(|amount| amount.product == *product && amount.affected.unit == quantity.unit);
-        let most = amount.and_then(|amount| amount.affected.millionths());
+        let most = amount.and_then(|amount| holdings::most(amount).millionths());
         if quantity.millionths().is_none_or(|entered| Some(entered) > most) {
-            let most = amount.map_or_else(|| "0".to_owned(), |amount| amount.affected.to_string());
+            let most = amount.map_or_else(|| "0".to_owned(), |amount| holdings::most(amount).to_string());
             let most = most.split(' ').next().unwrap_or_default();
             return Err(ErrorCode::RecallRecovered
                 .at(&format!("recovered.{at}"))

@@ -110,15 +110,20 @@ pub(super) fn customers_of(workspace: &Workspace, case: &Case, notices: &[Notice
     Ok(case.details.customers.clone())
 }
 
+fn count_answers(workspace: &Workspace, case: &Case, customers: &[String], answers: &Answers) -> Result<u32> {
+    let mut count = 0;
+    for customer in customers {
+        let filed = file_answers::of(case, customer);
+        let reported = answers.of(workspace, &case.details.id, customer)?.or(filed.as_ref());
+        count += u32::from(holdings::answer(case.progress.get(customer), reported) != RecallAnswer::Awaited);
+    }
+    Ok(count)
+}
+
 fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallSummary> {
     let details = &case.details;
     let customers = customers_of(workspace, case, notices)?;
-    let mut acknowledged = 0;
-    for customer in &customers {
-        let filed = file_answers::of(case, customer);
-        let reported = answers.of(workspace, &details.id, customer)?.or(filed.as_ref());
-        acknowledged += u32::from(holdings::answer(case.progress.get(customer), reported) != RecallAnswer::Awaited);
-    }
+    let acknowledged = count_answers(workspace, case, &customers, answers)?;
     Ok(RecallSummary {
         id: details.id.clone(),
         number: details.number.clone(),
@@ -186,13 +191,15 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
     let details = &case.details;
     let mut holdings = trace(workspace, case, notices)?;
     suspects::apply_answers(workspace, suspects::answer_id(case), &mut holdings)?;
-    for holder in holdings.customers.iter_mut().chain([&mut holdings.own]) {
+    let addressees = holdings.customers.iter_mut().chain(&mut holdings.possible);
+    for holder in addressees.chain([&mut holdings.own]) {
         let filed = file_answers::of(case, &holder.id);
         let reported = answers.of(workspace, &details.id, &holder.id)?.or(filed.as_ref());
         holdings::add_progress(holder, case.progress.get(&holder.id), reported);
     }
     let late = late_holders::of_case(workspace, case, notices, answers)?;
-    for holder in holdings.customers.iter().filter(|holder| late.contains(&holder.id)) {
+    let addressees = holdings.customers.iter().chain(&holdings.possible);
+    for holder in addressees.filter(|holder| late.contains(&holder.id)) {
         holdings.gaps.push(ImpactGap {
             code: GapCode::LateHolder,
             subject: holder.id.clone(),
@@ -251,6 +258,13 @@ fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
     Ok(shops.any(|shop| holdings::answer(case.progress.get(shop), None) == RecallAnswer::Awaited))
 }
 
+/// Whether all customers that a recall had at its start have answered.
+fn have_first_answered(workspace: &Workspace, id: &str) -> Result<bool> {
+    let case = recall_cases::require(workspace, id)?;
+    let first = &case.details.customers;
+    Ok(count_answers(workspace, &case, first, &Answers::read(workspace)?)? as usize == first.len())
+}
+
 /// Adds an entry for each notice to acknowledge and each open recall, before all others.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for recall in list(workspace)?.into_iter().rev() {
@@ -266,6 +280,8 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             RecallStatus::Open => ("recall-open", &mut home.watch),
             RecallStatus::Closed | RecallStatus::Withdrawn => continue,
         };
+        // Scripts find such a recall under `watch`, so further holders add an entry and do not move it.
+        let stays_watched = code.starts_with("recall-awaited") && have_first_answered(workspace, &recall.id)?;
         let values = [
             ("recall", recall.id),
             ("number", recall.number),
@@ -278,7 +294,12 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         if recall.status == RecallStatus::Received && recall.terms.hazard == Hazard::Serious {
             entry.values.insert("hazard".to_owned(), "serious".to_owned());
         }
-        column.insert(0, entry);
+        column.insert(0, entry.clone());
+        if stays_watched {
+            entry.code = "recall-open".to_owned();
+            entry.values.insert("count".to_owned(), "0".to_owned());
+            home.watch.insert(0, entry);
+        }
     }
     warnings::add_home_entries(workspace, home)
 }

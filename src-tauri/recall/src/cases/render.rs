@@ -239,26 +239,22 @@ impl RecallPapers<'_> {
             sheet.add_text(closing.note.as_str());
         }
         sheet.add_heading(f.message("recall.result"));
-        sheet.add_table(self.result_table(f));
+        sheet.add_table(self.result_table(f, language));
         sheet.add_heading(translate(language, "recall.balance.title", &[]));
         sheet.add_table(super::balance_table::table(f, language, &page.holdings.balances));
-        for holder in page.holdings.possible_holders.iter().flatten() {
+        for holder in &page.holdings.possible {
             let title = translate(language, "unknown-lots.possible-holders", &[]);
             sheet.add_heading(format!("{} · {title}", f.localize(&holder.name)));
-            for total in &holder.totals {
-                let quantity = quantity_text(f, &total.quantity);
-                sheet.add_text(f.translate(
-                    "recall.total",
-                    &[("name", f.localize(&total.name)), ("quantity", &quantity)],
-                ));
-            }
+            sheet.add_text(named(f, "recall.answer", holder.answer));
+            sheet.add_table(progress_table(f, language, holder.amounts.iter()));
+            sheet.add_text(holder.note.as_str());
         }
         for holder in self.holders().filter(|holder| !holder.lines.is_empty()) {
             sheet.add_heading(format!("{} · {}", f.localize(&holder.name), f.country(&holder.country)));
             if holder.id != page.holdings.own.id {
                 sheet.add_text(named(f, "recall.answer", holder.answer));
             }
-            sheet.add_table(progress_table(f, holder.amounts.iter()));
+            sheet.add_table(progress_table(f, language, holder.amounts.iter()));
             for stock in holder.amounts.iter().filter_map(|amount| stock_text(f, amount)) {
                 sheet.add_text(stock);
             }
@@ -281,17 +277,28 @@ impl RecallPapers<'_> {
     }
 
     /// The affected and recovered quantities of each product, over all holders.
-    fn result_table(&self, f: &LocaleFormat) -> Section {
+    fn result_table(&self, f: &LocaleFormat, language: Language) -> Section {
         let mut sums: BTreeMap<(&String, Unit), RecallAmount> = BTreeMap::new();
         for amount in self.holders().flat_map(|holder| &holder.amounts) {
-            sums.entry((&amount.product, amount.affected.unit))
+            let unit = amount.affected.unit;
+            // What comes back of unknown lots must not hide what another customer still has.
+            let recovered = amount
+                .recovered
+                .millionths_in(unit)
+                .min(amount.affected.millionths_in(unit));
+            let recovered = Quantity::from_millionths(recovered, unit);
+            sums.entry((&amount.product, unit))
                 .and_modify(|sum| {
                     sum.affected = plus(&sum.affected, &amount.affected);
-                    sum.recovered = plus(&sum.recovered, &amount.recovered);
+                    sum.recovered = plus(&sum.recovered, &recovered);
                 })
-                .or_insert_with(|| amount.clone());
+                .or_insert_with(|| RecallAmount {
+                    recovered,
+                    possible: None,
+                    ..amount.clone()
+                });
         }
-        progress_table(f, sums.values())
+        progress_table(f, language, sums.values())
     }
 
     /// An empty sheet with our letterhead and a title.
@@ -454,13 +461,20 @@ fn stock_text(f: &LocaleFormat, amount: &RecallAmount) -> Option<String> {
     Some(f.translate("recall.with-returns", &values))
 }
 
-fn progress_table<'a>(f: &LocaleFormat, amounts: impl Iterator<Item = &'a RecallAmount>) -> Section {
+fn progress_table<'a>(
+    f: &LocaleFormat,
+    language: Language,
+    amounts: impl Iterator<Item = &'a RecallAmount>,
+) -> Section {
     let row = |amount: &RecallAmount| -> Vec<Cell> {
         let unit = amount.affected.unit;
         let [all, back] = [&amount.affected, &amount.recovered].map(|quantity| quantity.millionths_in(unit));
         let figures = [all, back, all.saturating_sub(back).max(0)];
         let figures = figures.map(|figure| text(quantity_text(f, &Quantity::from_millionths(figure, unit))));
-        std::iter::once(product_cell(f, &amount.name, &amount.article))
+        let possible = amount.possible.as_ref().map(|quantity| quantity_text(f, quantity));
+        let remark = possible.map(|quantity| translate(language, "recall.possible", &[("quantity", &quantity)]));
+        let product = product_cell(f, &amount.name, &amount.article);
+        std::iter::once(product.with_line(Style::Compact, remark.unwrap_or_default()))
             .chain(figures)
             .collect()
     };

@@ -35,6 +35,10 @@ pub struct RecallAmount {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub taken_back: Option<Quantity>,
+    /// What it got besides from unknown lots. It is in no sum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub possible: Option<Quantity>,
 }
 
 /// What a customer with the application reports. It names nobody; quantities are summed by unit.
@@ -106,15 +110,23 @@ pub struct RecallHoldings {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub possible_holders: Option<Vec<ImpactHolder>>,
+    /// Those of them that are not among `customers`, with their progress and without lines.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<RecallHolding>>", optional)]
+    pub possible: Vec<RecallHolding>,
 }
 
 impl RecallHoldings {
     /// The companies that get a letter only because they may hold the goods.
-    pub fn possible_customers(&self) -> impl Iterator<Item = &ImpactHolder> {
-        let holders = self.possible_holders.iter().flatten();
-        holders
+    pub fn possible_customers(&self) -> impl Iterator<Item = &RecallHolding> {
+        self.possible
+            .iter()
             .filter(|holder| !holder.id.parse().is_ok_and(|partner| is_shop(&partner)))
-            .filter(|holder| self.customers.iter().all(|known| known.id != holder.id))
+    }
+
+    /// All who must be told, whether or not their lot is known.
+    pub(crate) fn addressees(&self) -> impl Iterator<Item = &RecallHolding> {
+        self.customers.iter().chain(&self.possible)
     }
 
     /// The lots of which only single items are affected.

@@ -117,6 +117,14 @@ fn name_consumers(holder: &mut ImpactHolder) {
     }
 }
 
+/// A merged duplicate stays apart if it has progress.
+fn listed_as(workspace: &Workspace, who: &PartyRef, case: Option<&Case>) -> Result<PartyRef> {
+    if case.is_some_and(|case| case.progress.contains_key(&names::id_of(who))) {
+        return Ok(who.clone());
+    }
+    names::survivor(workspace, who)
+}
+
 /// The sales that may hold affected goods of a product. Adds their gaps.
 fn sales_of(
     pending: &PendingView<'_>,
@@ -188,14 +196,14 @@ pub(super) fn add(
         for unknown in &shipped {
             let line = line(workspace, unknown, &goods, unit.unwrap_or(Unit::H87));
             by_holder
-                .entry(names::survivor(workspace, &unknown.holder)?)
+                .entry(listed_as(workspace, &unknown.holder, case)?)
                 .or_default()
                 .push(line);
         }
         for sale in &sold {
             let line = sale_line(workspace, sale, &goods);
             by_holder
-                .entry(names::survivor(workspace, &sale.holder)?)
+                .entry(listed_as(workspace, &sale.holder, case)?)
                 .or_default()
                 .push(line);
         }

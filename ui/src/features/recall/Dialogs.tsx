@@ -105,8 +105,9 @@ export function ProgressDialog(props: { id: string; holder: RecallHolding; isOwn
     options,
     optionPrefix: "recall.answer",
   };
-  const amounts = holder.amounts.map(({ article, name, affected, taken_back }, n): Field => {
-    const most = joinParts(`≤ ${f.quantity(affected)}`, taken_back && t("recall.without-returns"));
+  const amounts = holder.amounts.map(({ article, name, affected, taken_back, possible }, n): Field => {
+    const parts = possible ? [affected, possible].filter(({ value }) => value > 0) : [affected];
+    const most = joinParts(`≤ ${parts.map(f.quantity).join(" + ")}`, taken_back && t("recall.without-returns"));
     const labelText = f.pair(t("recall.recovered"), joinParts(article, f.local(name), most));
     return { path: `recovered${n}`, type: "text", optional: true, wide: true, labelText };
   });

@@ -14,7 +14,7 @@ import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
-import { PossibleHolders } from "./PossibleHolders";
+import { addressees, PossibleHolders } from "./PossibleHolders";
 import { isUncertainLot, UncertainLots, type UncertainLotsProps } from "./UncertainLots";
 import "./recall.css";
 
@@ -102,19 +102,25 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
                     : joinParts(holder.country && f.country(holder.country), way)}
                 </Subline>
               )}
-              <Lines holder={holder} />
+              {holder.lines.length > 0 && <Lines holder={holder} />}
               {holder.reported && <Reported totals={holder.reported} />}
               {holder.note && <Subline>{holder.note}</Subline>}
             </th>
           )}
           <td>
             {amount && joinParts(amount.article, f.local(amount.name))}
+            {amount?.possible && <Subline>{t("recall.possible", { quantity: f.quantity(amount.possible) })}</Subline>}
             {amount?.taken_back && (
               <Subline>{t("recall.taken-back", { quantity: f.quantity(amount.taken_back) })}</Subline>
             )}
           </td>
           <td className="sr-recall-figure">
-            <strong>{amount && f.quantity(withReturns(amount, actions ? undefined : amount.recovered))}</strong>
+            <strong>
+              {amount &&
+                (amount.possible && !amount.affected.value
+                  ? "?"
+                  : f.quantity(withReturns(amount, actions ? undefined : amount.recovered)))}
+            </strong>
           </td>
           {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
           {actions && n === 0 && (
@@ -148,7 +154,7 @@ export function Holders({ holdings, actions, onInclude, recall }: UncertainLotsP
     "fields.product",
     ...(actions ? [...figures, "recall.answer"] : ["recall.affected"]),
   ];
-  const holders = own.lines.length ? [...customers, own] : customers;
+  const holders = [...(actions ? addressees(holdings) : customers), ...(own.lines.length ? [own] : [])];
   return (
     <>
       {uncertain}

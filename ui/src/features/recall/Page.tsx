@@ -20,7 +20,7 @@ import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
 import { NoticeBlock } from "./NoticeBlock";
-import { possibleCustomers } from "./PossibleHolders";
+import { addressees } from "./PossibleHolders";
 import { OutdatedPassports, PagesWithRecall } from "./PublishedPages";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
 import { type IncludeLots, isUncertainLot } from "./UncertainLots";
@@ -86,7 +86,7 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions,
   const withFile = (one: RecallHolding) => (
     <>
       {actions?.(one)}
-      {isPartner(one.id) && !one.is_shop && !one.has_app && (
+      {isPartner(one.id) && !one.is_shop && !one.has_app && one.lines.length > 0 && (
         <SendToPartner kind="recall" about={summary.id} partner={one.id} />
       )}
     </>
@@ -174,8 +174,7 @@ function Notice({ page }: { page: RecallPage }) {
 /** Holders are told first. While they are at work and after the end, the report is what is asked for. */
 function nextStep({ summary, holdings }: RecallPage): "letters" | "mailing" | "close" | "report" {
   if (summary.status !== "open") return "report";
-  const { customers } = holdings;
-  if (customers.length === 0 && possibleCustomers(holdings).length > 0) return "letters";
+  const customers = addressees(holdings);
   const awaited = customers.filter((one) => one.answer === "awaited");
   if (awaited.length > 0) return awaited.every((one) => one.is_shop) ? "mailing" : "letters";
   return customers.length > 0 && customers.every((one) => one.answer === "done") ? "close" : "report";
@@ -190,7 +189,7 @@ function RecallButtons(props: {
   const { page, papers, onEnd } = props;
   const { status } = page.summary;
   const next = nextStep(page);
-  const count = page.holdings.customers.filter((one) => !one.is_shop).length + possibleCustomers(page.holdings).length;
+  const count = addressees(page.holdings).filter((one) => !one.is_shop).length;
 
   return (
     <>
@@ -240,7 +239,8 @@ function RecallButtons(props: {
 function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
   const { t } = useLocale();
   const { id, status: stage } = page.summary;
-  const { customers, own } = page.holdings;
+  const { own } = page.holdings;
+  const customers = addressees(page.holdings);
   const papers = usePapers(id);
   const { made, inLanguages } = papers;
   const [chosen, setHolder] = useState<RecallHolding | null>(null);

@@ -10,9 +10,8 @@ const MAX_SALES = 5;
 
 export const isShopHolder = ({ id }: ImpactHolder) => id.includes(":webshop.");
 
-/** The companies that get a letter only because they may hold the goods. */
-export const possibleCustomers = ({ customers, possible_holders = [] }: RecallHoldings) =>
-  possible_holders.filter((holder) => !isShopHolder(holder) && customers.every(({ id }) => id !== holder.id));
+/** All who must be told, whether or not their lot is known. */
+export const addressees = ({ customers, possible = [] }: RecallHoldings) => [...customers, ...possible];
 
 /** Links to the sales without a packing list, and to the naming of lots for all else. */
 function Sources({ holder, product }: { holder: ImpactHolder; product: string }) {
