@@ -374,3 +374,23 @@ fn a_possible_holder_takes_progress_up_to_what_it_got() {
         [0, 3, 2]
     );
 }
+
+#[test]
+fn home_names_consumers_who_are_imported_after_the_recall_the_mailing_or_the_closing() {
+    let firm = ShopFixture::new();
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    let listed = firm.call(json!({ "call": "recall-cases" }));
+    let id = listed[0]["id"].as_str().unwrap();
+    let tell_of = |number: &str, code: &str| {
+        let is_on_home = || firm.call(json!({ "call": "home" })).to_string().contains(code);
+        assert!(!is_on_home(), "before {number}");
+        import_orders(&firm.app, &COLLECTED.replace("#2", number), 1);
+        assert!(is_on_home(), "after {number}");
+        firm.call(recall_progress(&firm, id, 0));
+    };
+    tell_of("#2", "recall-awaited-shops");
+    tell_of("#3", "recall-late-holder");
+    let review = firm.call(json!({ "call": "recall-end", "id": id, "note": "Done", "withdrawn": false }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    tell_of("#4", "recall-late-holder");
+}

@@ -4,8 +4,8 @@ use super::answers;
 use super::book::{Book, Channel, Delivery, Load, Lot, Purchase, Sale, TODAY};
 use super::clerk::Clerk;
 use super::steps::Step;
-use crate::answers::whole;
-use crate::office::{Office, items};
+use crate::answers::{same, whole};
+use crate::office::{Office, Outcome, items};
 use serde_json::json;
 
 /// Buys 60 pieces of lot 0, takes the steps, and recalls that lot by the address on its first labels.
@@ -117,6 +117,23 @@ fn a_recall_lists_goods_that_the_shop_sent_ahead_or_that_were_only_invoiced() {
             Step::InvoiceOnly { product: 1, pieces: 7 },
         ],
     );
+}
+
+#[test]
+fn a_recall_awaits_a_customer_that_is_invoiced_after_its_start() -> Outcome {
+    let mut clerk = recall_after(Office::alone(), Channel::Typed, &[]);
+    let terms = clerk.office.call(json!({ "call": "recall-templates" }))?[0]["terms"].take();
+    let scope = json!({ "subjects": [clerk.office.subject("lot", 0)] });
+    clerk
+        .office
+        .sign(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
+    let list = json!({ "call": "recall-cases" });
+    same("before", whole(&clerk.office.call(list.clone())?[0]["customers"]), 0)?;
+    let mut book = Book::default();
+    let step = Step::InvoiceOnly { product: 0, pieces: 3 };
+    book.apply(&step);
+    clerk.take(&step, &book)?;
+    same("after", whole(&clerk.office.call(list)?[0]["customers"]), 1)
 }
 
 #[test]

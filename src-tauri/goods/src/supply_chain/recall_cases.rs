@@ -31,6 +31,9 @@ pub struct CaseDetails {
     /// The id of the supplier's notice that it passes on.
     pub notice: Option<String>,
     pub closing: Option<RecallClosing>,
+    /// The checksum of each customer's deliveries at its end, in the order of `customers`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub deliveries: Vec<u32>,
 }
 
 impl Details for CaseDetails {
@@ -75,13 +78,16 @@ pub struct ProgressDetails {
     pub recall: String,
     pub holder: String,
     pub progress: RecallProgress,
+    /// The checksum of the holder's deliveries then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deliveries: Option<u32>,
 }
 
 impl Details for ProgressDetails {
     const NAME: &'static str = "recall_progress";
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
     const MERGE: Merge = Merge::Fields(&Shape::Register(&Rows {
-        row: Shape::Group(&[("progress", Shape::FLAT)]),
+        row: Shape::Group(&[("progress", Shape::FLAT), ("deliveries", Shape::Silent(&Shape::Atomic))]),
         ..Rows::by(&["holder", "recall"])
     }));
 }
@@ -109,6 +115,8 @@ pub struct Case {
     pub since: Time,
     /// By holder.
     pub progress: BTreeMap<String, RecallProgress>,
+    /// The checksum of each holder's deliveries when its progress was entered.
+    pub deliveries: BTreeMap<String, u32>,
     /// The newest of each holder.
     pub filed: BTreeMap<String, FiledAnswer>,
 }
@@ -153,6 +161,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
                     details,
                     since: record.claimed(),
                     progress: BTreeMap::new(),
+                    deliveries: BTreeMap::new(),
                     filed: BTreeMap::new(),
                 }),
             }
@@ -160,6 +169,8 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
             read_private_field::<ProgressDetails>(workspace, &record.id(), ProgressDetails::NAME)?
             && let Some(case) = cases.iter_mut().find(|case| case.details.id == entry.recall)
         {
+            case.deliveries
+                .extend(entry.deliveries.map(|count| (entry.holder.clone(), count)));
             case.progress.insert(entry.holder, entry.progress);
         } else if let Some(answer) = read_private_field::<FiledAnswer>(workspace, &record.id(), FiledAnswer::NAME)?
             && let Some(case) = cases.iter_mut().find(|case| case.details.id == answer.recall)

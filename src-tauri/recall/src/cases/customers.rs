@@ -1,23 +1,34 @@
 //! Remembers who has the goods of each recall, so that Home and the list need not trace them on every visit.
 
 use super::types::RecallHoldings;
+use crate::impact::period::UntracedSales;
+use crate::impact::types::ImpactLine;
 use base::error::Result;
 use base::logging::warn_on_error;
+use goods::events::captured;
 use goods::supply_chain::recall_cases::Case;
-use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::recall_types::{RecallScope, RecallStatus};
 use ledger::{Hash, Record, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
+use workspace::query::parties::is_shop;
+use workspace::read_model;
 
 /// Local store namespace of the traces of closed recalls, by id. These pile up, so a start must not repeat them.
 const CLOSED_NAMESPACE: &str = "recall-closed-trace";
 
+/// The customers by id, each with the [`checksum`] of its shipments and sales.
+pub(super) type Deliveries = BTreeMap<String, u32>;
+
 #[derive(Clone, Serialize, Deserialize)]
 struct Traced {
-    customers: Vec<String>,
+    customers: Deliveries,
+    products: BTreeSet<Subject>,
+    /// The [`other_sources`]; none if they may have changed during the trace.
+    sources: Option<Hash>,
     /// The lots, shipments and partners that the trace found.
     subjects: BTreeSet<Subject>,
     height: u64,
@@ -36,6 +47,56 @@ fn records_about(outbox: &[Record], subjects: &BTreeSet<Subject>) -> Vec<Hash> {
 
 pub(super) fn ids(holdings: &RecallHoldings) -> Vec<String> {
     holdings.addressees().map(|customer| customer.id.clone()).collect()
+}
+
+/// A sum, so that those of merged partners add up.
+fn checksum(lines: &[ImpactLine]) -> u32 {
+    let parts = lines.iter().map(|line| {
+        let number = line.shipment.as_ref().map(|shipment| &shipment.number);
+        let Hash([a, b, c, d, ..]) = Hash::of(json!([number, line.received]).to_string().as_bytes());
+        u32::from_be_bytes([a, b, c, d])
+    });
+    parts.fold(0, u32::wrapping_add)
+}
+
+pub(super) fn deliveries(holdings: &RecallHoldings) -> Deliveries {
+    let known = holdings.customers.iter().map(|holder| (&holder.id, &holder.lines));
+    let possible = holdings.possible_holders.iter().flatten();
+    let mut found = Deliveries::new();
+    for (id, lines) in known.chain(possible.map(|holder| (&holder.id, &holder.lines))) {
+        let sum = found.entry(id.clone()).or_default();
+        *sum = sum.wrapping_add(checksum(lines));
+    }
+    found
+}
+
+/// A hash of what can add a holder without writing to a subject that the trace has found: a wider scope, EPCIS events,
+/// new stock of the products, and their sales from unknown lots.
+fn other_sources(
+    workspace: &Workspace,
+    case: &Case,
+    scope: &RecallScope,
+    products: &BTreeSet<Subject>,
+) -> Result<Hash> {
+    let mut facts = vec![json!([scope, case.status(), captured::all(workspace)?.len()])];
+    for product in products {
+        let model = read_model::current(workspace, &["lot", "shipment"])?;
+        facts.push(json!(model.stock_balances(product, true)?.len()));
+        let sales = UntracedSales::read(workspace, product, Some(case))?;
+        facts.extend(
+            sales
+                .shipped
+                .iter()
+                .map(|one| json!([one.subject, one.holder, one.at, one.sent])),
+        );
+        facts.extend(
+            sales
+                .sold
+                .iter()
+                .map(|one| json!([one.subject, one.holder, one.days, one.quantity])),
+        );
+    }
+    Ok(Hash::of(json!(facts).to_string().as_bytes()))
 }
 
 fn store(workspace: &Workspace, id: &str, traced: &Traced) -> Result<()> {
@@ -64,6 +125,7 @@ fn last_trace(workspace: &Workspace, case: &Case) -> Option<Traced> {
 pub(super) fn remember(
     workspace: &Workspace,
     case: &Case,
+    scope: &RecallScope,
     trace: impl FnOnce() -> Result<RecallHoldings>,
 ) -> Result<RecallHoldings> {
     // Read first, so that whatever happens during the trace counts as a change.
@@ -72,12 +134,12 @@ pub(super) fn remember(
     let holdings = trace()?;
     let id = &case.details.id;
     let is_closed = case.status() == RecallStatus::Closed;
-    let customers = ids(&holdings);
+    let customers = deliveries(&holdings);
     // A late entry takes from our stock, so a closed recall need not watch its thousands of parcels.
     let lines = holdings
         .customers
         .iter()
-        .filter(|_| !is_closed)
+        .filter(|holder| !(is_closed && holder.id.parse().is_ok_and(|partner| is_shop(&partner))))
         .chain([&holdings.own])
         .flat_map(|holder| &holder.lines);
     let shipments = lines
@@ -88,11 +150,22 @@ pub(super) fn remember(
         .iter()
         .map(|lot| &lot.goods.lot)
         .chain(shipments)
-        .chain(&customers);
+        .chain(customers.keys());
     let subjects: BTreeSet<Subject> = named.filter_map(|text| text.parse().ok()).collect();
     let waiting = records_about(&outbox, &subjects);
+    let goods = holdings
+        .lots
+        .iter()
+        .map(|lot| &lot.goods.product)
+        .chain(&scope.subjects);
+    let mut products: BTreeSet<Subject> = goods.filter_map(|text| text.parse().ok()).collect();
+    products.retain(|subject| subject.type_name() == "product");
+    let sources = other_sources(workspace, case, scope, &products)?;
+    let is_settled = workspace.height() == height && workspace.node.outbox()?.len() == outbox.len();
     let traced = Traced {
         customers,
+        products,
+        sources: is_settled.then_some(sources),
         subjects,
         height,
         waiting,
@@ -105,14 +178,26 @@ pub(super) fn remember(
 }
 
 /// The customers of the last trace, unless something that it found has changed since.
-pub(super) fn remembered(workspace: &Workspace, case: &Case) -> Result<Option<Vec<String>>> {
+pub(super) fn remembered(workspace: &Workspace, case: &Case, scope: &RecallScope) -> Result<Option<Deliveries>> {
     let Some(traced) = last_trace(workspace, case) else {
         return Ok(None);
     };
-    if records_about(&workspace.node.outbox()?, &traced.subjects) != traced.waiting {
+    let outbox = workspace.node.outbox()?;
+    let height = workspace.height();
+    // In an alliance, notices and sealed details also arrive between blocks.
+    if height == traced.height
+        && outbox.is_empty()
+        && traced.waiting.is_empty()
+        && traced.sources.is_some()
+        && !workspace.is_alliance()
+    {
+        return Ok(Some(traced.customers));
+    }
+    if records_about(&outbox, &traced.subjects) != traced.waiting
+        || traced.sources != Some(other_sources(workspace, case, scope, &traced.products)?)
+    {
         return Ok(None);
     }
-    let height = workspace.height();
     if height == traced.height {
         return Ok(Some(traced.customers));
     }
@@ -125,7 +210,7 @@ pub(super) fn remembered(workspace: &Workspace, case: &Case) -> Result<Option<Ve
             return Ok(None);
         }
     }
-    // An idle ledger then costs no reads.
+    // On an idle ledger the subjects are then not read again.
     if let Some(stored) = workspace.extension::<Traces>().0.lock().get_mut(&case.details.id)
         && stored.height == traced.height
     {

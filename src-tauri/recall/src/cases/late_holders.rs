@@ -1,12 +1,12 @@
-//! Finds the customers of a closed recall that were entered only after its closing, and so have not been told.
+//! Finds the customers whose deliveries have changed since they were told, or since the recall was closed.
 
 use super::holdings::holder_ref;
 use super::mail::{Answers, Notice};
 use super::page;
 use base::error::Result;
 use goods::supply_chain::recall_cases::Case;
-use goods::supply_chain::recall_types::RecallStatus;
-use std::collections::BTreeSet;
+use goods::supply_chain::recall_types::{RecallAnswer, RecallStatus};
+use std::collections::BTreeMap;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
@@ -18,6 +18,30 @@ fn firm_id(workspace: &Workspace, holder: &str) -> Result<String> {
     }
 }
 
+/// The checksums of the deliveries of which each firm was told. None where an earlier version stored none.
+fn told(workspace: &Workspace, case: &Case) -> Result<BTreeMap<String, Vec<Option<u32>>>> {
+    let is_closed = case.status() == RecallStatus::Closed;
+    let mut by_firm = BTreeMap::<String, Vec<Option<u32>>>::new();
+    if is_closed {
+        for (at, holder) in case.details.customers.iter().enumerate() {
+            let checksum = case.details.deliveries.get(at).copied();
+            let known = by_firm.entry(firm_id(workspace, holder)?).or_default();
+            // Partners may have been merged since.
+            let before = known.last().copied().unwrap_or(Some(0));
+            known.extend([checksum, before.zip(checksum).map(|(sum, next)| sum.wrapping_add(next))]);
+        }
+    }
+    for (holder, progress) in &case.progress {
+        if is_closed || progress.answer != RecallAnswer::Awaited {
+            by_firm
+                .entry(firm_id(workspace, holder)?)
+                .or_default()
+                .push(case.deliveries.get(holder).copied());
+        }
+    }
+    Ok(by_firm)
+}
+
 /// Their ids, until each has answered or its progress is entered.
 pub(super) fn of_case(
     workspace: &Workspace,
@@ -26,16 +50,19 @@ pub(super) fn of_case(
     answers: &Answers,
 ) -> Result<Vec<String>> {
     let mut late = Vec::new();
-    if case.status() != RecallStatus::Closed {
+    if case.status() == RecallStatus::Withdrawn {
         return Ok(late);
     }
-    let mut told = BTreeSet::new();
-    for holder in case.details.customers.iter().chain(case.progress.keys()) {
-        told.insert(firm_id(workspace, holder)?);
-    }
-    for holder in page::present_customers(workspace, case, notices)? {
-        if !told.contains(&firm_id(workspace, &holder)?) && answers.of(workspace, &case.details.id, &holder)?.is_none()
-        {
+    let told = told(workspace, case)?;
+    for (holder, checksum) in page::present_customers(workspace, case, notices)? {
+        let is_late = match told.get(&firm_id(workspace, &holder)?) {
+            Some(known) => known.iter().any(Option::is_some) && !known.contains(&Some(checksum)),
+            // An open recall counts it as awaited.
+            None => {
+                case.status() == RecallStatus::Closed && answers.of(workspace, &case.details.id, &holder)?.is_none()
+            }
+        };
+        if is_late {
             late.push(holder);
         }
     }

@@ -201,6 +201,7 @@ pub(crate) fn review(
         customers: customers::ids(&holdings),
         notice: notice.map(str::to_owned),
         closing: None,
+        deliveries: Vec::new(),
     };
     changes.push(recall_cases::change(workspace, &details)?);
     Ok(RecallReview {
@@ -239,6 +240,7 @@ pub(crate) fn save_progress(
     let details = ProgressDetails {
         recall: case.details.id,
         holder: holder.to_owned(),
+        deliveries: customers::deliveries(&holdings).get(holder).copied(),
         progress: RecallProgress {
             note: one_line(&progress.note, "note", MAX_NOTE_CHARS)?,
             ..progress.clone()
@@ -302,7 +304,11 @@ pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn:
         Vec::new()
     };
     let at = workspace.clock.now().to_string();
-    case.details.customers = page::customers_of(workspace, &case, &mail::notices(workspace)?)?;
+    if case.status() == RecallStatus::Open {
+        let present = page::present_customers(workspace, &case, &mail::notices(workspace)?)?;
+        case.details.customers = present.keys().cloned().collect();
+        case.details.deliveries = present.into_values().collect();
+    }
     case.details.closing = Some(RecallClosing { at, note, withdrawn });
     changes.push(recall_cases::change(workspace, &case.details)?);
     review_changes(workspace, changes)

@@ -1,5 +1,6 @@
 //! Reads recalls and suppliers' notices: their list, the page of each, and their entries on Home.
 
+use super::customers::Deliveries;
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
 use super::{customers, extension, file_answers, holdings, late_holders, suspects, warnings};
@@ -76,13 +77,9 @@ pub(super) fn impact_with_notice(
 }
 
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
-    customers::remember(workspace, case, || {
-        let mut impact = impact_with_notice(
-            workspace,
-            &scope_of(case, notices),
-            notice_of(case, notices),
-            Some(case),
-        )?;
+    let scope = scope_of(case, notices);
+    customers::remember(workspace, case, &scope, || {
+        let mut impact = impact_with_notice(workspace, &scope, notice_of(case, notices), Some(case))?;
         if case.status() != RecallStatus::Withdrawn {
             let unmarked = extension::unmarked(workspace, &impact)?;
             impact.gaps.extend(unmarked);
@@ -91,21 +88,21 @@ fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Recal
     })
 }
 
-pub(super) fn present_customers(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Vec<String>> {
-    if let Some(known) = customers::remembered(workspace, case)? {
+pub(super) fn present_customers(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Deliveries> {
+    if let Some(known) = customers::remembered(workspace, case, &scope_of(case, notices))? {
         return Ok(known);
     }
     // A recall that cannot be traced stays on Home with its stored customers; its page shows the error.
     if let Ok(holdings) = trace(workspace, case, notices) {
-        return Ok(customers::ids(&holdings));
+        return Ok(customers::deliveries(&holdings));
     }
-    Ok(case.details.customers.clone())
+    Ok(case.details.customers.iter().map(|id| (id.clone(), 0)).collect())
 }
 
 /// The present customers of an open recall, or those that were signed with its end.
 pub(super) fn customers_of(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<Vec<String>> {
     if case.status() == RecallStatus::Open {
-        return present_customers(workspace, case, notices);
+        return Ok(present_customers(workspace, case, notices)?.into_keys().collect());
     }
     Ok(case.details.customers.clone())
 }
@@ -250,9 +247,8 @@ pub(crate) fn preview(workspace: &Workspace, scope: &RecallScope) -> Result<Reca
 /// Whether one of our shops has no progress yet. It does not answer: we write to its consumers.
 fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
     let case = recall_cases::require(workspace, id)?;
-    let mut shops = case
-        .details
-        .customers
+    let present = customers_of(workspace, &case, &mail::notices(workspace)?)?;
+    let mut shops = present
         .iter()
         .filter(|id| id.parse().is_ok_and(|partner| is_shop(&partner)));
     Ok(shops.any(|shop| holdings::answer(case.progress.get(shop), None) == RecallAnswer::Awaited))

@@ -112,7 +112,7 @@ fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> 
     Ok(false)
 }
 
-/// Adds an entry for each of our recalls that asks about lots, or has a new customer since its closing.
+/// Adds an entry for each of our recalls that asks about lots, or has a customer to tell of a late entry.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let notices = mail::notices(workspace)?;
     let answers = Answers::read(workspace)?;

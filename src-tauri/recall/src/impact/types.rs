@@ -280,7 +280,7 @@ pub enum GapCode {
     NotMarked,
     /// An affected product was sold without a packing list.
     SoldUnpacked,
-    /// A customer was entered after the closing. The gap has its id and name.
+    /// A customer's delivery was entered after its progress or the closing. The gap has its id and name.
     LateHolder,
     /// Sales of an affected product from unknown lots are left out, because they precede its affected lots.
     SoldEarlier,
