@@ -69,11 +69,11 @@ function Lines({ holder }: { holder: RecallHolding }) {
   );
 }
 
-/** With what customers have returned, and without what has `gone` back to its sender. */
-function withReturns({ affected, taken_back }: RecallAmount, gone?: Quantity): Quantity {
-  const scale = Math.max(affected.scale, taken_back?.scale ?? 0, gone?.scale ?? 0);
+/** With what customers have returned, and without what has gone back to its sender. */
+function heldNow({ affected, taken_back, recovered }: RecallAmount): Quantity {
+  const scale = Math.max(affected.scale, taken_back?.scale ?? 0, recovered.scale);
   const scaled = (part?: Quantity | null) => (part ? part.value * 10 ** (scale - part.scale) : 0);
-  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) - scaled(gone) };
+  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) - scaled(recovered) };
 }
 
 interface HolderProps {
@@ -111,7 +111,11 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
             {amount && joinParts(amount.article, f.local(amount.name))}
             {amount?.possible && <Subline>{t("recall.possible", { quantity: f.quantity(amount.possible) })}</Subline>}
             {amount?.taken_back && (
-              <Subline>{t("recall.taken-back", { quantity: f.quantity(amount.taken_back) })}</Subline>
+              <Subline>
+                {t(actions ? "recall.taken-back" : "recall.includes-returns", {
+                  quantity: f.quantity(amount.taken_back),
+                })}
+              </Subline>
             )}
           </td>
           <td className="sr-recall-figure">
@@ -119,7 +123,7 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
               {amount &&
                 (amount.possible && !amount.affected.value
                   ? "?"
-                  : f.quantity(withReturns(amount, actions ? undefined : amount.recovered)))}
+                  : f.quantity(actions ? amount.affected : heldNow(amount)))}
             </strong>
           </td>
           {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
@@ -148,11 +152,11 @@ export function Holders({ holdings, actions, onInclude, recall }: UncertainLotsP
   if (lots.length === 0 && (gaps.some(isUncertainLot) || holdings.excluded)) return uncertain;
   if (lots.length === 0 && !holdings.possible_holders)
     return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
-  const figures = ["recall.affected", "recall.recovered"];
+  const figures = ["recall.held-now", "recall.affected", "recall.recovered"];
   const labels = [
     "recall.held-by",
     "fields.product",
-    ...(actions ? [...figures, "recall.answer"] : ["recall.affected"]),
+    ...(actions ? ["recall.affected", "recall.recovered", "recall.answer"] : ["recall.held-now"]),
   ];
   const holders = [...(actions ? addressees(holdings) : customers), ...(own.lines.length ? [own] : [])];
   return (

@@ -153,7 +153,7 @@ it("suggests closing a recall that all have finished, and shows returns in our s
   renderApp(READY_SESSION, "#/recall/1", {
     "recall-case": () => ({ summary, scope: {}, holdings: { ...holdings, own, customers } }),
   });
-  expect((await screen.findAllByTestId("recall-holder"))[1]).toHaveTextContent(/returns of 15 pcs.*335 pcs/);
+  expect((await screen.findAllByTestId("recall-holder"))[1]).toHaveTextContent(/Plus returns of 15 pcs.*320 pcs/);
   expect(screen.getByTestId("recall-close")).toBeVisible();
   expect(screen.getByTestId("recall-letters")).toHaveAttribute("data-variant", "default");
 });
