@@ -1,12 +1,10 @@
 // Shows how many of our shops' consumers a recall reaches, and saves their mailing list with the notices.
 
 import { Button } from "@mantine/core";
-import { useEffect, useRef } from "react";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { ButtonRow, Paragraph, Section, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
-import { replaceRoute, useRoute } from "../../shared/route";
 import { saveFile } from "../../shared/saving";
 
 export function Consumers({ id, isMain }: { id: string; isMain: boolean }) {
@@ -15,14 +13,6 @@ export function Consumers({ id, isMain }: { id: string; isMain: boolean }) {
   const { data, error } = useCall({ call: "parcels-recall", id }, { fresh: true });
   const made = useCallMutation<"parcels-recall-mailing">((file) => saveFile(file.name, file.content));
   const save = () => made.mutate({ call: "parcels-recall-mailing", id, language });
-  // The review asks for the file through the address, which must not ask again when it is reloaded.
-  const isAsked = useRef(useRoute().query.get("save") === "mailing");
-  useEffect(() => {
-    if (!isAsked.current || !data?.orders) return;
-    isAsked.current = false;
-    replaceRoute(["recall", id]);
-    save();
-  });
   if (!data?.orders) return <ErrorBanner error={error} />;
   const names = new Intl.DisplayNames(language, { type: "language" });
   const list = (tags: string[]) => tags.map((tag) => names.of(tag)).join(", ");

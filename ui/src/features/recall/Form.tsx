@@ -182,6 +182,8 @@ function Inputs({ about, templates, values, problems, set, review }: InputsProps
         {t("recall.conditions")}
       </UnfoldButton>
       {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
+      <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
+      <ContactWarning terms={values as Partial<RecallTerms>} />
       <Risks {...{ templates, values, problems, set, review }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">
@@ -189,8 +191,6 @@ function Inputs({ about, templates, values, problems, set, review }: InputsProps
       </UnfoldButton>
       {showsWording && <Fields {...shared} me={me} fields={WORDING} set={set} />}
       {hasFewRemedies && <Warning>{t("recall.remedies-few")}</Warning>}
-      <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
-      <ContactWarning terms={values as Partial<RecallTerms>} />
     </div>
   );
 }
@@ -217,8 +217,8 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
     flushSync(() => form.change(entered));
     submitWith(entered);
   };
-  // With goods and contact given, only the risk is left to choose.
-  const review = scope && values.contact && !values.reason ? reviewAtOnce : undefined;
+  // With the goods given, only the risk is left to choose. The review warns of a missing contact.
+  const review = scope && !values.reason ? reviewAtOnce : undefined;
   useShortcuts({ "ctrl+enter": submit }, !prepared);
   if (prepared)
     return <RecallReviewScreen prepared={prepared} draft={draft.id.current} onBack={() => setPrepared(null)} />;

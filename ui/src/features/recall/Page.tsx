@@ -23,6 +23,7 @@ import { NoticeBlock } from "./NoticeBlock";
 import { addressees } from "./PossibleHolders";
 import { OutdatedPassports, PagesWithRecall } from "./PublishedPages";
 import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
+import { SavedOnSigning } from "./SavedOnSigning";
 import { type IncludeLots, isUncertainLot } from "./UncertainLots";
 
 function MenuButton(props: {
@@ -277,6 +278,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
     );
   const status = (
     <>
+      <SavedOnSigning id={id} />
       <OutdatedPassports />
       {stage === "open" && <PagesWithRecall id={id} />}
       {!isWithdrawn && <Consumers id={id} isMain={nextStep(page) === "mailing"} />}

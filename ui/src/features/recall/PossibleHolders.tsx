@@ -8,7 +8,7 @@ import { routeUrl, subjectUrl } from "../../shared/route";
 /** Orders and invoices that are linked for one holder; the spreadsheet has all. */
 const MAX_SALES = 5;
 
-export const isShopHolder = ({ id }: ImpactHolder) => id.includes(":webshop.");
+const isShopHolder = ({ id }: ImpactHolder) => id.includes(":webshop.");
 
 /** All who must be told, whether or not their lot is known. */
 export const addressees = ({ customers, possible = [] }: RecallHoldings) => [...customers, ...possible];

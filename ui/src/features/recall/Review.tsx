@@ -11,7 +11,7 @@ import { useLocale } from "../../shared/format";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { saveFile } from "../../shared/saving";
 import { AffectedLots, Holders } from "./Holdings";
-import { isShopHolder } from "./PossibleHolders";
+import { addressees } from "./PossibleHolders";
 
 export const RECALL_KIND = "supply-chain.recalled";
 const PASSPORT_EFFECT = /^consequence\.recall-(passports|old-ledger|not-from-here)$/;
@@ -78,10 +78,12 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
   const { t } = useLocale();
   const { id, review, holdings } = props.prepared;
   const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
-  const hasConsumers =
-    holdings.customers.some((holder) => holder.is_shop) || Boolean(holdings.possible_holders?.some(isShopHolder));
+  const hasConsumers = addressees(holdings).some((holder) => holder.is_shop);
+  const needsLetters = addressees(holdings).some((holder) => !holder.is_shop && !holder.has_app);
   const [savesMailing, setSavesMailing] = useState(hasConsumers);
-  const query = savesMailing ? { save: "mailing" } : undefined;
+  const [savesLetters, setSavesLetters] = useState(needsLetters);
+  const save = [savesLetters && "letters", savesMailing && "mailing"].filter(Boolean).join(",");
+  const query = save ? { save } : undefined;
   const summary = (
     <article className="sr-card" data-testid="recall-summary">
       <h2>{t("recall.title")}</h2>
@@ -89,6 +91,14 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       {signed && <ContactWarning terms={signed.terms} />}
       <Hint>{t("recall.public")}</Hint>
       <PassportWarnings review={review} />
+      {needsLetters && (
+        <Checkbox
+          mt={12}
+          label={t("recall.letters-after")}
+          checked={savesLetters}
+          onChange={() => setSavesLetters(!savesLetters)}
+        />
+      )}
       {hasConsumers && (
         <Checkbox
           mt={12}

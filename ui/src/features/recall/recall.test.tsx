@@ -87,8 +87,12 @@ it("takes the wording of a risk that was chosen on the lot's page", async () => 
   ]);
 });
 
-it("reviews in the user's language first, and saves the consumers' mailing once on signing", async () => {
-  const ofShop = { ...holdings, customers: [{ ...holding("s", "Shop"), is_shop: true }] };
+it("reviews in the user's language first, and saves letters and mailing once on signing", async () => {
+  const ofShop = {
+    ...holdings,
+    customers: [{ ...holding("s", "Shop"), is_shop: true }],
+    possible: [holding("p", "Kiosk")],
+  };
   const fields = { recall_case: { terms: { ...terms, reason: { de: "Es brennt", en: "It burns" } } } };
   const payload = { kind: "supply-chain.recalled.1", body: {} };
   const records = [{ payload, subjects: [], documents: [], consequences: [], private: { fields } }];
@@ -99,6 +103,7 @@ it("reviews in the user's language first, and saves the consumers' mailing once 
     sign: () => ({ records: [] }) as never,
     "recall-case": () => ({ summary, scope: { subjects: [LOT] }, holdings: ofShop }) as never,
     "parcels-recall": () => ({ orders: 1, languages: [], untranslated: [], in_english: [] }) as never,
+    "recall-paper": () => new Promise(() => undefined),
     "parcels-recall-mailing": () => new Promise(() => undefined),
   });
   await userEvent.click(await screen.findByRole("button", { name: "Review: Fire or overheating" }));
@@ -107,6 +112,8 @@ it("reviews in the user's language first, and saves the consumers' mailing once 
   await userEvent.click(screen.getByTestId("sign"));
   await screen.findByTestId("recall-mailing");
   await expect.poll(() => requestsOf(transport, "parcels-recall-mailing")).toMatchObject([{ id: "1" }]);
+  expect(requestsOf(transport, "recall-paper")).toMatchObject([{ id: "1", paper: "letters" }]);
+  expect(screen.getAllByTestId("recall-progress")).toHaveLength(2);
   expect(location.hash).toBe("#/recall/1");
 });
 
