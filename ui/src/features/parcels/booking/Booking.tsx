@@ -5,7 +5,7 @@ import { useLocalStorage } from "@mantine/hooks";
 import { useRef, useState } from "react";
 import type { BookingTemplate } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Paragraph, SecondaryButton, SubmitForm, Warning } from "../../../components/Blocks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { saveFiles } from "../../../shared/saving";
@@ -46,6 +46,7 @@ function SaveSheet({ orders, template }: { orders: string[]; template: string | 
       {made && !isWithheld && (
         <>
           <Paragraph role="status">{t("booking.written", { number: made.parcels })}</Paragraph>
+          {made.parcels > 0 && <Hint>{t("booking.numbers-next")}</Hint>}
           <Problems problems={made.warnings} title="parcel-batch.to-check" />
           <Problems problems={made.problems} />
           {made.forceable.length > 0 && (
