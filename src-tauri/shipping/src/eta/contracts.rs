@@ -46,25 +46,49 @@ pub(super) struct Deadline {
     pub(super) number: String,
     pub(super) party: LocalText,
     pub(super) by: Time,
-    /// The way from the order's place to the shipment's destination, which does not count.
-    pub(super) onward_millis: i64,
+    timing: Timing,
     order: OrderView,
     contract: Option<Arc<State>>,
 }
 
-/// The time from a stop to the destination; 0 if it is not known. The shortest that was ever stated counts, since a
-/// delay that is entered only for the destination may have arisen before the stop.
-fn onward_millis(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) -> Result<i64> {
+impl Deadline {
+    /// The last arrival at the destination that is sure to meet it.
+    pub(super) fn last_arrival_millis(&self) -> i64 {
+        match self.timing {
+            Timing::Ahead(millis) => self.by.millis() + millis,
+            Timing::At(eta) if eta > self.by => 0,
+            Timing::At(_) => i64::MAX,
+            Timing::Unknown => self.by.millis(),
+        }
+    }
+}
+
+/// When a shipment reaches the place that an order names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Timing {
+    /// So many milliseconds before its destination.
+    Ahead(i64),
+    /// Only that place has an ETA.
+    At(Time),
+    /// It is a stop on the way without an ETA.
+    Unknown,
+}
+
+/// Of the times from the stop to the destination, the shortest that was ever stated counts, since a delay that is
+/// entered only for the destination may have arisen before the stop.
+fn timing(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) -> Result<Timing> {
     let records = pending.history(shipment)?;
     let mut stated = Vec::new();
     let mut is_on_the_way = false;
+    let mut stop_eta = None;
     for plan in records.iter().filter_map(|record| plan_of(&record.payload)) {
         let leg = plan.legs.iter().rev().skip(1).find(|leg| is_same_place(&leg.to, stop));
         is_on_the_way = leg.is_some();
-        stated.extend(leg.and_then(|leg| leg.arrives).zip(plan.eta));
+        stop_eta = leg.and_then(|leg| leg.arrives);
+        stated.extend(stop_eta.zip(plan.eta.or_else(|| plan.legs.last()?.arrives)));
     }
     if !is_on_the_way {
-        return Ok(0);
+        return Ok(Timing::Ahead(0));
     }
     if let Some(progress) = containers::progress(pending, shipment)?
         && progress
@@ -72,17 +96,22 @@ fn onward_millis(pending: &PendingView<'_>, shipment: &Subject, stop: &Place) ->
             .as_ref()
             .is_some_and(|port| is_same_place(port, stop))
     {
-        stated.extend(
-            progress
-                .eta
-                .map(|eta| eta.time)
-                .zip(progress.final_eta.map(|eta| eta.time)),
-        );
+        let at_port = progress.eta.map(|eta| eta.time);
+        // A job's only ETA is that at the port of discharge.
+        if stated.is_empty() && stop_eta.is_none() && progress.final_eta.is_none() {
+            return Ok(Timing::Ahead(0));
+        }
+        stop_eta = at_port.or(stop_eta);
+        stated.extend(at_port.zip(progress.final_eta.map(|eta| eta.time)));
     }
     let spans = stated
         .into_iter()
         .map(|(at_stop, at_end)| at_end.millis() - at_stop.millis());
-    Ok(spans.min().unwrap_or(0).max(0))
+    Ok(match (spans.min(), stop_eta) {
+        (Some(span), _) => Timing::Ahead(span.max(0)),
+        (None, Some(eta)) => Timing::At(eta),
+        (None, None) => Timing::Unknown,
+    })
 }
 
 /// The deadlines that depend on a shipment's arrival, as far as they are `wanted`.
@@ -111,7 +140,7 @@ pub(super) fn deadlines(
             number: order.number.clone(),
             party: names::display_name(workspace, other)?,
             by: terms.by,
-            onward_millis: onward_millis(pending, shipment, &terms.place)?,
+            timing: timing(pending, shipment, &terms.place)?,
             order,
             contract: None,
         };
@@ -136,14 +165,21 @@ pub(crate) fn contracts_at_risk(
 ) -> Result<Vec<ContractAtRisk>> {
     let workspace = pending.workspace;
     let mut found = Vec::new();
-    for deadline in deadlines(pending, shipment, |by| by < arrival)? {
+    for deadline in deadlines(pending, shipment, |_| true)? {
         // The goods are not at the order's place yet.
         let earliest = workspace.clock.now().min(arrival);
-        let arrival = arrival.plus_millis(-deadline.onward_millis).max(earliest);
+        let arrival = earliest.max(match deadline.timing {
+            Timing::Ahead(millis) => arrival.plus_millis(-millis),
+            Timing::At(eta) => eta,
+            Timing::Unknown => arrival,
+        });
         if arrival <= deadline.by {
             continue;
         }
-        let [share, accrued] = [arrival, earliest].map(|at| match deadline.contract.as_deref() {
+        // The arrival at a later place is only an upper bound, and no ground for a penalty.
+        let is_unknown = deadline.timing == Timing::Unknown;
+        let charged_until = if is_unknown { earliest } else { arrival };
+        let [share, accrued] = [charged_until, earliest].map(|at| match deadline.contract.as_deref() {
             Some(State::Contract(contract)) => late_share(contract, at),
             _ => Bps(0),
         });
@@ -156,6 +192,7 @@ pub(crate) fn contracts_at_risk(
             share,
             penalty: share_of_total(workspace, &deadline.order, share)?,
             accrued,
+            lacks_eta_at: deadline.order.delivery.filter(|_| is_unknown).map(|terms| terms.place),
         });
     }
     Ok(found)

@@ -79,7 +79,7 @@ fn watch(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
         derivation.relate_ranked(
             DEADLINE_AHEAD,
             &json!(situation).to_string(),
-            deadline.by.millis() + deadline.onward_millis,
+            deadline.last_arrival_millis(),
             Some(data),
         );
     }

@@ -91,6 +91,10 @@ pub struct ContractAtRisk {
     pub penalty: Option<Money>,
     /// The part of `share` that has accrued so far.
     pub accrued: Bps,
+    /// The order's place, if it is a stop without an ETA. `days_late` is then the most that it can be.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub lacks_eta_at: Option<Place>,
 }
 
 /// Where the risk of loss or damage passes from seller to buyer.

@@ -32,6 +32,7 @@ pub(super) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEff
     }
     let effect = |risk: ContractAtRisk| {
         let effect = match &risk.penalty {
+            _ if risk.lacks_eta_at.is_some() => effect_message("consequence.eta-stop-unknown", [("party", risk.party)]),
             Some(penalty) => {
                 let amount = values::money(penalty);
                 effect_message("consequence.eta-penalty", [("party", risk.party), ("amount", amount)])

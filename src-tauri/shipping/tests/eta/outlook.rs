@@ -308,3 +308,35 @@ fn the_way_beyond_the_place_of_the_order_does_not_count(trade: &TradeFixture, mu
     let bulk = call_ok(&trade.app, json!({ "call": "bulk-preview", "input": input }));
     assert_eq!(bulk["lines"][0]["contracts_at_risk"][0]["days_late"], 2);
 }
+
+#[test]
+fn a_deadline_is_judged_only_by_the_eta_of_its_own_place() {
+    let trade = TradeFixture::new();
+    let seller = &trade.seller;
+    let order = entered_order_body(&trade, &create_goods(&trade).0);
+    trade.submit(seller, "marketplace.order-entered", order.clone(), json!({}));
+    let deadline: Time = order["delivery"]["by"].as_str().unwrap().parse().unwrap();
+    let late = json!(deadline.plus_millis(2 * DAY_MILLIS));
+    let plan = |number: &str| {
+        json!({ "number": number, "consignor": { "party": seller }, "consignee": order["buyer"],
+            "orders": [TradeFixture::subject("order", seller, "T-E")],
+            "legs": [{ "from": xian(), "to": duisburg(), "mode": "rail" },
+                { "from": duisburg(), "to": place("Madrid", "ESMAD"), "mode": "truck" }] })
+    };
+    let risk = |planned: Value| {
+        let shipment = TradeFixture::subject("shipment", seller, planned["number"].as_str().unwrap());
+        trade.submit(seller, "logistics.shipment-planned", planned, json!({}));
+        call_ok(&trade.app, json!({ "call": "shipment-outlook", "shipment": shipment }))["contracts"][0].take()
+    };
+    let mut at_stop = plan("STOP");
+    at_stop["legs"][0]["arrives"] = late.clone();
+    assert_eq!(risk(at_stop)["days_late"], 2);
+    assert!(
+        watched(&trade.app, "deadline-at-risk")
+            .iter()
+            .any(|entry| entry["row"]["number"] == "STOP")
+    );
+    let mut at_end = plan("END");
+    at_end["eta"] = late;
+    assert_eq!(risk(at_end)["lacks_eta_at"]["locode"], "DEDUI");
+}

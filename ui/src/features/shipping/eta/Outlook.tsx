@@ -93,7 +93,9 @@ export function ContractsAtRisk({ contracts }: { contracts: ContractAtRisk[] }) 
           {" · "}
           {joinParts(
             f.local(one.party),
-            t("outlook.deadline", { day: f.day(one.by), count: one.days_late }),
+            one.lacks_eta_at
+              ? t("outlook.stop-unknown", { day: f.day(one.by), place: f.town(one.lacks_eta_at) })
+              : t("outlook.deadline", { day: f.day(one.by), count: one.days_late }),
             one.share > 0 && t("outlook.penalty", { amount: one.penalty ? f.money(one.penalty) : f.share(one.share) }),
             one.accrued > 0 && t("outlook.accrued", { share: f.share(one.accrued) }),
           )}
