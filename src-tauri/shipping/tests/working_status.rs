@@ -238,6 +238,15 @@ fn a_repeated_job_is_left_out_with_its_dates_and_stays_out() {
 }
 
 #[test]
+fn a_repeated_job_is_found_a_thousand_rows_below() {
+    let firm = forwarder();
+    let rows = Vec::from_iter((0..=1_000).map(|at| format!("J{at},QDH-{},sea,Lux,Weber,Yantian,Hamburg", at % 1_000)));
+    let sheet = format!("Job No,HBL,Mode,Shipper,Consignee,From,To\n{}\n", rows.join("\n"));
+    let seen = preview(firm.app(), "jobs.csv", sheet.as_bytes(), Some("shipments"));
+    assert!(seen.to_string().contains("repeated-job:j1000"), "{}", seen["report"]);
+}
+
+#[test]
 fn a_container_back_in_the_terminal_alerts_and_keeps_its_free_time() {
     let firm = forwarder();
     book(&firm, &["JOB1,TGHU4810373", "JOB2,TGHU4810748"], -10);

@@ -2,9 +2,10 @@
 //! it, the sheet can be read in independent sections.
 
 use super::partners::named::PartnerCountries;
-use super::rows::SheetReader;
+use super::rows::{RowParser, SheetReader};
 use formats::fields::SheetKind;
 use formats::table::Cell;
+use node::number_key;
 use std::collections::{BTreeMap, HashMap};
 use systems::shared::codes::Gtin;
 
@@ -21,14 +22,22 @@ pub(super) struct Survey {
     pub(super) groups: VariantGroups,
     /// The rows whose GTIN another row claims too, with its fourteen digits.
     pub(super) shared_gtins: BTreeMap<u32, String>,
-    /// Positions in the table's rows. Rows with the same number are in one section, however far apart they are.
+    /// Positions in the table's rows. Rows of one number or job are in one section, however far apart they are.
     pub(super) sections: Vec<Vec<usize>>,
+}
+
+/// The numbers that two rows share if one repeats the other's job. None if it has too few to tell.
+fn job_numbers(row: &RowParser<'_>) -> Option<[Option<String>; 3]> {
+    let numbers = ["bill_of_lading", "container", "reference"].map(|field| row.text(field).as_deref().map(number_key));
+    matches!(numbers, [Some(_), _, _] | [_, Some(_), Some(_)]).then_some(numbers)
 }
 
 impl Survey {
     pub(super) fn of(reader: &SheetReader<'_>) -> Self {
         let mut survey = Self::default();
         let mut sections = HashMap::new();
+        let mut jobs = HashMap::new();
+        let mut above = 0;
         let mut gtins = BTreeMap::new();
         for (position, (number, cells)) in reader.table.rows.iter().enumerate() {
             let mut row = reader.row(*number, cells);
@@ -36,9 +45,14 @@ impl Survey {
                 survey.sections.push(Vec::new());
             }
             let last = survey.sections.len() - 1;
-            let section = row
-                .text("number")
-                .map_or(last, |id| *sections.entry(id).or_insert(last));
+            let section = match row.text("number") {
+                Some(id) => *sections
+                    .entry(id)
+                    .or_insert_with(|| job_numbers(&row).map_or(last, |job| *jobs.entry(job).or_insert(last))),
+                None if row.only_adds_container() => above,
+                None => last,
+            };
+            above = section;
             survey.sections[section].push(position);
             if reader.sheet == SheetKind::Shipments {
                 row.collect_countries(&mut survey.countries);
