@@ -352,3 +352,14 @@ fn a_name_on_a_sanctions_list_is_noted_in_the_preview() {
         assert_eq!(note_values(&report, "import.sanctions-hit"), [name], "{file}");
     }
 }
+
+#[test]
+fn a_country_that_cannot_be_compared_or_stored_gives_a_warning() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    run(&app, "orders", &orders(&["A,Nova,,"]), json!({}));
+    for row in ["S1;Nova;DE;DEHAM", "S2;Nova;PL;DEHAM"] {
+        let report = run(&app, "shipments", &shipments(&[row]), json!({}));
+        assert_eq!(problems(&report["doubtful"]), ["2 consignee import.name-only Nova"]);
+    }
+}

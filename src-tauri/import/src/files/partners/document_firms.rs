@@ -2,7 +2,7 @@
 
 use super::completion::Completion;
 use super::likeness::Likeness;
-use super::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
+use super::matching::{FIRM_ASSUMED, NAME_ONLY, NAMESAKE_CREATED};
 use crate::files::context::{Context, Firm};
 use crate::files::rows::{Remark, RowParser};
 use base::convert::any_language;
@@ -120,16 +120,30 @@ impl Context<'_> {
         if (is_abroad || is_open || likeness == Likeness::Doubtful) && matches!(who, PartyRef::Partner(_)) {
             row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(&found));
         }
+        let is_compared = (seat.is_empty() || !self.firms.country(who).is_empty())
+            && (cells.address.is_none() || likeness != Likeness::Possible);
+        if !is_compared && !self.may_complete(who) && self.firms.is_known_by_name(who) {
+            row.warn_of_stored(cells.field, &name, NAME_ONLY, self.firms.describe(&found));
+        }
+        self.claim_number(who, &name, number, seat);
+        self.completed_firm(who, cells, seat)
+    }
+
+    /// Whether what a row states of this firm can be stored with it.
+    fn may_complete(&self, who: &PartyRef) -> bool {
+        let is_sealed = matches!(who, PartyRef::Partner(partner) if is_sealed_partner(partner));
+        is_sealed && self.may_amend_partners && self.firms.is_active(who)
+    }
+
+    fn claim_number(&mut self, who: &PartyRef, name: &str, number: Option<&str>, seat: &str) {
         if self.firms.claim(who, number, seat) {
-            let is_sealed = matches!(who, PartyRef::Partner(partner) if is_sealed_partner(partner));
-            let code = if is_sealed && self.may_amend_partners && self.firms.is_active(who) {
+            let code = if self.may_complete(who) {
                 "import.numbers-stored"
             } else {
                 "import.numbers-unknown"
             };
             self.note(code, format!("{name} ({})", number.unwrap_or_default()));
         }
-        self.completed_firm(who, cells, seat)
     }
 
     /// The firm with what the row states of it, which then counts for later rows and files.

@@ -22,6 +22,8 @@ use workspace::query::pending::PendingView;
 
 /// The warning on a row that gets a firm although something speaks against it.
 pub(in crate::files) const FIRM_ASSUMED: &str = "import.firm-assumed";
+/// The warning that a row states a country or address which its partner lacks and does not get.
+pub(in crate::files) const NAME_ONLY: &str = "import.name-only";
 /// The warning on a row that creates a partner with the name of a known one.
 pub(in crate::files) const NAMESAKE_CREATED: &str = "import.namesake-created";
 /// Firms that one warning names.
@@ -286,6 +288,11 @@ impl PartnerDirectory {
 
     pub(in crate::files) fn is_numbered(&self, who: &PartyRef) -> bool {
         self.firms.get(who).is_some_and(|known| known.is_numbered)
+    }
+
+    /// Whether it is a partner without a number of the user's.
+    pub(in crate::files) fn is_known_by_name(&self, who: &PartyRef) -> bool {
+        matches!(who, PartyRef::Partner(_)) && !self.is_numbered(who)
     }
 
     pub(in crate::files) fn is_active(&self, who: &PartyRef) -> bool {

@@ -1,6 +1,6 @@
 //! Replaces the firms of a shipment row by known ones, and names the partners that it needs.
 
-use crate::files::partners::matching::{FIRM_ASSUMED, NAMESAKE_CREATED, PartnerDirectory};
+use crate::files::partners::matching::{FIRM_ASSUMED, NAME_ONLY, NAMESAKE_CREATED, PartnerDirectory};
 use crate::files::partners::named::{COUNTRY_NEEDED, FirmClues, SHIPMENT_SIDES};
 use crate::files::rows::{Remark, ValidRow};
 use base::convert::any_language;
@@ -92,7 +92,11 @@ fn choose(
             };
             let is_doubtful =
                 (clues.is_doubtful || is_guessed) && !is_by_number && matches!(only, PartyRef::Partner(_));
-            let doubt = is_doubtful.then(|| (FIRM_ASSUMED, directory.describe(std::slice::from_ref(only))));
+            let is_uncompared = clues.is_stated_in_row && seat.is_empty() && directory.is_known_by_name(only);
+            let code = is_doubtful
+                .then_some(FIRM_ASSUMED)
+                .or(is_uncompared.then_some(NAME_ONLY));
+            let doubt = code.map(|code| (code, directory.describe(std::slice::from_ref(only))));
             (Some(only.clone()), doubt)
         }
         several => {
