@@ -585,6 +585,7 @@ error_codes! {
     PartnerFileProduct = "partner-file.product",
     PartnerFileProductCode = "partner-file.product-code",
     PartnerFileProductMass = "partner-file.product-mass",
+    PartnerFileSerialsOmitted = "partner-file.serials-omitted",
     PartnerFileReceiptWithdrawn = "partner-file.receipt-withdrawn",
     PartnerFileOwnReceipt = "partner-file.own-receipt",
     PartnerFileSameLedger = "partner-file.same-ledger",

@@ -218,6 +218,9 @@ pub struct Lot {
     /// Runs of serial numbers: the first, and how many.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub serials: Vec<(String, u32)>,
+    /// How many serial numbers did not fit into the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub omitted_serials: Option<u32>,
     /// The number on its cartons, if that is not the number of `id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,

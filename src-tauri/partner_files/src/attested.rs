@@ -311,6 +311,7 @@ impl Reader<'_> {
                 made: lot.at.clone()?,
                 place: place(&shipment.origin),
                 serials: Vec::new(),
+                omitted_serials: None,
                 number: Some(attested_number(lot))
                     .filter(|number| *number != workspace::query::names::number_of(&lot.subject)),
                 expires: None,

@@ -47,6 +47,7 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
                 advised: Quantity::from_millionths(state.made, state.unit),
                 left: Quantity::from_millionths(state.left, state.unit),
                 serials: runs.map(|run| run_text(run, "–")).collect(),
+                omitted_serials: links.by.values().find_map(|link| link.omitted_serials),
             });
         }
     }

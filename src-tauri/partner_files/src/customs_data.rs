@@ -69,7 +69,7 @@ pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -
     intake.store_link(&ours, link, None)
 }
 
-/// Whether a warning is one of [`compare`]. Home repeats these, so they need not hold up a file.
+/// Whether a warning is one of [`compare`].
 pub(super) fn is_difference(warning: &UserError) -> bool {
     warning.code == ErrorCode::PartnerFileProductCode || warning.code == ErrorCode::PartnerFileProductMass
 }

@@ -410,6 +410,7 @@ fn lots(
             }),
             place: leg.from.clone(),
             serials: Vec::new(),
+            omitted_serials: None,
         };
         advice::add_lot(&mut lots, lot);
     }

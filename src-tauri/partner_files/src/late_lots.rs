@@ -256,6 +256,7 @@ fn adopt(
         link.number.clone_from(&theirs.number);
         if !intake.file.is_plain {
             link.serials.clone_from(&theirs.serials);
+            link.omitted_serials = theirs.omitted_serials;
         }
         intake.save_link(&ours.lot, &theirs.id, link, None)?;
     }

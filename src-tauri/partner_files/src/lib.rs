@@ -43,7 +43,7 @@ mod third_firms;
 pub mod types;
 
 use base::convert::{decode_base64, parse_anchor};
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use file::PartnerFile;
 use formats::spelling::spelling_key;
 use intake::Intake;
@@ -180,7 +180,12 @@ pub fn take_unattended(
     let can_pass = planned
         .warnings
         .iter()
-        .all(|warning| !confirmed_only && customs_data::is_difference(warning));
+        .all(|warning| !confirmed_only && is_repeated_later(warning));
     let is_clear = planned.pinned && planned.conflict.is_none() && can_pass;
     is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
+}
+
+/// Whether Home or a page repeats a warning, so that it need not hold up a file.
+fn is_repeated_later(warning: &UserError) -> bool {
+    customs_data::is_difference(warning) || warning.code == ErrorCode::PartnerFileSerialsOmitted
 }

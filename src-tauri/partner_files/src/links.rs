@@ -58,6 +58,9 @@ pub(super) struct Link {
     pub customs_data: Option<CustomsData>,
     /// The runs of serial numbers in a lot.
     pub serials: Vec<(String, u32)>,
+    /// How many serial numbers did not fit into the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub omitted_serials: Option<u32>,
     /// The hash of its goods receipt.
     pub receipt: Option<Hash>,
     /// Our orders and shipments for which that receipt states quantities.

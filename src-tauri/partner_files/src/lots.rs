@@ -168,6 +168,10 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
     let stated = file.advice.shipment.as_ref();
     let shipment = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten();
     for lot in &file.advice.lots {
+        if lot.omitted_serials.is_some() {
+            let warning = ErrorCode::PartnerFileSerialsOmitted.with("number", lot.carton_number());
+            intake.report.warnings.push(warning);
+        }
         let ids = Ids {
             id: lot.shipment.clone(),
             yours: None,
@@ -230,6 +234,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     };
     if !intake.file.is_plain {
         link.serials.clone_from(&lot.serials);
+        link.omitted_serials = lot.omitted_serials;
     }
     note_shipment(intake, &ours, shipment, outcome)?;
     let goods = vec![(number_of(&product), quantity)];

@@ -43,6 +43,8 @@ pub(super) fn add_shipped(
         let runs = runs_of(by_lot.remove(&lot.id).unwrap_or_default());
         if let Some(rest) = room.checked_sub(runs.len()) {
             (lot.serials, room) = (runs, rest);
+        } else {
+            lot.omitted_serials = Some(runs.iter().map(|(_, count)| count).sum());
         }
     }
     Ok(())

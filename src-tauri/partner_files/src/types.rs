@@ -191,4 +191,8 @@ pub struct BoughtInLot {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
     pub serials: Vec<String>,
+    /// How many serial numbers did not fit into the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub omitted_serials: Option<u32>,
 }

@@ -622,3 +622,19 @@ fn an_order_that_comes_after_its_shipment_is_linked_to_it() {
     assert_eq!(purchase["view"]["shipments"][0]["holds"], json!([pieces(60)]));
     assert_eq!(outcomes(&take(&buyer, &file)), "shipment same, lot same");
 }
+
+#[test]
+fn serial_numbers_that_do_not_fit_into_a_file_are_reported() {
+    let sale = Sale::new(json!({}));
+    let seller = &sale.seller;
+    make(seller, "BIG", &product(seller, "PLUG", "Plug"), 2_002);
+    let source = json!({ "range": { "first": "N0001", "count": 2_002 } });
+    seller.call(json!({ "call": "serials-issue", "subject": "BIG", "source": source }));
+    let shipment = ship(seller, "S-2", &sale.to_buyer, &[("BIG", 1_001)]);
+    let even = Vec::from_iter((1..=1_001).map(|at| format!("N{:04}", 2 * at)));
+    seller.call(json!({ "call": "shipment-serials-save", "shipment": shipment, "text": even.join("\n") }));
+    let report = import(&sale.buyer, &send(seller, &shipment, &sale.to_buyer), &json!({})).unwrap();
+    assert_eq!(report["warnings"][0]["code"], "partner-file.serials-omitted");
+    let page = open(&sale.buyer, &report["entries"][0]["id"]);
+    assert_eq!(page["bought_in"][0]["omitted_serials"], 1_001);
+}

@@ -102,7 +102,7 @@ fn take_if_clear(workspace: &Workspace, about: &Subject, mail: &Mail) -> Result<
         .entries
         .iter()
         .any(|entry| entry.kind != "lot" && entry.outcome == PartnerFileOutcome::New);
-    if report.warnings.iter().all(crate::customs_data::is_difference) && (is_ordered || !adds) {
+    if report.warnings.iter().all(crate::is_repeated_later) && (is_ordered || !adds) {
         take(workspace, about, &file, None).map(|_| None)
     } else {
         Ok(Some(report))

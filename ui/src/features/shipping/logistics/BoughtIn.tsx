@@ -19,7 +19,7 @@ export function BoughtIn({ view, lots }: { view: ShipmentView; lots?: BoughtInLo
       {!isHere && view.stage !== "cancelled" && <Hint>{t("partner-file.in-stock")}</Hint>}
       {differs && <Warning>{t("partner-file.short")}</Warning>}
       <PlainList>
-        {lots.map(({ lot, number, article, advised, left, serials }) => (
+        {lots.map(({ lot, number, article, advised, left, serials, omitted_serials }) => (
           <li key={lot}>
             <Link href={subjectUrl(lot)}>{number}</Link>{" "}
             {joinParts(article, f.quantity(advised), isHere && t("stock.on-hand", { quantity: f.quantity(left) }))}{" "}
@@ -28,6 +28,7 @@ export function BoughtIn({ view, lots }: { view: ShipmentView; lots?: BoughtInLo
                 <SecondaryButton onClick={() => count(lot)}>{t("stock.count")}</SecondaryButton>
               </WhenUnlocked>
             )}
+            {omitted_serials && <div className="sr-warn">{t("errors.partner-file.serials-omitted", { number })}</div>}
             {serials && (
               <details>
                 <summary className="sr-soft">{t("partner-file.serials")}</summary>
