@@ -229,6 +229,6 @@ pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subje
         }
         cases.push(case);
     }
-    cases.extend(tables::all(workspace)?.into_iter().map(from_table));
+    cases.extend(tables::current(workspace)?.into_iter().map(from_table));
     Ok(cases)
 }

@@ -16,6 +16,7 @@ use base::i18n::translate;
 use base::replies::Done;
 use formats::spelling::spelling_key;
 use formats::text_table;
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -32,6 +33,10 @@ const MAX_NOTE_CHARS: usize = 2_000;
 /// Changed cells that a case names.
 const NAMED_CHANGES: usize = 5;
 
+/// Held from reading declarations until they are stored again.
+#[derive(Default)]
+struct Writing(Mutex<()>);
+
 /// A declaration from tables.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Stored {
@@ -41,6 +46,9 @@ pub(super) struct Stored {
     /// The MRN that the officer recorded.
     pub(super) mrn: Option<String>,
     pub(super) findings: Vec<RiskReason>,
+    /// The [`digest`] of the rule pack behind the findings.
+    #[serde(default)]
+    rules: String,
     pub(super) decisions: Vec<NotedDecision>,
 }
 
@@ -87,8 +95,32 @@ impl Stored {
     }
 }
 
-/// All of them by key.
-pub(super) fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
+fn digest(packs: &Packs) -> String {
+    ledger::Hash::of(json!(packs).to_string().as_bytes()).to_string()
+}
+
+/// All of them by key. Open ones are checked again if we, a colleague or an update have changed the rule pack.
+pub(super) fn current(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
+    let writing = workspace.extension::<Writing>();
+    let _turn = writing.0.lock();
+    let mut known = all(workspace)?;
+    let packs = crate::cases::packs(workspace)?;
+    let rules = digest(&packs);
+    let mut checked = Vec::new();
+    for (key, stored) in &mut known {
+        if stored.rules != rules && stored.decisions.last().is_none_or(|last| !last.decision.is_final()) {
+            stored.findings = findings(&stored.merged().0, &packs);
+            stored.rules.clone_from(&rules);
+            checked.push((key.clone(), json!(stored)));
+        }
+    }
+    if !checked.is_empty() {
+        workspace.local_store.put_all(NAMESPACE, checked.into_iter())?;
+    }
+    Ok(known)
+}
+
+fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
     let entries = workspace.local_store.list(NAMESPACE)?.into_iter();
     entries
         .map(|(key, value, _)| {
@@ -161,6 +193,8 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         });
         lines.rows.push(table.rows[row].clone());
     }
+    let writing = workspace.extension::<Writing>();
+    let _turn = writing.0.lock();
     let mut known = all(workspace)?;
     if known.len() + found.keys().filter(|key| !known.contains_key(*key)).count() > MAX_DECLARATIONS {
         return Err(ErrorCode::RiskTooMany.at("file").with("most", MAX_DECLARATIONS));
@@ -174,6 +208,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
         unknown: unknown.map(|column| column.name).collect(),
     };
     let packs = crate::cases::packs(workspace)?;
+    let rules = digest(&packs);
     let mut entries = Vec::new();
     for (key, (number, lines)) in found {
         let mut stored = known.remove(&key).unwrap_or_default();
@@ -187,6 +222,7 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
             opened.changed.push(number.clone());
         }
         stored.number = number;
+        stored.rules.clone_from(&rules);
         entries.push((key, json!(stored)));
     }
     opened.changed.sort();
@@ -196,7 +232,8 @@ pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<Open
 
 /// Takes back what a table said of declarations that have no decision. Those of other tables too stay, as these had them.
 pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
-    let packs = crate::cases::packs(workspace)?;
+    let writing = workspace.extension::<Writing>();
+    let _turn = writing.0.lock();
     let mut removed = Vec::new();
     let mut restored = Vec::new();
     let mut decided = 0;
@@ -207,7 +244,8 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclara
         } else if stored.tables.is_empty() {
             removed.push(key);
         } else {
-            stored.findings = findings(&stored.merged().0, &packs);
+            // It is checked again when it is read.
+            stored.rules.clear();
             restored.push((key, json!(stored)));
         }
     }
@@ -227,6 +265,8 @@ fn load(workspace: &Workspace, id: &str) -> Result<Stored> {
 }
 
 fn update(workspace: &Workspace, id: &str, change: impl FnOnce(&mut Stored)) -> Result<Done> {
+    let writing = workspace.extension::<Writing>();
+    let _turn = writing.0.lock();
     let mut stored = load(workspace, id)?;
     change(&mut stored);
     workspace.local_store.put(NAMESPACE, id, &json!(stored))?;

@@ -147,14 +147,14 @@ fn tables_are_checked_with_our_own_rule_pack() {
         .as_array_mut()
         .unwrap()
         .push(json!("towels"));
+    call_ok(
+        &app,
+        open_call("a.csv", b"Declaration;HS code;Description\nA1;630260;towels\n"),
+    );
     let file = encode_base64(pack.to_string().as_bytes());
     call_ok(
         &app,
         json!({ "call": "customs-rules-change", "part": "pack", "file": file }),
-    );
-    call_ok(
-        &app,
-        open_call("a.csv", b"Declaration;HS code;Description\nA1;630260;towels\n"),
     );
     assert_eq!(find(&app, "")["reasons"][0]["points"], 8);
 }
