@@ -91,6 +91,15 @@ fn play(office: &Office, number: usize, steps: &[Step]) -> Outcome {
     Ok(())
 }
 
+fn deliver_undeclared(office: &Office) -> Outcome {
+    let shipped = office.call(json!({ "call": "parcels-select", "filter": { "stage": "shipped" } }))?;
+    let orders = json!([shipped[0]]);
+    office.call(json!({ "call": "parcels-sent-from", "orders": orders, "country": "CN" }))?;
+    office.call(json!({ "call": "parcels-set-status", "orders": orders, "status": "delivered" }))?;
+    let listed = office.call(json!({ "call": "parcels-select", "filter": { "undeclared": "h7" } }))?;
+    same("undeclared after delivery", listed, orders)
+}
+
 fn erase_and_restore(office: &mut Office) -> Outcome {
     let parcels = office.call(json!({ "call": "parcels-select", "filter": { "stage": "shipped" } }))?;
     office.restore_after(|office| {
@@ -119,5 +128,6 @@ fn split_orders_equal_the_model_after_every_step() -> Outcome {
         play(&office, 1_001 + round, &steps)?;
         steps.rotate_left(1);
     }
+    deliver_undeclared(&office)?;
     erase_and_restore(&mut office)
 }
