@@ -73,6 +73,7 @@ function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; p
       ))}
       {preview.in_clear && <Warning>{t("erasure.in-clear")}</Warning>}
       {preview.backups > 0 && <Warning>{t("erasure.backups", { backups: f.number(preview.backups) })}</Warning>}
+      <Hint>{t("erasure.colleagues")}</Hint>
       <Hint>{t("erasure.unknowable")}</Hint>
       <ErrorBanner error={erase.error} />
       <FormFoot>
