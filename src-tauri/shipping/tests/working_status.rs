@@ -3,7 +3,8 @@
 use super::freight::{board, day, export, forwarder, on_home, take, texts};
 use super::waybills::make;
 use crate::testing::network::Machine;
-use crate::testing::read_model;
+use crate::testing::trade::{pieces, place};
+use crate::testing::{product_payload, read_model, test_profile};
 use crate::tests::import::files::preview::import_with;
 use crate::tests::import::files::run::preview;
 use serde_json::{Value, json};
@@ -327,4 +328,41 @@ fn a_slipped_eta_shows_against_the_first_until_it_is_settled() {
     assert_eq!(alerted_days(), "28 3", "the longest comes first");
     take(&firm, statuses(&firm, &[("TGHU4810373,Discharged,Hamburg,", -1)]));
     assert_eq!(under(&firm, "eta-slipped"), "JOB2");
+}
+
+#[test]
+fn an_order_is_late_until_its_last_container_arrives() {
+    let firm = forwarder();
+    let sign = |kind: &str, body: Value| firm.sign(kind, body, json!({}));
+    sign("supply-chain.product-defined.1", product_payload("A")["body"].take());
+    sign(
+        "parties.partner-named.1",
+        json!({ "number": "K", "profile": test_profile() }),
+    );
+    let us = json!({ "party": firm.party });
+    let customer = json!({ "partner": firm.subject("partner", "K") });
+    let port = place("Hamburg", "DEHAM");
+    let entered = json!({ "number": "SO", "buyer": customer, "seller": us,
+        "lines": [{ "product": firm.subject("product", "A"), "quantity": pieces(9) }],
+        "delivery": { "incoterm": "DAP", "place": port, "by": morning(&firm, -3)["time"] } });
+    sign("marketplace.order-entered.1", entered);
+    let plan = json!({ "number": "S", "consignor": us, "consignee": customer, "orders": [firm.subject("order", "SO")],
+        "container": "CSNU6101003", "more_containers": ["CSNU6101019"],
+        "cargo": { "description": "Lamps", "packages": 9 },
+        "legs": [{ "from": place("Yantian", "CNYTN"), "to": port, "mode": "vessel" }] });
+    sign("logistics.shipment-planned.1", plan);
+    let late_after = |rows: &[(&str, i64)]| {
+        take(&firm, statuses(&firm, rows));
+        let list = json!({ "call": "list", "table": "orders", "text": "", "chip": "all", "sort": "number",
+            "descending": false, "offset": 0, "limit": 1, "trade": true });
+        firm.call(list)["trade"][0]["days_late"].is_number()
+    };
+    assert!(late_after(&[
+        ("CSNU6101003,Departed,Yantian,MOON 1W", -30),
+        ("CSNU6101019,Rolled,Yantian,STAR 2W", -30),
+        ("CSNU6101019,Departed,Yantian,STAR 2W", -25),
+        ("CSNU6101003,Arrived,Hamburg,MOON 1W", -5),
+    ]));
+    assert!(!late_after(&[("CSNU6101019,Arrived,Hamburg,STAR 2W", -1)]));
+    read_model::assert_equals_rebuilt(firm.app());
 }

@@ -19,7 +19,11 @@ use crate::freight::port_of_discharge;
 use crate::tracking::journey::Journey;
 use crate::tracking::log::is_same_conveyance;
 use base::error::Result;
+use formats::gazetteer::is_same_place;
+use formats::incoterms::names_origin;
 use ledger::Subject;
+use systems::marketplace::records::Delivery;
+use systems::shared::order_terms::Incoterm;
 use types::{CargoStatus, ContainerProgress, ShipmentProgress};
 use workspace::query::pending::PendingView;
 use workspace::records::details::DetailsReader;
@@ -28,6 +32,23 @@ use workspace::records::details::DetailsReader;
 pub fn progress(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<ShipmentProgress>> {
     let reader = DetailsReader::sharing(pending)?;
     Ok(Journey::load(pending, &reader, shipment)?.as_ref().map(summarise))
+}
+
+impl ShipmentProgress {
+    /// Whether some containers have reached an order's place of delivery, and others have not.
+    pub(crate) fn is_part_delivered(&self, delivery: &Delivery) -> bool {
+        let is_at_port = self
+            .port_of_discharge
+            .as_ref()
+            .is_some_and(|port| is_same_place(port, &delivery.place));
+        let is_there = |cargo: &ContainerProgress| match delivery.incoterm {
+            Incoterm::FOB => cargo.departed.is_some() || cargo.status >= CargoStatus::OnBoard,
+            // The seller has handed a container over before it can be rolled.
+            incoterm if names_origin(incoterm) => true,
+            _ => cargo.is_at_end || (is_at_port && cargo.status >= CargoStatus::Arrived),
+        };
+        self.containers.iter().any(is_there) && !self.containers.iter().all(is_there)
+    }
 }
 
 pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {

@@ -13,8 +13,9 @@ mod sign_preview;
 
 use crate::working_status::delivery;
 use base::error::{Result, UserError};
-use ledger::Record;
+use ledger::{Record, Subject};
 use systems::Payload;
+use systems::marketplace::records::Delivery;
 use systems::view::Row;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
@@ -40,6 +41,11 @@ impl BusinessSystem for Logistics {
         (row.r#type == "shipment")
             .then(|| facts::read(pending, row))
             .transpose()
+    }
+
+    fn awaits_container(&self, pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {
+        let progress = crate::containers::progress(pending, shipment)?;
+        Ok(progress.is_some_and(|progress| progress.is_part_delivered(delivery)))
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {

@@ -1,7 +1,7 @@
 //! Says whether an order's delivery date still runs, and so whether the order can be late.
 //!
 //! The ledger knows quantities only from goods receipts. Until these, it takes any arrival for the whole delivery, so
-//! the contents of the shipments decide here.
+//! the contents and containers of the shipments decide here.
 
 use crate::billing::billed::millionths;
 use crate::consumers::is_shop_subject;
@@ -11,6 +11,8 @@ use crate::purchases::expected::goods_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
+use systems::State;
+use systems::logistics::state::Stage;
 use systems::shared::goods::PartyRef;
 use systems::view::{OrderView, Row};
 use workspace::open_ledger::Workspace;
@@ -55,9 +57,33 @@ fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     Ok(is_known && lacks_goods)
 }
 
+fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
+    let Some(delivery) = &view.delivery else {
+        return Ok(false);
+    };
+    let pending = PendingView::new(workspace);
+    for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
+        let shipment = parse_subject(&tracked.subject)?;
+        let state = pending.signed_state(&shipment)?;
+        if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered) {
+            continue;
+        }
+        for system in workspace.systems {
+            if system.awaits_container(&pending, &shipment, delivery)? {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
 /// The day after which the order is late; `None` if no goods are outstanding.
 pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
-    let is_running = row.status == "agreed" && (row.due.is_some() || if_here(is_short(workspace, view))? == Some(true));
+    let is_running = match row.status.as_str() {
+        "agreed" if row.due.is_some() || if_here(is_short(workspace, view))? == Some(true) => true,
+        "agreed" | "delivered" => if_here(awaits_container(workspace, view))? == Some(true),
+        _ => false,
+    };
     Ok(is_running.then(|| days::day_of_text(&view.by)))
 }
 
@@ -73,13 +99,14 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView) -> Result<Op
 /// Gives the row of a part-delivered order its delivery date. If the order cannot be read, its facts say so.
 pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
     if row.r#type == "order"
-        && row.status == "agreed"
+        && matches!(row.status.as_str(), "agreed" | "delivered")
         && row.due.is_none()
         && let Ok(order) = parse_subject(&row.subject)
         && is_shop_subject(pending, &order) == Ok(false)
         && let Ok(Some(View::Order(view))) = pending.view_with_outbox(&order)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)
     {
+        "agreed".clone_into(&mut row.status);
         row.due = Some(view.by);
     }
 }

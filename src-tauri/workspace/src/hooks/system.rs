@@ -14,6 +14,7 @@ use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::convert::parse_party;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject, Time};
+use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::{OrderView, Row};
 use systems::{KindId, Payload};
@@ -58,6 +59,11 @@ pub trait BusinessSystem: Sync {
     /// What a list shows beside a row of one of this system's types.
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         Ok(None)
+    }
+
+    /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.
+    fn awaits_container(&self, pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {
+        Ok(false)
     }
 
     /// Adds to the view of a detail page what its own records do not tell.
