@@ -118,9 +118,26 @@ impl Link<'_> {
                 "invoice": input, "replaces": replaces, "as_printed": true }),
             )?;
         }
+        if !is_typed && !self.is_member && replaces.is_none() && at == 1 {
+            self.enter_instalments(at, book)?;
+        }
         self.issue_invoice(at, replaces.as_deref(), book)?;
         if self.is_member || !is_typed {
             self.send(invoice.purchase, book)?;
+        }
+        Ok(())
+    }
+
+    /// As a list of open items leaves an invoice, just before its file comes.
+    fn enter_instalments(&self, at: usize, book: &Book) -> Outcome {
+        let invoice = &book.invoices[at];
+        let due = due_date(invoice.age);
+        let later = invoice.total() / 3;
+        for (suffix, amount) in [(String::new(), invoice.total() - later), (format!(" ({due})"), later)] {
+            let input = json!({ "number": book.number(at) + &suffix, "day": date(invoice.day), "due": due,
+                "total": { "amount": amount, "currency": invoice.currency() } });
+            self.office
+                .call(json!({ "call": "supplier-invoice-save", "order": self.supplier(), "invoice": input }))?;
         }
         Ok(())
     }
