@@ -58,25 +58,38 @@ pub(super) fn sum(
     past_day: Option<NaiveDate>,
 ) -> Result<Quantity> {
     let unit = unit_of(pending, product)?;
-    let since = match past_day {
-        _ if all.is_empty() => None,
-        Some(day) => included_since(&stocks_on(pending, product, day)?),
-        None => included_since(&stocks_of(pending, product)?),
+    let stocks = match past_day {
+        _ if all.is_empty() => Vec::new(),
+        Some(day) => stocks_on(pending, product, day)?,
+        None => stocks_of(pending, product)?,
     };
-    let amounts = all
-        .iter()
-        .filter(|goods| is_in_stock(goods, since) && past_day.is_none_or(|day| day_of(goods.at) <= day))
-        .map(|goods| goods.quantity(goods.sent, unit).millionths_in(unit));
+    let since = included_since(&stocks);
+    let mut changes = BTreeMap::<Time, i64>::new();
+    for goods in all {
+        if is_in_stock(goods, since) && past_day.is_none_or(|day| day_of(goods.at) <= day) {
+            *changes.entry(goods.at).or_default() += goods.quantity(goods.sent, unit).millionths_in(unit);
+        }
+    }
+    // What a count of only some lots has missed is taken to be the goods that had left by then.
+    for held in &stocks {
+        for (time, missing) in held
+            .counts
+            .iter()
+            .filter(|(time, missing)| Some(*time) > since && *missing > 0)
+        {
+            *changes.entry(*time).or_default() -= Quantity::from_millionths(*missing, held.unit).millionths_in(unit);
+        }
+    }
+    let gone = changes
+        .into_values()
+        .fold(0_i64, |gone, change| gone.saturating_add(change).max(0));
     let reported = by_events
         .iter()
         .filter(|shipped| shipped.product == *product && units_fit(shipped.at_least.unit, unit))
         .map(|shipped| shipped.at_least.millionths_in(unit))
         .fold(0, i64::saturating_add);
     // A warehouse's events may report the very same goods.
-    Ok(Quantity::from_millionths(
-        amounts.fold(0, i64::saturating_add).max(reported),
-        unit,
-    ))
+    Ok(Quantity::from_millionths(gone.max(reported), unit))
 }
 
 /// The products of which anything may have left.

@@ -51,6 +51,7 @@ fn sales_without_a_packing_list_are_gone_until_the_stock_is_counted() {
     let mut firm = Firm::new(&["Billed", "Cargo"]);
     firm.go_back(3);
     firm.make("L1", 100, None);
+    firm.make("L2", 100, None);
     firm.sign();
     let total = json!({ "call": "unknown-lots-total", "product": firm.own("product", "P") });
     let gone = |firm: &Firm| firm.machine.call(total.clone())["value"].take();
@@ -70,9 +71,11 @@ fn sales_without_a_packing_list_are_gone_until_the_stock_is_counted() {
     assert_eq!(gone(&firm), 10);
     firm.sign_call(json!({ "call": "order-step-review", "orders": [billed], "step": "close", "reason": "Collected" }));
     assert_eq!(gone(&firm), 40);
-    let lines = json!([{ "lot": firm.own("lot", "L1"), "quantity": pieces(60) }]);
-    firm.sign_call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
-    assert_eq!(gone(&firm), 0);
+    for (lot, found, rest) in [("L1", 70, 10), ("L2", 95, 0)] {
+        let lines = json!([{ "lot": firm.own("lot", lot), "quantity": pieces(found) }]);
+        firm.sign_call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
+        assert_eq!(gone(&firm), rest);
+    }
 }
 
 #[test]
