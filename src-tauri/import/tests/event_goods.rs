@@ -338,6 +338,27 @@ fn goods_that_events_have_shipped_since_a_count_are_gone_on_any_day() {
 }
 
 #[test]
+fn an_input_that_is_reported_late_is_gone_and_using_it_again_warns() {
+    let firm = firm();
+    let used = |day, count| transformed(day, amount(CLOTH, "C1", count), amount(LAMP, "L1", 5));
+    take(&firm, &[made(1, amount(CLOTH, "C1", 100)), used(2, 10)]);
+    let view = lot(&firm, "C1");
+    let total = json!({ "call": "unknown-lots-total", "product": view["product"] });
+    assert_eq!(firm.call(total.clone())["value"], 0);
+    take(&firm, &[used(3, 30)]);
+    assert_eq!(firm.call(total)["value"], 30);
+    for count in [60, 61] {
+        let quantity = json!({ "value": count, "scale": 0, "unit": "H87" });
+        let body = json!({ "inputs": [{ "lot": view["subject"], "quantity": quantity }], "place": view["place"],
+            "outputs": [{ "number": "L2", "product": lot(&firm, "L1")["product"], "quantity": quantity }],
+            "at": { "time": "2026-01-09T00:00:00.000Z", "zone": "+08:00" } });
+        let payloads = json!([{ "kind": "supply-chain.processed.1", "body": body }]);
+        let review = firm.call(json!({ "call": "review", "payloads": payloads })).to_string();
+        assert_eq!(review.contains("stock-left-by-events"), count > 60, "{review}");
+    }
+}
+
+#[test]
 fn recall_reaches_the_same_goods_when_events_arrive_in_reverse() {
     let firm = firm();
     name_weber(&firm);

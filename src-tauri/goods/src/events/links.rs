@@ -2,11 +2,11 @@
 
 use super::event::{Event, Goods, combine, gln_of};
 use super::log::EventLog;
-use super::replay::ShippedChange;
+use super::replay::{Role, ShippedChange};
 use super::resolver::Resolver;
 use crate::serials;
 use base::error::Result;
-use ledger::Subject;
+use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::parties::records::IdentifierScheme;
@@ -48,6 +48,8 @@ pub struct EventLinks {
     deliveries: BTreeMap<Subject, Vec<EventDelivery>>,
     /// How the deliveries of each lot came about.
     pub(crate) changes: BTreeMap<Subject, Vec<ShippedChange>>,
+    /// What transformations have used of each lot.
+    pub(crate) uses: BTreeMap<Subject, Vec<(Time, Quantity)>>,
 }
 
 /// A lot of the ledger, or goods that only events know.
@@ -73,6 +75,7 @@ impl EventLinks {
         if !log.events.is_empty() {
             let mut resolver = Resolver::new(workspace)?;
             links.add_links(workspace, &log, &steps(&log, &mut resolver)?)?;
+            links.add_uses(&log, &mut resolver)?;
             links.add_deliveries(workspace, &log, &mut resolver)?;
         }
         Ok(links)
@@ -125,6 +128,23 @@ impl EventLinks {
                         self.outputs.entry(from.clone()).or_default().push(link);
                     }
                 }
+            }
+        }
+        Ok(())
+    }
+
+    /// Without single units, which an event may state as an amount too.
+    fn add_uses(&mut self, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
+        for named in log.replay.named.values().filter(|named| !named.goods.is_instance) {
+            let mentions = named.mentions.iter().filter(|one| one.role == Role::Used);
+            let used = Vec::from_iter(mentions.filter_map(|one| {
+                let event = log.events.get(one.event).filter(|event| event.retraction.is_none())?;
+                Some((event.at.time, one.quantity.clone()?))
+            }));
+            if !used.is_empty()
+                && let Some(lot) = resolver.lot_of(&named.goods)?
+            {
+                self.uses.entry(lot).or_default().extend(used);
             }
         }
         Ok(())

@@ -17,12 +17,15 @@ use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
-/// What events have shipped of one lot since its last count.
+/// What events have shipped or used of one lot since its last count.
 pub struct ShippedByEvents {
+    pub lot: Subject,
     pub product: Subject,
     pub at_most: Quantity,
     /// What no packing explains.
     pub at_least: Quantity,
+    /// The most that can be left of the lot, in millionths.
+    pub left: i64,
 }
 
 /// The days and millionths of a lot's packings for the firms that its events may mean.
@@ -38,6 +41,29 @@ fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subje
         }
     }
     Ok(found)
+}
+
+/// What transformations have used since a count, beyond the processings. Inputs that are reported late get none.
+fn unprocessed(
+    workspace: &Workspace,
+    events: &EventLinks,
+    stock: &StockBalance,
+    counted: Option<Time>,
+    day: NaiveDate,
+) -> Result<i64> {
+    let uses = events.uses.get(&stock.lot).into_iter().flatten();
+    let mut used = uses
+        .filter(|(time, _)| Some(*time) > counted && day_of(*time) <= day)
+        .filter_map(|(_, quantity)| amount_in(quantity, stock.unit))
+        .fold(0, i64::saturating_add);
+    if used > 0 {
+        for moved in stock_model(workspace)?.stock_moves(&stock.lot, 0, u32::MAX)?.rows {
+            if moved.kind == "processed" && moved.day <= day && Some(moved.day) >= counted.map(day_of) {
+                used += moved.millionths;
+            }
+        }
+    }
+    Ok(used.max(0))
 }
 
 /// `loose` is the balance of the stock's lot at the end of the day.
@@ -82,11 +108,19 @@ fn of_lot(
     }
     // A count leaves out packed goods, which an event may ship later.
     let explained = packed_since + (packed_before - before).max(0);
+    let used = if held > 0 {
+        unprocessed(pending.workspace, events, stock, counted, day)?
+    } else {
+        0
+    };
+    let gone = (since - explained).max(0) + used;
     let quantity = |amount: i64| Quantity::from_millionths(amount.min(held).max(0), stock.unit);
     Ok(ShippedByEvents {
+        lot: lot.clone(),
         product: stock.product.clone(),
-        at_most: quantity(since),
-        at_least: quantity(since - explained),
+        at_most: quantity(since.max(0) + used),
+        at_least: quantity(gone),
+        left: (held - gone).max(0),
     })
 }
 
@@ -97,7 +131,7 @@ pub fn read(
     past_day: Option<NaiveDate>,
 ) -> Result<Vec<ShippedByEvents>> {
     let events = if_here(EventLinks::load(workspace))?.unwrap_or_default();
-    let mut lots = BTreeSet::from_iter(events.shipped_lots());
+    let mut lots = BTreeSet::from_iter(events.shipped_lots().chain(events.uses.keys()));
     if lots.is_empty() {
         return Ok(Vec::new());
     }

@@ -7,6 +7,7 @@ use formats::decimal::Decimal;
 use goods::supply_chain::articles::our_product;
 use goods::supply_chain::counts::Stock;
 use goods::supply_chain::event_shipments;
+use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -103,6 +104,13 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
         articles.extend(balances.into_iter().map(|balance| balance.product));
     }
     let mut found = Vec::new();
+    for shipped in by_events.iter().filter(|shipped| shipped.at_least.value > 0) {
+        let of_lot = taken.iter().filter(|(stock, _)| stock.lot == shipped.lot);
+        if of_lot.map(|(_, amount)| amount).sum::<i64>() > shipped.left {
+            let number = carton_number(pending, &shipped.lot)?;
+            found.push(effect_message("consequence.stock-left-by-events", []).with_value("lot", number));
+        }
+    }
     for product in &products {
         if articles.contains(&our_product(pending, product)?) {
             let mut all = unknown::of_products(workspace, [product])?;

@@ -1,16 +1,32 @@
 //! The stock for parcels. Nobody reviews their lots, so more are left out than for an order.
 
-use super::{Catalogue, Stock};
+use super::{Catalogue, Stock, StockLot};
 use base::error::Result;
 use base::sort::IndirectSort;
+use goods::supply_chain::event_shipments::{self, ShippedByEvents};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lot_records::LotRecords;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::shared::goods::Unit;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
+
+/// Moves to the end what has left a lot according to EPCIS events. `unit` is the product's.
+fn put_last(lots: &mut VecDeque<StockLot>, shipped: &ShippedByEvents, unit: Unit) {
+    let mut open = shipped.at_least.millionths_in(unit);
+    let mut last = Vec::new();
+    for held in lots.iter_mut().filter(|held| held.lot == shipped.lot) {
+        let left = held.left.min(open);
+        held.left -= left;
+        open -= left;
+        last.push(StockLot { left, ..held.clone() });
+    }
+    lots.extend(last);
+    lots.retain(|held| held.left > 0);
+}
 
 impl Stock {
     /// Leaves out so many millionths of what would be picked last, and returns how many there were.
@@ -63,6 +79,15 @@ impl Stock {
                 .filter(|lot| lots.iter().all(|free| free.lot != *lot))
                 .map(|lot| carton_number(&pending, &lot));
             blocked.insert(product.clone(), left_out.collect::<Result<BTreeSet<String>>>()?);
+        }
+        for shipped in event_shipments::read(workspace, None, None)? {
+            if let Some((lots, article)) = stock
+                .free
+                .get_mut(&shipped.product)
+                .zip(catalogue.article(&shipped.product))
+            {
+                put_last(lots, &shipped, article.unit);
+            }
         }
         Ok((stock, blocked))
     }
