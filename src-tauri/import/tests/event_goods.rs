@@ -359,6 +359,22 @@ fn an_input_that_is_reported_late_is_gone_and_using_it_again_warns() {
 }
 
 #[test]
+fn an_import_names_the_serial_numbers_that_outlast_their_event() {
+    let firm = firm();
+    let [first, second] = [1, 2].map(|serial| {
+        let units = json!({ "epcList": lamps([serial]), "ilmd": { "cbvmda:lotNumber": "L1" } });
+        event(serial, "ADD", "commissioning", units)
+    });
+    let retraction = declared(&second, "did_not_occur");
+    take(&firm, &[first, second]);
+    let preview = firm.call(preview_call(&document(&[retraction]), json!({})));
+    assert!(
+        preview.to_string().contains("serial numbers 2 are retracted"),
+        "{preview}"
+    );
+}
+
+#[test]
 fn recall_reaches_the_same_goods_when_events_arrive_in_reverse() {
     let firm = firm();
     name_weber(&firm);

@@ -313,6 +313,19 @@ impl<'a> Planner<'a> {
             return Ok(());
         }
         let serials = self.new_serials(lot)?;
+        let mut kept = Vec::new();
+        for serial in &lot.retracted_serials {
+            if self.resolver.lot_of_unit(lot.name, serial)?.is_some() {
+                kept.push((*serial).clone());
+            }
+        }
+        if !kept.is_empty() {
+            self.plan.remark(
+                line,
+                "mapping.serials-kept",
+                &formats::table::join_names(kept.into_iter()),
+            );
+        }
         let is_managed = steps::is_managed(self.workspace, &subject, &state)?;
         let units = pieces(
             serials

@@ -23,6 +23,8 @@ pub(super) struct LotTotals<'a> {
     pub(super) quantity: Option<Quantity>,
     /// Those that were made, sorted.
     pub(super) serials: Vec<&'a String>,
+    /// Those that only retracted events have made.
+    pub(super) retracted_serials: Vec<&'a String>,
     /// The transformations that made it.
     pub(super) transformations: BTreeSet<&'a String>,
     /// Why there is no `first`, if all such events are retracted.
@@ -64,6 +66,8 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
     });
     let retractions: Vec<Retraction> = entries.iter().filter_map(|(.., event)| event.retraction).collect();
     let is_correctable = retractions.contains(&Retraction::Incorrect);
+    let ever_made = entries.iter().filter(|_| !is_bought_in);
+    let named: BTreeSet<&String> = ever_made.filter_map(|&(goods, ..)| goods.serial.as_ref()).collect();
     entries.retain(|(.., event)| event.retraction.is_none());
     let made = entries.iter().filter(|_| !is_bought_in);
     let serials: BTreeSet<&String> = made.clone().filter_map(|&(goods, ..)| goods.serial.as_ref()).collect();
@@ -77,6 +81,7 @@ fn add_up<'a>(name: &'a LotName, mut entries: Vec<Entry<'a>>) -> LotTotals<'a> {
         } else {
             sum(entries.iter())
         },
+        retracted_serials: named.difference(&serials).copied().collect(),
         serials: serials.into_iter().collect(),
         transformations: transformations.map(|&(.., event)| &event.transformation).collect(),
         retraction: if is_correctable {
