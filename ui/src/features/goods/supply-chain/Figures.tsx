@@ -12,7 +12,9 @@ export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detai
   const stock = useCall({ call: "stock-on-hand", subject: row.subject, offset: 0 }).data;
   const isOurs = row.subject.startsWith(`${row.type}:${useSession().party}:`);
   const lot = view.type === "lot" ? view : undefined;
-  const gone = useCall({ call: "unknown-lots-total", product: row.subject }, { enabled: row.type === "product" }).data;
+  const product = lot?.product ?? row.subject;
+  const isHeld = row.type === "product" || Boolean(lot && stock?.totals.some(({ value }) => value > 0));
+  const gone = useCall({ call: "unknown-lots-total", product }, { enabled: isHeld }).data;
   const sum = (label: string, quantities: Quantity[] | undefined, tone?: KeyFigure["tone"]) =>
     quantities?.length ? { label, value: f.list(quantities.map(f.quantity)), tone } : undefined;
   return (
@@ -20,7 +22,7 @@ export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detai
       figures={[
         (isOurs || Boolean(stock?.total)) && sum(t("goods.left"), stock?.totals),
         sum(t("stock.items"), stock?.items),
-        sum(t("stock.gone"), gone?.value ? [gone] : undefined, "refused"),
+        sum(t(lot ? "stock.gone-of-product" : "stock.gone"), isHeld && gone?.value ? [gone] : undefined, "refused"),
         sum(t("stock.recalled"), stock?.recalled, "refused"),
         sum(t("stock.places.in-transit"), stock?.under_way),
         lot && { label: t("goods.made"), value: f.quantity(lot.made) },
