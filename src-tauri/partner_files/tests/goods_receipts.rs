@@ -264,6 +264,38 @@ fn goods_that_are_received_before_a_member_packs_count_once_and_follow_its_lots(
 }
 
 #[test]
+fn a_members_single_items_are_stock_unless_they_are_rejected() {
+    let network = TestNetwork::new(1);
+    let (purchase, seller) = Purchase::agreed_with_member(&network, "FOB", &place("Ningbo", "CNNBO"));
+    let Purchase { buyer, order, product } = &purchase;
+    make(&seller, "YA", product, 3);
+    let contents = ["1", "2", "3"].map(|serial| {
+        let item = json!({ "serial": serial, "product": product, "lot": seller.subject("lot", "YA") });
+        event(&seller, "supply-chain.serial-made.1", item);
+        json!({ "subject": seller.subject("item", &format!("LAMP.{serial}")), "quantity": pieces(1) })
+    });
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+    let planned = json!({ "number": "S-1", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
+        "orders": [order], "legs": [leg] });
+    seller.sign("logistics.shipment-planned.1", planned, json!({}));
+    let shipment = seller.subject("shipment", "S-1");
+    let packed = json!({ "shipment": shipment, "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+    event(&seller, "logistics.packed.1", packed);
+    event(
+        &seller,
+        "logistics.departed.1",
+        json!({ "shipment": shipment, "mode": "vessel" }),
+    );
+    let page = json!({ "call": "open", "subject": shipment });
+    buyer.wait_until(&page, "the departure", |page| page["view"]["stage"] == "under-way");
+    let draft = json!({ "call": "goods-receipt-draft", "order": order });
+    buyer.wait_until(&draft, "the items", |draft| draft["lines"][0]["expected"] == pieces(3));
+    purchase.receive(&[("", 3, 1)]);
+    let figures = json!({ "call": "list-figures", "table": "products", "subjects": [product] });
+    buyer.wait_until(&figures, "two items", |rows| rows[0]["stock"] == json!([pieces(2)]));
+}
+
+#[test]
 fn a_members_goods_are_usable_before_their_delivery() {
     let network = TestNetwork::new(1);
     let (purchase, _seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));

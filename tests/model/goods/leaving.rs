@@ -1,14 +1,18 @@
 //! Stories in which goods leave without a packing list.
 
 use super::answers;
-use super::book::{Book, Channel, Load, Purchase};
+use super::book::{Book, Channel, Load, Purchase, TODAY};
 use super::clerk::Clerk;
+use super::forms::{date, time};
 use super::late_receipts::delivery;
 use super::steps::Step;
+use crate::answers::figures;
+use crate::clerk::{pieces, place};
 use crate::office::Office;
+use serde_json::json;
 
 /// Buys 20 pieces of lot 0 first.
-fn compare_after(steps: &[Step]) {
+fn compare_after(steps: &[Step]) -> Clerk {
     let order = [Step::Order(Purchase {
         channel: Channel::Typed,
         product: 0,
@@ -21,6 +25,7 @@ fn compare_after(steps: &[Step]) {
         clerk.take(step, &book).unwrap();
     }
     answers::compare(&clerk, &book).unwrap();
+    clerk
 }
 
 #[test]
@@ -31,4 +36,19 @@ fn goods_that_were_only_invoiced_have_left() {
 #[test]
 fn an_order_that_waited_during_a_count_leaves_after_it() {
     compare_after(&[Step::SentAfterCount(Load { lot: 0, pieces: 3 })]);
+}
+
+#[test]
+fn numbering_a_piece_changes_the_stock_of_no_day() {
+    let office = compare_after(&[]).office;
+    let product = office.subject("product", 0);
+    let item = json!({ "serial": "1", "product": product, "lot": office.subject("lot", 0), "place": place("DEHAM"),
+        "at": time(TODAY) });
+    office.record("supply-chain.serial-made", &item).unwrap();
+    assert_eq!(figures(&office, "products", &product).unwrap()["stock"][0], pieces(20));
+    for day in [TODAY, -4] {
+        let list = office.call(json!({ "call": "stock-list", "day": date(day) })).unwrap();
+        assert_eq!(list["products"][0]["on_hand"][0], pieces(19));
+        assert_eq!(list["products"][0]["items"][0], pieces(1));
+    }
 }
