@@ -51,4 +51,11 @@ fn numbering_a_piece_changes_the_stock_of_no_day() {
         assert_eq!(list["products"][0]["on_hand"][0], pieces(19));
         assert_eq!(list["products"][0]["items"][0], pieces(1));
     }
+    office
+        .recall(&json!(office.subject("lot", 0)), "Loose handles")
+        .unwrap();
+    assert_eq!(
+        figures(&office, "products", &product).unwrap()["recalled"][0],
+        pieces(20)
+    );
 }

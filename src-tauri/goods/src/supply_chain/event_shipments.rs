@@ -98,6 +98,10 @@ fn of_lot(
     let held = loose.saturating_add(items_held);
     let mut packed_before = 0_i64;
     if since > 0 && held > 0 {
+        if let Some(eve) = counted.and_then(|time| day_of(time).pred_opt()) {
+            packed_before = items::held_and_sent(pending, lot, eve)?.1.min(packed_since);
+            packed_since -= packed_before;
+        }
         for (packed_on, amount) in repeated_packings(pending, events, lot)? {
             if Some(packed_on) < counted.map(day_of) {
                 packed_before += amount;

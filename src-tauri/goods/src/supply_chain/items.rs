@@ -84,6 +84,29 @@ pub(super) fn held_and_sent(pending: &PendingView<'_>, lot: &Subject, day: Naive
     Ok((held, sent))
 }
 
+/// The millionths of our items of a product that are with us and under a recall.
+pub(super) fn recalled(pending: &PendingView<'_>, product: &Subject) -> Result<i64> {
+    let workspace = pending.workspace;
+    let lots = WITH_ITEMS.subjects(workspace, product.as_str())?;
+    let blocked = blocked_now(workspace, lots.iter())?;
+    let mut sum = 0;
+    for lot in &lots {
+        let named = if blocked.contains(lot) {
+            items_of(pending, lot)?
+        } else {
+            workspace.node.recalled_items(product, lot)?
+        };
+        if !named.is_empty() {
+            let journeys = journeys(pending, lot, NaiveDate::MAX)?;
+            let held = named
+                .iter()
+                .filter(|item| journeys.get(*item).is_none_or(|last| last.has_reached_us));
+            sum += held.map(|_| PIECE).sum::<i64>();
+        }
+    }
+    Ok(sum)
+}
+
 /// A lot of this product of which we hold single items.
 pub fn lot_with_items(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Subject>> {
     for lot in WITH_ITEMS.subjects(pending.workspace, product.as_str())? {

@@ -9,6 +9,7 @@ use node::model::StockBalance;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 
 /// The stock of a product, with one sum for each unit that cannot be converted.
 pub struct ProductTotals {
@@ -63,10 +64,15 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
     };
     let mut totals = Vec::new();
     for (product, balances) in products.iter().zip(&stocks) {
-        let items = items_held(workspace, Some(product), None)?.into_values().flatten();
+        let items = Vec::from_iter(items_held(workspace, Some(product), None)?.into_values().flatten());
+        let mut under_recall = total(balances, recalled);
+        if let Some(first) = items.first() {
+            let amount = super::items::recalled(&PendingView::new(workspace), product)?;
+            under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, first.unit)));
+        }
         totals.push(ProductTotals {
-            on_hand: sum_by_unit(items.chain(total(balances, |balance| balance.millionths))),
-            recalled: total(balances, recalled),
+            on_hand: sum_by_unit(items.into_iter().chain(total(balances, |balance| balance.millionths))),
+            recalled: sum_by_unit(under_recall),
             in_transit: total(balances, |balance| balance.in_transit),
         });
     }
