@@ -91,9 +91,9 @@ fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
     }
 }
 
-/// When the last of an order's described cargo left.
-fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<Time>> {
-    let mut latest = None;
+/// When each of an order's shipments of described cargo left.
+fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<Time>> {
+    let mut times = Vec::new();
     for tracked in &order.shipments {
         let shipment = parse_subject(&tracked.subject)?;
         if matches!(pending.signed_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.cargo.is_some())
@@ -104,26 +104,46 @@ fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<
                 Payload::Arrived(arrived) => Some(arrived.at.time),
                 _ => None,
             });
-            latest = latest.max(movements.min());
+            times.extend(movements.min());
         }
     }
-    Ok(latest)
+    Ok(times)
 }
 
 /// An open order may be invoiced in advance, and one that is closed without an invoice may have been given up.
-fn left_at(pending: &PendingView<'_>, book: &OrderBook) -> Result<Option<Time>> {
+fn left_at(pending: &PendingView<'_>, book: &OrderBook) -> Result<Vec<Time>> {
     if !book.view.shipments.is_empty() {
         return cargo_left_at(pending, &book.view);
     }
     let last = book.invoices.iter().rfind(|sheet| stands(sheet) && !sheet.cancelled);
-    last.filter(|_| book.view.closed).map(supplied_at).transpose()
+    last.filter(|_| book.view.closed).into_iter().map(supplied_at).collect()
+}
+
+/// The millionths of a product that each invoice bills, with the departure that is nearest to it.
+fn invoiced_parts(book: &OrderBook, product: &Subject, departures: &[Time]) -> Result<Vec<(Time, i64)>> {
+    let mut parts = Vec::new();
+    for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
+        let supplied = supplied_at(sheet)?.millis();
+        if let Some(time) = departures.iter().min_by_key(|time| time.millis().abs_diff(supplied))
+            && let Some(part) = sheet
+                .billed
+                .as_ref()
+                .and_then(|billed| billed.part_of(book.subject.as_str()))
+        {
+            for (billed, amount) in part.goods() {
+                parts.extend((billed == product.as_str()).then_some((*time, amount)));
+            }
+        }
+    }
+    Ok(parts)
 }
 
 /// What has left is what the customer has counted, or else what is invoiced, or else what is ordered.
 fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
     let view = &book.view;
     let is_our_sale = view.seller == PartyRef::Party(derivation.workspace.party());
-    let Some(at) = left_at(derivation.pending, book)?.filter(|_| is_our_sale) else {
+    let times = left_at(derivation.pending, book)?;
+    let Some(at) = times.iter().max().copied().filter(|_| is_our_sale) else {
         return Ok(());
     };
     let is_counted = !view.shipments.is_empty() && view.shipments.iter().all(|sent| sent.counted);
@@ -136,13 +156,21 @@ fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> 
             Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
             None => line.ordered.millionths_in(unit),
         };
-        let sale = UnpackedSale {
-            subject: book.subject.clone(),
-            holder: view.buyer.clone(),
-            days: Vec::new(),
-            quantity: Quantity::from_millionths((sent - line.shipped.millionths_in(unit)).max(0), unit),
-        };
-        unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
+        let mut open = (sent - line.shipped.millionths_in(unit)).max(0);
+        let mut parts = invoiced_parts(book, &line.product, &times)?;
+        parts.retain(|(time, _)| *time < at);
+        parts.push((at, open));
+        for (at, amount) in parts {
+            let share = amount.min(open);
+            open -= share;
+            let sale = UnpackedSale {
+                subject: book.subject.clone(),
+                holder: view.buyer.clone(),
+                days: Vec::new(),
+                quantity: Quantity::from_millionths(share, unit),
+            };
+            unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
+        }
     }
     Ok(())
 }
