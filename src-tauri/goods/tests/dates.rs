@@ -279,6 +279,12 @@ fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     );
 
     let processing = |count| firm.processing(&json!({ "material": "P-0", "quantity": pieces(count) }), 0);
+    let mut fraction = processing(15);
+    fraction["materials"][0]["quantity"]["scale"] = json!(1);
+    assert_eq!(
+        firm.0.firm.app().call(fraction).unwrap_err()["field"],
+        "materials.0.quantity"
+    );
     assert_eq!(firm.refusal(processing(19)), "material.no-stock");
     assert_eq!(warned(&firm.sign(processing(9)), "stock-expired-left"), ["GONE"]);
     assert_eq!(firm.stock(0), "A 9, GONE 10, OUT 1");

@@ -92,6 +92,7 @@ pub(crate) fn review_lot(
             error.with("row", row + 1)
         };
         let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
+        quantity.check_positive(&format!("materials.{row}.quantity"))?;
         let picked = batch.pick(material, quantity);
         match picked.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
             Some(picked) => inputs.extend(picked),

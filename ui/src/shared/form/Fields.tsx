@@ -141,9 +141,8 @@ function RecordField({
   );
 }
 
-function TextField({ c, field, me }: { c: FieldControl; field: Field; me: string }) {
+function TextField({ c, field }: { c: FieldControl; field: Field }) {
   const { t } = useLocale();
-  if (field.from) return <NumberField c={c} from={field.from} me={me} />;
   const common = {
     label: c.label,
     withAsterisk: c.required,
@@ -236,6 +235,17 @@ function selectSubject({ fields, values, set, field }: FieldsProps & { field: Fi
   });
 }
 
+/** Sets the number of a product or lot. Sibling quantities get its unit, unless they were entered in a chosen one. */
+function enterNumber({ fields, values, set, field }: FieldsProps & { field: Field }, text: string, row?: Row) {
+  const next: FormValues = { ...values, [field.path]: text };
+  const unit = row?.quantity?.unit;
+  for (const { path } of fields.filter(({ type }) => type === "quantity")) {
+    const amount = values[path] as FormValues | undefined;
+    if (unit && (!amount?.text || amount.unit === "H87")) next[path] = { text: "", ...amount, unit };
+  }
+  set(next);
+}
+
 /** The i18n keys of a field's label, most specific first. */
 const labelKeys = (kind: string, field: Field, path: string) =>
   field.label ?? [`fields.${kind}.${field.path}`, `fields.${path.replace(/\.\d+/g, "")}`, `fields.${field.path}`];
@@ -320,7 +330,10 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
     case "flow":
       return <StopsField {...props} c={c} />;
     default:
-      return <TextField c={c} field={field} me={props.me} />;
+      if (!field.from) return <TextField c={c} field={field} />;
+      return (
+        <NumberField c={c} from={field.from} me={props.me} onEnter={(text, row) => enterNumber(props, text, row)} />
+      );
   }
 }
 

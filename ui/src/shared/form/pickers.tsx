@@ -146,7 +146,13 @@ function useSubjectSearch(from: readonly Table[], typed: string, by?: string, wh
 }
 
 /** A text that may be the number of one of our subjects, or something new. */
-export function NumberField({ c, from, me }: { c: FieldControl; from: readonly Table[]; me: string }) {
+export function NumberField(props: {
+  c: FieldControl;
+  from: readonly Table[];
+  me: string;
+  onEnter(text: string, row?: Row): void;
+}) {
+  const { c, from, me, onEnter } = props;
   const text = (c.value as string) ?? "";
   const rowLabel = useRowLabel();
   const ours = useSubjectSearch(from, text, me).rows;
@@ -155,7 +161,12 @@ export function NumberField({ c, from, me }: { c: FieldControl; from: readonly T
     <Autocomplete
       {...baseInputProps(c)}
       value={text}
-      onChange={c.set}
+      onChange={(next) =>
+        onEnter(
+          next,
+          ours.find((row) => row.number === next),
+        )
+      }
       data={[...labels.keys()]}
       filter={({ options }) => options}
       renderOption={({ option }) => labels.get(option.value)}
