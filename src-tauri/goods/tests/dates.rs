@@ -254,6 +254,24 @@ fn goods_that_a_count_has_seen_are_not_added_again() {
 }
 
 #[test]
+fn a_lot_that_expires_on_the_way_is_named_in_the_review_and_on_home() {
+    let firm = Firm::with_lot(10);
+    firm.sign(with(firm.making("SOON", 10, -10), "expires", firm.day(18)));
+    let arriving = |day| {
+        let mut packing = firm.packing(5, 0);
+        packing["input"]["eta"] = json!(start_of(firm.date(day)).unwrap().time);
+        packing
+    };
+    assert!(warned(&firm.call(arriving(18))["review"], "concern-expiry").is_empty());
+    assert_eq!(warned(&firm.sign(arriving(39)), "concern-expiry"), ["SOON"]);
+    assert!(
+        firm.call(json!({ "call": "home" }))
+            .to_string()
+            .contains("concern-expiry")
+    );
+}
+
+#[test]
 fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     let firm = Firm::with_lot(10);
     sign_all(&firm.0.firm, &[product_payload("Q")]);

@@ -8,6 +8,7 @@ use super::types::{ConcernKind, Concerns};
 use crate::conformity::query::rules;
 use crate::supply_chain::blocking;
 use base::error::Result;
+use chrono::NaiveDate;
 use ledger::Subject;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,9 +65,10 @@ impl<'a> Finder<'a> {
         for (goods, usage) in &scope.lots {
             let mut assessed = goods.clone();
             let mut next = Some(goods.clone());
+            let needed_on = scope.arrivals.get(goods).map_or(usage.day, |day| usage.day.max(*day));
             // An item, its lot, and their product.
             while let Some(subject) = next {
-                next = self.check_goods(&subject, usage, &mut findings)?;
+                next = self.check_goods(&subject, needed_on, &mut findings)?;
                 if subject.type_name() == "product" {
                     lot_products.insert(subject);
                 } else {
@@ -81,7 +83,7 @@ impl<'a> Finder<'a> {
         // A certificate may name only lots, so those answer for their product.
         for (product, usage) in &scope.products {
             if !lot_products.contains(product) {
-                self.check_goods(product, usage, &mut findings)?;
+                self.check_goods(product, usage.day, &mut findings)?;
                 let mut usage = usage.clone();
                 usage.country.take_if(|_| has_other_lots || has_unseen_lots);
                 self.check_certificates(product, &usage, &mut findings)?;
@@ -96,14 +98,14 @@ impl<'a> Finder<'a> {
     }
 
     /// Adds what is recorded of the goods themselves, and returns the lot or product that they belong to.
-    fn check_goods(&self, goods: &Subject, usage: &Use, findings: &mut Findings) -> Result<Option<Subject>> {
+    fn check_goods(&self, goods: &Subject, day: NaiveDate, findings: &mut Findings) -> Result<Option<Subject>> {
         let pending = &self.pending;
         let facts = self.reads.get(goods.as_str(), || GoodsFacts::read(pending, goods))?;
         if let Some(revision) = facts.revision {
             self.revisions.borrow_mut().insert(goods.clone(), revision);
         }
         findings.merge(&facts.findings);
-        facts.check_expiry(pending, goods, usage.day, findings)?;
+        facts.check_expiry(pending, goods, day, findings)?;
         if self.derivation.is_none() {
             let read = || if_here(blocking::recalled_off_ledger(pending.workspace));
             let recalled = self.reads.get("recalled off the ledger", read)?;

@@ -1,6 +1,6 @@
 //! Warns of concerns before a decision is signed. A warning refuses nothing.
 
-use super::scope::{Scope, country_of};
+use super::scope::{Scope, country_of, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
 use super::{Finder, holds};
 use crate::supply_chain::booking::booking_day;
@@ -90,6 +90,8 @@ struct Reviewed<'a> {
     new_lots: BTreeMap<Subject, Subject>,
     /// The destination of each shipment that it plans.
     new_shipments: BTreeMap<Subject, Option<String>>,
+    /// The days of arrival that it announces, by shipment.
+    arrivals: BTreeMap<Subject, NaiveDate>,
 }
 
 impl<'a> Reviewed<'a> {
@@ -99,11 +101,18 @@ impl<'a> Reviewed<'a> {
             pending: PendingView::new(workspace),
             new_lots: BTreeMap::new(),
             new_shipments: BTreeMap::new(),
+            arrivals: BTreeMap::new(),
         }
     }
 
     fn note_creation(&mut self, payload: &Payload) {
         let us = self.pending.workspace.party();
+        let planned = match payload {
+            Payload::ShipmentPlanned(plan) => Subject::owned("shipment", &us, &plan.number).ok(),
+            Payload::ShipmentAmended(amendment) => Subject::owned("shipment", &us, &amendment.details.number).ok(),
+            _ => None,
+        };
+        self.arrivals.extend(planned.zip(stated_arrival(payload)));
         if let Payload::LotMade(made) = payload
             && let Ok(lot) = Subject::owned("lot", &us, &made.number)
         {
@@ -157,7 +166,9 @@ impl<'a> Reviewed<'a> {
             }
             Target::Taken(shipment, at) => {
                 let mut country = None;
+                let mut arrival = None;
                 if let Some(shipment) = shipment {
+                    arrival = self.arrivals.get(shipment).copied().or(self.scope.arrival(shipment)?);
                     self.scope.add_holds(shipment)?;
                     country = match self.new_shipments.get(shipment) {
                         Some(planned) => planned.clone(),
@@ -166,6 +177,7 @@ impl<'a> Reviewed<'a> {
                 }
                 for taken in uses(payload) {
                     self.add_goods(taken.goods, country.as_deref(), Some(booking_day(at)))?;
+                    self.scope.add_arrival(taken.goods, arrival);
                     // A receipt does not end a hold.
                     if let Some(source) = taken.received_in {
                         self.scope.add_holds(source)?;

@@ -8,14 +8,14 @@ use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Party, Subject};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use systems::State;
 use systems::grants::grant_subject;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::goods::Place;
 use systems::shared::reservation::expand;
 use systems::view::OrderView;
+use systems::{Payload, State};
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -37,6 +37,17 @@ pub(super) fn country_of(place: &Place) -> Option<String> {
     by_code.or(place.country.as_deref()).map(str::to_owned)
 }
 
+/// The day of arrival that a record announces.
+pub(super) fn stated_arrival(payload: &Payload) -> Option<NaiveDate> {
+    let plan = match payload {
+        Payload::ShipmentPlanned(plan) => plan,
+        Payload::ShipmentAmended(amendment) => &amendment.details,
+        Payload::ExceptionRaised(exception) => return exception.expected.map(days::day_of),
+        _ => return None,
+    };
+    plan.eta.or_else(|| plan.legs.last()?.arrives).map(days::day_of)
+}
+
 /// The goods that a question is about.
 pub(super) struct Scope<'a> {
     pending: PendingView<'a>,
@@ -45,6 +56,8 @@ pub(super) struct Scope<'a> {
     /// Lots and items.
     pub(super) lots: BTreeSet<(Subject, Use)>,
     pub(super) products: BTreeSet<(Subject, Use)>,
+    /// When lots are expected to arrive. They must keep until then.
+    pub(super) arrivals: BTreeMap<Subject, NaiveDate>,
     /// Its shipments that are yet to be delivered.
     pub(super) under_way: Vec<Subject>,
     /// The holds of its shipments, and what could not be followed.
@@ -59,6 +72,7 @@ impl<'a> Scope<'a> {
             visited: BTreeSet::new(),
             lots: BTreeSet::new(),
             products: BTreeSet::new(),
+            arrivals: BTreeMap::new(),
             under_way: Vec::new(),
             findings: Findings::default(),
         }
@@ -220,10 +234,37 @@ impl<'a> Scope<'a> {
         let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
         let day = day.or(delivered.map(days::day_of));
         let country = self.destination(subject)?;
+        let arrival = if day.is_none() && !shipment.received {
+            self.arrival(subject)?
+        } else {
+            None
+        };
         for goods in &contents {
+            self.add_arrival(goods, arrival);
             self.add_goods(goods, country.as_deref(), day);
         }
         Ok(())
+    }
+
+    /// The day of arrival that was last announced for a shipment.
+    pub(super) fn arrival(&self, shipment: &Subject) -> Result<Option<NaiveDate>> {
+        let records = self.pending.find_with_outbox(shipment)?.map(|found| found.records);
+        let mut planned = None;
+        let mut announced = None;
+        for decoded in records.iter().flatten() {
+            // An amendment of something else repeats the plan's day, and does not end a delay.
+            if let Some(day) = stated_arrival(&decoded.payload)
+                && (matches!(decoded.payload, Payload::ExceptionRaised(_)) || planned.replace(day) != Some(day))
+            {
+                announced = Some(day);
+            }
+        }
+        Ok(announced)
+    }
+
+    pub(super) fn add_arrival(&mut self, goods: &Subject, day: Option<NaiveDate>) {
+        let latest = day.max(self.arrivals.get(goods).copied());
+        self.arrivals.extend(latest.map(|day| (goods.clone(), day)));
     }
 
     /// Validators stop serving a shipment when its grant expires, which a light node learns only later.

@@ -31,7 +31,9 @@ it.each([true, false])("folds a long list by kind, and names unknowns only in an
   renderApp({ ...READY_SESSION, shared }, `#/subject/${encodeURIComponent(subject)}`, {
     concerns: () => ({ found, unknown: ["material-recall"], clear: ["recall"] }),
   });
-  expect(await screen.findByTestId("concern-expiry")).toHaveTextContent("Lot A has expired.");
+  expect(await screen.findByTestId("concern-expiry")).toHaveTextContent(
+    "Lot A has expired, or will before it arrives.",
+  );
   const failures = screen.getAllByTestId("concern-failed-inspection");
   expect(failures).toHaveLength(3);
   expect(failures[0]).toHaveTextContent("A has failed an inspection. Leaks · Lab");
