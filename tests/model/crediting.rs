@@ -189,6 +189,19 @@ fn bounce_debit(office: &Office, invoice: &Invoice) -> Outcome<Value> {
     )
 }
 
+/// The customer pays with 2% off, and gets back what it has paid for one piece.
+fn return_after_discount(office: &Office, invoice: &Invoice) -> Outcome {
+    let subject = office.numbered("invoice", &invoice.number);
+    let piece = gross(invoice.now().price) * 98 / 100;
+    let paid = json!({ "about": subject, "amount": piece * invoice.now().count, "write_off": true });
+    office.sign(json!({ "call": "payment-review", "input": paid }))?;
+    let line = json!({ "product": office.subject("product", 0), "quantity": pieces(1) });
+    let credit = json!({ "about": subject, "lines": [line], "keeps_discount": true });
+    office.sign(json!({ "call": "billing-review", "input": credit }))?;
+    let page = office.call(json!({ "call": "billing", "subject": subject }))?;
+    same("to refund", whole(&page["invoices"][0]["balance"]["open"]), -piece)
+}
+
 fn order_page(office: &Office, invoices: &[Invoice]) -> Outcome {
     let page = office.call(json!({ "call": "billing", "subject": office.subject("order", 0) }))?;
     let shown = items(&page["invoices"]).map(|sheet| (sheet["number"].as_str(), whole(&sheet["balance"]["open"])));
@@ -254,6 +267,7 @@ fn play(mut story: Story, choices: &[Choice], counts: &mut Counts) -> Outcome {
         story.expect(false, || {
             vec![order_page(&office, &invoices), sales(&office, &invoices)]
         })?;
+        return_after_discount(&office, invoice)?;
     }
     story.finish()
 }

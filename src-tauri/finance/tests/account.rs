@@ -510,3 +510,18 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     assert_eq!(open(), [0; 2]);
     assert_eq!(seller.stated("reversal"), 0);
 }
+
+#[test]
+fn a_credit_note_leaves_the_cash_discount_on_the_rest() {
+    let seller = Seller::new();
+    let invoice = seller.invoice(&seller.rhine, "R1", 10);
+    seller.sign(payment(
+        json!({ "about": invoice, "amount": 98_000, "write_off": true }),
+    ));
+    for (amount, open) in [(10_000, -9_800), (40_000, -49_000), (50_000, -98_000)] {
+        seller.sign(bill(
+            json!({ "about": invoice, "reduction": amount, "keeps_discount": true }),
+        ));
+        assert_eq!(seller.open(&invoice), open);
+    }
+}

@@ -297,3 +297,19 @@ fn a_transfer_that_the_bank_returns_is_owed_again() {
     assert_eq!(account["payments"][0]["line"]["amount"], -TOTAL);
     assert_eq!(account["payments"][0]["line"]["transfer"]["day"], "2020-02-04");
 }
+
+#[test]
+fn our_cash_discount_stays_on_what_is_not_credited() {
+    let firms = Firms::new();
+    let buyer = &firms.buyer;
+    let purchase = &firms.order("O-1");
+    buyer.call(entry(purchase, "I-1", 89_250));
+    let book = buyer.call(json!({ "call": "payable-book", "subject": purchase }));
+    let input = json!({ "side": "supplier", "about": purchase, "amount": 87_465,
+        "allocations": [{ "subject": book["invoices"][0]["id"], "write_off": true }] });
+    sign(buyer, &buyer.call(json!({ "call": "receipt-review", "input": input })));
+    firms.post(purchase, "I-1", "credit-note", 11_900);
+    assert_eq!(firms.owed(), json!({ "I-1": -11_662 }));
+    firms.post(purchase, "I-1", "refund", 11_662);
+    assert_eq!(firms.owed(), json!({}));
+}

@@ -261,6 +261,7 @@ fn credit(
     }
     draft.billed = Billed::of_parts(parts).ok_or_else(|| ErrorCode::BillingAmount.at("total"))?;
     draft.billed.is_final = input.is_final == Some(true);
+    draft.billed.keeps_discount = input.keeps_discount == Some(true);
     draft.total = draft.billed.total();
     if draft.total > draft.available || draft.available <= 0 {
         draft.problems.push(too_much("total", draft.available, currency));
@@ -276,6 +277,7 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         input.day.get_or_insert_with(|| former.day.clone());
         input.reason.get_or_insert_with(|| former.reason.clone());
         input.is_final.get_or_insert(former.is_final);
+        input.keeps_discount.get_or_insert(former.keeps_discount);
         input.deduct_reductions.get_or_insert(former.deducted() > 0);
     }
     if input.afresh == Some(true) {
@@ -373,6 +375,7 @@ pub(super) fn prepare(
         &balance.currency,
         &mut draft,
     )?;
+    draft.waived = (balance.written_off > 0 && draft.total < draft.available).then_some(balance.written_off);
     let billed = &mut draft.billed;
     billed.reason = check_text(input.reason.as_deref().unwrap_or_default(), 0, 200, "reason")?;
     billed.replaces = replaced.map(|replaced| replaced.number.clone());

@@ -158,6 +158,7 @@ impl BillingDraft {
             total: 0,
             available: 0,
             deductible: None,
+            waived: None,
             earlier: Vec::new(),
             problems: Vec::new(),
         }

@@ -191,6 +191,10 @@ pub struct Billed {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
     pub is_final: bool,
+    /// Of a credit note: what was waived is a cash discount, of which it takes back only its own share.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub keeps_discount: bool,
     /// The number of the void document that it replaces.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -739,6 +743,9 @@ pub struct BillingInput {
     /// Of a credit note: its goods and fees are not to be invoiced again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_final: Option<bool>,
+    /// Of a credit note: what was waived is a cash discount, and stays on the rest. Otherwise the note takes its place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub keeps_discount: Option<bool>,
     /// Of a credit note: lower prices, of which it credits the difference. Later notes credit goods at these prices.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new_prices: Option<Vec<BillingPrice>>,
@@ -854,6 +861,10 @@ pub struct BillingDraft {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub deductible: Option<i64>,
+    /// Of a credit note for a part: what is waived of the invoice, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub waived: Option<i64>,
     /// The numbers of the order's earlier invoices, or of the invoice's earlier credit notes.
     pub earlier: Vec<String>,
     /// Why it cannot be signed.

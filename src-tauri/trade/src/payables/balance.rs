@@ -7,7 +7,8 @@ use super::numbers::{is_same, split_revision};
 use super::reader::Reader;
 use super::reconcile;
 use super::tally::{self, Tally, is_near};
-use super::types::{Payable, PayableShare, PayableSource, StatedInvoice};
+use super::types::{Payable, PayableShare, PayableSource, StatedInvoice, SupplierLine};
+use crate::billing::query::pro_rata;
 use base::error::Result;
 use chrono::DateTime;
 use ledger::Subject;
@@ -247,6 +248,29 @@ impl Invoice {
         covered.min(open - added).max(0)
     }
 
+    /// The most that lapses of what we have deducted. A cash discount stays on what later credit notes leave `owed`.
+    fn lapsing_waiver(&self, owed: i64, adopted: &[Booking]) -> i64 {
+        let lines = || self.lines.iter().map(|own| &own.line);
+        let waived: i64 = lines().map(SupplierLine::waived).sum();
+        let Some(since) = lines()
+            .filter(|line| line.waived() > 0)
+            .map(|line| &line.transfer.day)
+            .min()
+        else {
+            return 0;
+        };
+        let own = lines().filter(|line| line.is_credit() && line.transfer.day >= *since);
+        let stated = BookingKind::CreditNote.among(adopted).filter(|note| note.day >= *since);
+        let credited: i64 = own.map(|line| line.amount).chain(stated.map(|note| note.amount)).sum();
+        let before = owed + credited;
+        // A larger deduction, or one that is credited exactly, was a claim.
+        if owed > 0 && ![0, waived].contains(&credited) && is_near(before, before - waived) {
+            pro_rata(waived, credited, before)
+        } else {
+            waived
+        }
+    }
+
     /// `elsewhere` is what the supplier has booked here of our payments on other items.
     fn balance(&self, mut payable: Payable, deposit_uses: Vec<(String, i64)>, elsewhere: i64) -> Balance {
         let day = self
@@ -271,13 +295,7 @@ impl Invoice {
         adopted.extend(itemise(BookingKind::CreditNote, self.credits().unrecorded(0)));
         payable.unrecorded = (unrecorded - returned).max(0);
         let rest = rest - unrecorded + returned;
-        let needless_waiver = self
-            .lines
-            .iter()
-            .map(|own| own.line.waived())
-            .sum::<i64>()
-            .min(-rest)
-            .max(0);
+        let needless_waiver = self.lapsing_waiver(owed, &adopted).min(-rest).max(0);
         payable.marked = self.marked(rest + needless_waiver);
         payable.open = rest + needless_waiver - payable.marked;
         payable.paid = owed - payable.open;

@@ -2,7 +2,7 @@
 //! malformed ones count as absent.
 
 use super::due::due_by_departure;
-use super::view_and_records;
+use super::{pro_rata, view_and_records};
 use crate::billing::entries::{self, Entry, EntryKind};
 use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine, SetOffFacts};
 use base::convert::parse_subject;
@@ -290,6 +290,16 @@ fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded:
     Ok(())
 }
 
+/// What was waived was never paid, so crediting it is no reason for a refund.
+fn lapsed_waiver(balance: &InvoiceBalance, note: &Billed) -> i64 {
+    let covered = if note.keeps_discount {
+        pro_rata(balance.written_off, note.payable(), balance.amount - balance.credited)
+    } else {
+        note.payable()
+    };
+    balance.written_off.min(covered).max(0)
+}
+
 fn apply(
     workspace: &Workspace,
     sheet: &mut InvoiceSheet,
@@ -326,9 +336,8 @@ fn apply(
                 note_missing_amount(workspace, sheet, decoded)?;
             }
             if let Some(credited) = money.and_then(|money| take_billed(&mut fields, CREDITED_FIELD, &money)) {
+                let waived = lapsed_waiver(balance, &credited);
                 balance.credited += credited.payable();
-                // What was waived was never paid, so crediting it is no reason for a refund.
-                let waived = balance.written_off.min(credited.payable()).max(0);
                 balance.written_off -= waived;
                 balance.open -= credited.payable() - waived;
                 let parts = [

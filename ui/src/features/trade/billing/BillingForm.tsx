@@ -30,7 +30,7 @@ import { VatFields } from "./VatFields";
 import { assemble, type BillingTask, type BillingValues, hasNoOrder, notifyOf, type PartProps } from "./values";
 
 const FIELDS_WITH_ERRORS =
-  /^(number|day|due|currency|discount|vat|supply_day|reduction|deposit|reason|is_final|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
+  /^(number|day|due|currency|discount|vat|supply_day|reduction|deposit|reason|is_final|keeps_|letter_of|consignee|notify|lines\.|fees\.\d+\.)/;
 
 function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
   const { t } = useLocale();

@@ -1,4 +1,4 @@
-// Asks whether a credit is final, and offers to deduct earlier reductions from it.
+// Asks whether a credit is final and a waiver was a cash discount, and offers to deduct earlier reductions from it.
 
 import { Checkbox, Radio } from "@mantine/core";
 import { deductedOf } from "../../../shared/billing/stated";
@@ -9,6 +9,7 @@ export function CreditChoices(part: PartProps) {
   const { t, f } = useLocale();
   const { replaces, draft, typed, problems, set } = part;
   const isFinal = finalityOf(part, typed, draft);
+  const keepsDiscount = typed.keeps_discount ?? (replaces ? !!draft.billed.keeps_discount : undefined);
   const amount = f.money({ amount: draft.deductible ?? 0, currency: draft.billed.currency });
   return (
     <>
@@ -19,6 +20,19 @@ export function CreditChoices(part: PartProps) {
           onChange={(event) => set({ deduct_reductions: event.currentTarget.checked })}
           data-testid="field-deduct_reductions"
         />
+      )}
+      {!!draft.waived && (
+        <Radio.Group
+          label={t("billing.waiver.question", {
+            amount: f.money({ amount: draft.waived, currency: draft.billed.currency }),
+          })}
+          value={keepsDiscount === undefined ? null : String(keepsDiscount)}
+          onChange={(value) => set({ keeps_discount: value === "true" })}
+          error={problems.some(({ field }) => field === "keeps_discount") && t("billing.final.choose")}
+        >
+          <Radio my="xs" value="true" label={t("billing.waiver.discount")} data-testid="waiver-discount" />
+          <Radio my="xs" value="false" label={t("billing.waiver.replaced")} data-testid="waiver-replaced" />
+        </Radio.Group>
       )}
       {freesGoods(draft) && (
         <Radio.Group

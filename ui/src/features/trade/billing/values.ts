@@ -58,6 +58,7 @@ export interface BillingValues {
   /** The credit note cancels the whole invoice. */
   cancels: boolean;
   is_final: boolean;
+  keeps_discount: boolean;
   deduct_reductions: boolean;
 }
 
@@ -207,6 +208,7 @@ function parseLines(draft: BillingDraft, rows: GridRow[], currency: string, pars
 
 function parseCredit(task: BillingTask, typed: Typed, draft: BillingDraft, parser: Parser): Partial<BillingInput> {
   if (freesGoods(draft) && finalityOf(task, typed, draft) === undefined) parser.fail("is_final", "required");
+  if (draft.waived && !task.replaces && typed.keeps_discount === undefined) parser.fail("keeps_discount", "required");
   const rows = typed.cancels || !typed.rows ? undefined : lineRows(draft, typed.rows);
   const new_prices = rows?.flatMap((row, n): BillingPrice[] => {
     const price = parsePrice(row.new_price, `lines.${n}.new_price`, parser.problems);
@@ -215,7 +217,7 @@ function parseCredit(task: BillingTask, typed: Typed, draft: BillingDraft, parse
       : [{ product: row.product ?? "", key: row.key, price, ...(row.content && { per_selling_unit: true }) }];
   });
   const deduct_reductions = typed.deduct_reductions ?? (task.replaces ? undefined : true);
-  return { is_final: typed.is_final, new_prices, deduct_reductions };
+  return { is_final: typed.is_final, keeps_discount: typed.keeps_discount, new_prices, deduct_reductions };
 }
 
 function parseFees(rows: GridRow[], currency: string, parser: Parser): BillingFee[] {
