@@ -463,6 +463,7 @@ fn the_review_of_a_further_delivery_names_the_shortage_and_the_whole_lot() {
     assert_eq!(figure("consequence.purchase-short", "after"), "15 pcs");
     assert_eq!(figure("consequence.stock-changes", "before"), "60 pcs");
     assert_eq!(figure("consequence.stock-changes", "after"), "85 pcs");
+    assert!(effects.iter().any(|effect| effect["values"]["article"] == "LAMP"));
 }
 
 #[test]

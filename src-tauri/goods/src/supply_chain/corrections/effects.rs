@@ -19,7 +19,7 @@ use systems::supply_chain::records::Corrected;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
-use workspace::query::names::display_name;
+use workspace::query::names::{display_name, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
@@ -128,6 +128,7 @@ fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) 
         code,
         [("before", quantity_text(&before)), ("after", quantity_text(&after))],
     );
+    let effect = effect.with_value("article", product_of(&state).map(number_of).unwrap_or_default());
     Ok(effect.with_value("lot", carton_number(&PendingView::new(workspace), lot)?))
 }
 
