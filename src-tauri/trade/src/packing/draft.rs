@@ -6,6 +6,7 @@ use super::query::details::{PackingDetails, read_packing};
 use super::query::{build_list, current_containers, orders_of};
 use super::target::{Existing, Target};
 use super::types::{PackingDraft, PackingInput, PackingRow, Pallets};
+use crate::consumers::country_place;
 use crate::sales;
 use crate::series::{self, types::SeriesKind};
 use base::convert::any_language;
@@ -24,6 +25,9 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
+
+/// Shipments that are searched for one to continue from.
+const RECENT_SHIPMENTS: u32 = 10;
 
 pub(super) fn decimal(quantity: &Quantity) -> Decimal {
     Decimal::from_minor(quantity.millionths().unwrap_or_default(), 6)
@@ -71,14 +75,26 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
     rows
 }
 
+fn is_country(place: &Place) -> bool {
+    place
+        .country
+        .as_deref()
+        .is_some_and(|country| *place == country_place(country))
+}
+
 /// Our last shipment to this consignee, or else to anybody.
 fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subject, ShipmentView)>> {
     for consignee in [names::subject_of(&target.consignee).as_str(), ANYBODY] {
-        // One of the two may be the shipment that is being packed.
-        let mut newest = SHIPPED_TO.page(workspace, consignee, 0, 2)?.rows.into_iter();
-        if let Some(last) = newest.find(|related| related.subject != target.subject) {
+        let newest = SHIPPED_TO
+            .page(workspace, consignee, 0, RECENT_SHIPMENTS)?
+            .rows
+            .into_iter();
+        for last in newest.filter(|related| related.subject != target.subject) {
             let view = shipment_view(&PendingView::new(workspace), &last.subject)?;
-            return Ok(Some((last.subject, view)));
+            // Returns and parcels state only the country from which they leave.
+            if consignee != ANYBODY || !view.legs.first().is_some_and(|leg| is_country(&leg.from)) {
+                return Ok(Some((last.subject, view)));
+            }
         }
     }
     Ok(None)
