@@ -69,6 +69,15 @@ function Lines({ holder }: { holder: RecallHolding }) {
   );
 }
 
+/** Packed goods count with their customer, but may still be in our warehouse. */
+function Packed({ holder }: { holder: RecallHolding }) {
+  const { t, f } = useLocale();
+  const lines = holder.lines.filter(({ stage, quantity }) => stage === "packed" && quantity.value > 0);
+  const numbers = [...new Set(lines.flatMap(({ shipment }) => shipment?.number ?? []))];
+  if (holder.is_shop || numbers.length === 0) return null;
+  return <Subline>{t("recall.only-packed", { numbers: f.list(numbers.slice(0, MAX_ROWS)) })}</Subline>;
+}
+
 /** With what customers have returned, and without what has gone back to its sender. */
 function heldNow({ affected, taken_back, recovered }: RecallAmount): Quantity {
   const scale = Math.max(affected.scale, taken_back?.scale ?? 0, recovered.scale);
@@ -103,6 +112,7 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
                 </Subline>
               )}
               {holder.lines.length > 0 && <Lines holder={holder} />}
+              {!isOwn && <Packed holder={holder} />}
               {holder.reported && <Reported totals={holder.reported} />}
               {holder.note && <Subline>{holder.note}</Subline>}
             </th>

@@ -230,3 +230,12 @@ it("answers that a lot is not the same, and takes such an answer back", async ()
     { id: "1", lots: [other], excluded: false },
   ]);
 });
+
+it("says without unfolding that a customer's goods are only packed", async () => {
+  const lines = [
+    { goods: lot.goods, stage: "packed", quantity: pieces(320), shipment: { subject: LOT, number: "S-2" } },
+  ];
+  const customers = [{ ...holding("c", "Hansa"), lines }];
+  renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, customers }) as never });
+  expect(await screen.findByText(/no departure recorded: S-2/)).toBeVisible();
+});
