@@ -37,7 +37,7 @@ it("saves the whole set in one action, in the remembered language, and links wha
   await userEvent.click(screen.getByTestId("paper-sales-contract"));
   await screen.findByTestId("exported");
   expect(requestsOf(transport, "paper-set")).toEqual([
-    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh", revision: "issued" },
+    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh", revision: "issued", ask_first: true },
   ]);
   expect(requestsOf(transport, "paper")).toEqual([
     {
@@ -48,6 +48,7 @@ it("saves the whole set in one action, in the remembered language, and links wha
       evidence: false,
       format: "xlsx",
       revision: "issued",
+      dry_run: true,
     },
   ]);
 });
@@ -88,6 +89,30 @@ it("says what differs, revises in one click, and saves a set with a warning only
   expect(requestsOf(transport, "paper")).toMatchObject(
     ["next", "1"].map((revision) => ({ paper: "invoice", subject: "invoice:R-1", revision })),
   );
+});
+
+it("issues a set with a warning only when it is saved", async () => {
+  const warnings: PaperWarning[] = [{ code: "disagree", text: { en: "They disagree." }, details: null }];
+  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail(),
+    "paper-options": () => ({
+      language: "en",
+      papers: [{ paper: "pro-forma" }],
+      ours: true,
+      shipment: "shipment:S-1",
+      gaps: [],
+    }),
+    "paper-set": ({ ask_first }) => ({
+      ...FILE,
+      name: ask_first ? "shown.zip" : "issued.zip",
+      warnings,
+      unissued: ask_first,
+    }),
+  });
+  await userEvent.click(await findAction("make-document-set"));
+  await userEvent.click(await screen.findByTestId("export-confirm"));
+  await screen.findByText(/issued\.zip/);
+  expect(requestsOf(transport, "paper-set")).toMatchObject([{ ask_first: true }, { ask_first: false }]);
 });
 
 it("signs a letterhead text when its field is left, and keeps the pictures", async () => {

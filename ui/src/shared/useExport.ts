@@ -17,6 +17,20 @@ const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
 /** Export formats of a subject that are made for an audience. */
 const AUDIENCE_FORMATS = ["evidence", "credential"];
 
+/** A trade document is issued only once the user can no longer decline it. */
+function firstRequest(call: ExportCall, atOnce: boolean): ExportCall {
+  if (call.call === "export" || (call.call === "paper" && REPORTS.includes(call.paper))) return call;
+  // Without a revision, the core may issue one unasked for the sake of old scripts.
+  const revision = call.revision ?? "issued";
+  if (call.call === "paper-set") return { ...call, revision, ask_first: true };
+  return { ...call, revision, dry_run: atOnce ? undefined : true };
+}
+
+function finalRequest(call: ExportCall): ExportCall {
+  if (call.call === "paper-set") return { ...call, ask_first: false };
+  return call.call === "paper" ? { ...call, dry_run: false } : call;
+}
+
 export function useExport(about: { subject?: string | null; record?: string | null } = {}) {
   const [confirms, setConfirms] = useState(true);
   const save = (file: ExportReply) => saveFile(file.name, file.content);
@@ -30,14 +44,22 @@ export function useExport(about: { subject?: string | null; record?: string | nu
     audiences.reset();
     mutation.reset();
   };
+  /** Saves the file that was shown. A new revision is issued first, and shown again if that brings another warning. */
+  const accept = (call: ExportCall, shown: ExportReply) => {
+    if (!shown.unissued) return save(shown);
+    const onSuccess = (file: ExportReply) => {
+      if (JSON.stringify(file.warnings) !== JSON.stringify(shown.warnings)) return;
+      reset();
+      save(file);
+    };
+    return mutation.mutate(finalRequest(call), { onSuccess });
+  };
   /** `atOnce` skips the confirmation, for a document that the page's main step is meant to send. */
   const request = (call: ExportCall, atOnce = false) => {
     reset();
     setConfirms(!atOnce);
-    // Without a revision, the core may issue one unasked for the sake of old scripts.
-    const isTrade = call.call === "paper-set" || (call.call === "paper" && !REPORTS.includes(call.paper));
-    mutation.mutate(isTrade ? { ...call, revision: call.revision ?? "issued" } : call, {
-      onSuccess: (file: ExportReply) => !file.warnings && (atOnce || !file.disclosure) && save(file),
+    mutation.mutate(firstRequest(call, atOnce), {
+      onSuccess: (file: ExportReply, sent) => !file.warnings && (atOnce || !file.disclosure) && accept(sent, file),
     });
   };
   const run = (format: string) => {
@@ -54,10 +76,9 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   const call = mutation.variables;
   const revise = () => call && call.call !== "export" && request({ ...call, revision: "next" }, true);
   const chooseAudience = (audience: string) => call?.call === "export" && mutation.mutate({ ...call, for: audience });
-  // Save exactly the file whose contents were listed, not a newer one.
   const confirm = () => {
     reset();
-    if (file) save(file);
+    if (call && file) accept(call, file);
   };
   // With a choice of audience the dialog stays open after an error, since another choice may work.
   const unconfirmed = call &&

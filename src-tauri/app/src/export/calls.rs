@@ -74,11 +74,23 @@ calls!(
         /// but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
         #[ts(optional)]
         revision: Option<String>,
+        /// Shows the warnings and what the file discloses, and issues nothing.
+        #[ts(optional)]
+        dry_run: Option<bool>,
     ) -> Result<ExportReply> {
         let (choice, file) = (
             PaperChoice { paper, number },
             (format.unwrap_or_default(), evidence == Some(true)),
         );
-        paper::print(workspace, &choice, &subject, &language, file, revision.as_deref())
+        let is_dry_run = dry_run == Some(true);
+        paper::print(
+            workspace,
+            &choice,
+            &subject,
+            &language,
+            file,
+            revision.as_deref(),
+            is_dry_run,
+        )
     }
 );

@@ -93,6 +93,7 @@ pub(crate) fn export_reply(
         addressee: None,
         evidence_omitted: None,
         revision: None,
+        unissued: None,
         warnings: Vec::new(),
     })
 }

@@ -23,6 +23,7 @@ pub(crate) fn print(
     language: &str,
     (format, embed): (PaperFormat, bool),
     revision: Option<&str>,
+    is_dry_run: bool,
 ) -> Result<ExportReply> {
     let is_report = matches!(
         choice.paper,
@@ -41,22 +42,29 @@ pub(crate) fn print(
     let subject = parse_subject(subject)?;
     let languages = Languages::parse(language)?;
     let papers = [(choice.clone(), subject.clone())];
-    let (reply, printing) = issued::print(workspace, &papers, Wanted::parse(revision), |documents| {
-        let document = documents.first().ok_or(ErrorCode::PaperTooEarly)?;
-        language::remember(workspace, &document.consignment, language);
-        Ok(ExportReply {
-            revision: document.marks.revision.clone(),
-            ..write(
-                workspace,
-                (choice.paper, &subject),
-                document,
-                languages,
-                (format, embed),
-            )?
-        })
-    })?;
+    let (reply, printing) = issued::print(
+        workspace,
+        &papers,
+        Wanted::parse(revision),
+        |_| is_dry_run,
+        |documents| {
+            let document = documents.first().ok_or(ErrorCode::PaperTooEarly)?;
+            language::remember(workspace, &document.consignment, language);
+            Ok(ExportReply {
+                revision: document.marks.revision.clone(),
+                ..write(
+                    workspace,
+                    (choice.paper, &subject),
+                    document,
+                    languages,
+                    (format, embed),
+                )?
+            })
+        },
+    )?;
     Ok(ExportReply {
         warnings: printing.warnings,
+        unissued: printing.is_unissued.then_some(true),
         ..reply
     })
 }

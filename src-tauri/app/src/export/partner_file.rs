@@ -130,6 +130,7 @@ fn document(
         workspace,
         &[(choice, subject.clone())],
         Wanted::parse(Some("next")),
+        |_| false,
         |documents| {
             let document = documents.first().ok_or(ErrorCode::PaperTooEarly)?;
             let content = document.to_pdf(languages, workspace.clock.now(), Some(evidence))?;

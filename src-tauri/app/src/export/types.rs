@@ -28,6 +28,10 @@ pub struct ExportReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub revision: Option<String>,
+    /// True if it shows a new revision that is not issued: ask again without `dry_run` for the file to send.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unissued: Option<bool>,
     /// Of a trade document: what to know before it is sent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PaperWarning>>", optional)]

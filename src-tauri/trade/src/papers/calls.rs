@@ -29,9 +29,18 @@ calls!(
         /// `next`, `draft`, `issued` or none, as for `paper`.
         #[ts(optional)]
         revision: Option<String>,
+        /// Issues nothing if there are warnings.
+        #[ts(optional)]
+        ask_first: Option<bool>,
     ) -> Result<PaperSet> {
         let wanted = Wanted::parse(revision.as_deref());
-        super::whole_set(workspace, &shipment, language.as_deref(), wanted)
+        super::whole_set(
+            workspace,
+            &shipment,
+            language.as_deref(),
+            wanted,
+            ask_first == Some(true),
+        )
     }
 
     /// Our logo, stamp, signature and standard texts.

@@ -4,13 +4,14 @@ use super::build::{order_kinds, require_known, shipment_kinds, type_of};
 use super::consignment::order::OrderHistory;
 use super::issued::{self, Wanted};
 use super::render::wording::Languages;
-use super::types::{PaperChoice, PaperSet, PdfKind};
+use super::types::{PaperChoice, PaperSet, PaperWarning, PdfKind};
 use super::{consignment, language, render};
 use crate::{billing, packing};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::platform::{file_name, plain_name, portable_name};
 use base::replies::GeneratedFile;
+use ledger::Subject;
 use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
 use workspace::notes::shared_files;
@@ -25,6 +26,7 @@ pub(crate) fn whole_set(
     shipment: &str,
     language: Option<&str>,
     wanted: Wanted<'_>,
+    asks_first: bool,
 ) -> Result<PaperSet> {
     if let Wanted::Earlier(label) = wanted {
         return Err(ErrorCode::UnknownChoice
@@ -68,27 +70,39 @@ pub(crate) fn whole_set(
         .transport
         .as_ref()
         .map_or("", |transport| transport.number.as_str());
-    let (archive, printing) = issued::print(workspace, &papers, wanted, |documents| {
-        let mut files = Vec::new();
-        for document in documents {
-            let file = document.to_pdf(languages, workspace.clock.now(), None)?;
-            files.push((file_name(document.kind.code(), &document.file_number(), "pdf"), file));
-        }
-        files.push((
-            file_name("documents", number, "xlsx"),
-            render::to_xlsx(documents, languages)?,
-        ));
-        for (name, content) in shared_files(workspace, &shipment)? {
-            let name = portable_name(&plain_name(name.trim_matches(['.', ' ']), "-._ ()"));
-            files.push((format!("attachments/{name}"), content));
-        }
-        zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))
+    let must_ask = |warnings: &[PaperWarning]| asks_first && !warnings.is_empty();
+    let (archive, printing) = issued::print(workspace, &papers, wanted, must_ask, |documents| {
+        write_archive(workspace, &shipment, number, documents, languages)
     })?;
     language::remember(workspace, &trade, &language);
     Ok(PaperSet {
         file: GeneratedFile::inline(file_name("documents", number, "zip"), &archive),
         warnings: printing.warnings,
+        unissued: printing.is_unissued.then_some(true),
     })
+}
+
+fn write_archive(
+    workspace: &Workspace,
+    shipment: &Subject,
+    number: &str,
+    documents: &[render::TradeDocument],
+    languages: Languages,
+) -> Result<Vec<u8>> {
+    let mut files = Vec::new();
+    for document in documents {
+        let file = document.to_pdf(languages, workspace.clock.now(), None)?;
+        files.push((file_name(document.kind.code(), &document.file_number(), "pdf"), file));
+    }
+    files.push((
+        file_name("documents", number, "xlsx"),
+        render::to_xlsx(documents, languages)?,
+    ));
+    for (name, content) in shared_files(workspace, shipment)? {
+        let name = portable_name(&plain_name(name.trim_matches(['.', ' ']), "-._ ()"));
+        files.push((format!("attachments/{name}"), content));
+    }
+    zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 
 /// The files are compressed already. Equal names are numbered.

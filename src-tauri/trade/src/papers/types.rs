@@ -115,6 +115,10 @@ pub struct PaperSet {
     /// The ZIP file.
     #[serde(flatten)]
     pub file: GeneratedFile,
+    /// True if it shows a new revision that is not issued: ask again without `ask_first` for the file to send.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unissued: Option<bool>,
     /// What to know before they are sent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PaperWarning>>", optional)]

@@ -223,6 +223,17 @@ fn a_set_warns_of_an_invoice_for_other_quantities() {
     let line = json!({ "product": export.firm.subject("product", "MH-0001"), "quantity": pieces(10), "price": 80_000 });
     let input = json!({ "about": export.subject("shipment"), "number": "INV-2026-0031", "lines": [line] });
     export.sign(json!({ "call": "billing-review", "input": input }));
+    let shipment = export.subject("shipment");
+    for request in [
+        json!({ "call": "paper-set", "shipment": shipment, "ask_first": true }),
+        json!({ "call": "paper", "paper": "packing-list", "subject": shipment, "language": "en", "dry_run": true }),
+    ] {
+        assert_eq!(export.firm.call(request)["unissued"], true);
+    }
+    let options = export
+        .firm
+        .call(json!({ "call": "paper-options", "subject": shipment }));
+    assert_eq!(options["issued"][0], Value::Null, "a declined file issues nothing");
     assert_has(
         &export.set(None),
         &[

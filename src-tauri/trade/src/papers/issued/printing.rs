@@ -47,17 +47,21 @@ impl<'a> Wanted<'a> {
 pub struct Printing {
     pub documents: Vec<TradeDocument>,
     pub warnings: Vec<PaperWarning>,
+    /// Some are new revisions that were not stored.
+    pub is_unissued: bool,
 }
 
 /// Keeps two windows of one program from issuing the same number.
 #[derive(Default)]
 struct Issuing(Mutex<()>);
 
-/// Passes the documents to `write`, and stores the new revisions once it has succeeded.
+/// Passes the documents to `write`, and stores the new revisions once it has succeeded, unless `must_ask` says that the
+/// user may yet decline the file.
 pub fn print<T>(
     workspace: &Workspace,
     papers: &[(PaperChoice, Subject)],
     wanted: Wanted<'_>,
+    must_ask: impl FnOnce(&[PaperWarning]) -> bool,
     write: impl FnOnce(&[TradeDocument]) -> Result<T>,
 ) -> Result<(T, Printing)> {
     let issuing = workspace.extension::<Issuing>();
@@ -86,6 +90,10 @@ pub fn print<T>(
     printing.warnings.splice(..0, price_disagreement(&printing.documents));
     printing.warnings.splice(..0, disagreement(&printing.documents));
     let written = write(&printing.documents)?;
+    printing.is_unissued = documents.iter().any(|(_, is_new)| *is_new) && must_ask(&printing.warnings);
+    if printing.is_unissued {
+        return Ok((written, printing));
+    }
     // A mandate may allow only one of the two kinds.
     for is_logistics in [false, true] {
         printing.warnings.extend(save(workspace, &documents, is_logistics));

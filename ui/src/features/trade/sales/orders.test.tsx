@@ -196,6 +196,7 @@ describe("order page", () => {
         language: "zh",
         evidence: false,
         revision: "issued",
+        dry_run: true,
       },
     ]);
   });
