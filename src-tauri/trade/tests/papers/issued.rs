@@ -409,3 +409,19 @@ fn documents_in_the_first_stored_form_still_print() {
         );
     }
 }
+
+#[test]
+fn naming_the_vessel_is_no_change_of_the_mode() {
+    let export = invoiced();
+    let shipment = export.subject("shipment");
+    export.edit(&shipment, |plan| {
+        plan.as_object_mut().unwrap().remove("conveyance");
+    });
+    export.set(None);
+    export.edit(&shipment, |plan| plan["conveyance"] = json!("EVER ACE"));
+    let options = export
+        .firm
+        .call(json!({ "call": "paper-options", "subject": shipment }));
+    let details = options["issued"][0]["outdated"]["details"]["en"].to_string();
+    assert!(details.contains("EVER ACE") && !details.contains("→ –"), "{details}");
+}

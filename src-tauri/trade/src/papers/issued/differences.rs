@@ -78,6 +78,11 @@ fn in_language(documents: [&TradeDocument; 2], language: Language) -> String {
         let before = issued.remove(&key).unwrap_or_else(|| "–".to_owned());
         lines.extend((before != now).then(|| format!("{}: {before} → {now}", key.0)));
     }
+    // A vessel's name takes the place of the mode, which has not changed for that.
+    let modes = documents.map(|document| document.consignment.transport.as_ref().map(|transport| transport.mode));
+    if modes[0] == modes[1] {
+        issued.remove(&(translate(language, "paper.transport-mode", &[]), 0));
+    }
     lines.extend(
         issued
             .into_iter()
