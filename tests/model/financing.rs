@@ -103,6 +103,8 @@ fn a_lenders_exposure_equals_the_model() {
     sign(&seller, "credit.finance-asked", &asked, None);
     let offered = json!({ "finance": finance, "advance": 8_000, "fee": 100, "until": FAR_FUTURE });
     let offer = sign(&lender, "credit.finance-offered", &offered, None);
+    let credit = seller.call(json!({ "call": "billing-review", "input": { "about": invoice, "reduction": 1 } }));
+    assert!(credit.unwrap().to_string().contains("consequence.finance-lapses"));
     let accepted = json!({ "finance": finance, "invoice": invoice, "offer": offer, "lender": lender.party });
     sign(&seller, "credit.finance-accepted", &accepted, None);
     let at = json!({ "time": SystemClock.now(), "zone": "+01:00" });

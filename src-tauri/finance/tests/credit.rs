@@ -279,3 +279,24 @@ fn deposit_is_calculated_from_five_valid_parameters() {
     assert_eq!((&curve[0]["deposit"], curve.len()), (&json!(0), 121));
     assert_eq!(call_error_code(&app, call(0)), "promise-range");
 }
+
+#[test]
+fn a_credit_note_says_that_it_ends_a_request_for_financing() {
+    let firms = CreditFixture::new();
+    let seller = &firms.seller;
+    let invoice = acknowledged_invoice(&firms, &json!({ "amount": 45_000, "currency": "EUR" }));
+    let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [firms.lender] });
+    firms.sign_as(seller, "credit.finance-asked", &request, &json!({}));
+    let review = firms.call_as(
+        seller,
+        json!({ "call": "billing-review", "input": { "about": invoice, "reduction": 5_000 } }),
+    );
+    assert!(review.to_string().contains("consequence.finance-lapses"));
+    call_ok(
+        &firms.app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
+    let page = firms.call_as(seller, json!({ "call": "billing", "subject": invoice }));
+    assert_eq!(page["financing_request"], Value::Null);
+}

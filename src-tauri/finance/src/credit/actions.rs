@@ -1,13 +1,14 @@
 //! The available actions, awaited answers and home page notes of inquiries, guarantees and invoice financing.
 
-use base::convert::parse_party;
+use base::convert::{parse_party, parse_subject};
 use ledger::Party;
 use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
 use systems::marketplace::view::InvoiceStatus;
 use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
-use systems::{KindId, RuleSet};
-use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
+use systems::{KindId, RuleSet, State};
+use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction, Viewer};
+use workspace::query::pending::PendingView;
 
 /// The action on a firm or its credit file: asking for its report.
 pub(crate) fn firm_actions(is_ours: bool) -> Vec<AvailableAction> {
@@ -27,13 +28,20 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
 }
 
 /// The actions on an invoice: the seller can request financing before it is due.
-pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
-    if view.seller != us.to_string() || view.standing == InvoiceStatus::Settled || view.order.is_empty() {
+pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    if view.seller != viewer.us.to_string() || view.standing == InvoiceStatus::Settled || view.order.is_empty() {
         return Vec::new();
     }
+    // The view does not tell of credit notes and part payments.
+    let state = parse_subject(&view.subject).and_then(|invoice| PendingView::new(viewer.workspace).try_state(&invoice));
+    let state = viewer.lookups.value(state);
+    let is_reduced = state
+        .as_deref()
+        .and_then(State::invoice)
+        .is_some_and(|facts| facts.paid);
     let refused = match view.standing {
         _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
-        InvoiceStatus::Owed if !view.overdue => None,
+        InvoiceStatus::Owed if !view.overdue && !is_reduced => None,
         InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
         _ => Some("credit.invoice-over"),
     };

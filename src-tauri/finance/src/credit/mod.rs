@@ -47,7 +47,7 @@ impl BusinessSystem for Credit {
         match view {
             View::Party(_) => actions::firm_actions(viewer.is_owner),
             View::Credit(view) => actions::firm_actions(view.party == us.to_string()),
-            View::Invoice(view) => actions::invoice_actions(view, us),
+            View::Invoice(view) => actions::invoice_actions(view, viewer),
             View::Contract(view) => actions::contract_actions(view, us),
             View::Inquiry(view) => actions::inquiry_actions(view, us),
             View::Guarantee(view) => actions::guarantee_actions(view, us),

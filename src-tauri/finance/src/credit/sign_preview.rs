@@ -71,7 +71,8 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             Ok(vec![effect_message("consequence.guarantee-called", values)])
         }
         Payload::GuaranteeReleased(record) => release_effects(workspace, &record.guarantee),
-        Payload::FinanceAsked(record) => open_requests(workspace, &record.invoice),
+        Payload::FinanceAsked(record) => open_requests(workspace, &record.invoice, "consequence.finance-open"),
+        Payload::Credited(record) => open_requests(workspace, &record.invoice, "consequence.finance-lapses"),
         Payload::FinanceOffered(record) => offer_effects(workspace, record),
         Payload::FinanceAccepted(record) => acceptance_effects(workspace, record),
         Payload::FinanceDrawn(record) if record.finance.owner() == Some(*us) => {
@@ -130,10 +131,8 @@ fn with_amount(
 }
 
 /// A warning for each open request about an invoice. Another is allowed, since it is the way to ask further lenders.
-fn open_requests(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
-    let warning = |request: &Subject| {
-        effect_message("consequence.finance-open", []).with_value("number", names::number_of(request))
-    };
+fn open_requests(workspace: &Workspace, invoice: &Subject, code: &str) -> Result<Vec<SigningEffect>> {
+    let warning = |request: &Subject| effect_message(code, []).with_value("number", names::number_of(request));
     Ok(FINANCING_ASKED
         .subjects(workspace, invoice.as_str())?
         .iter()
