@@ -197,6 +197,27 @@ fn a_box_with_two_currencies_gets_no_partial_papers() {
 }
 
 #[test]
+fn swapped_tracking_numbers_outdate_their_declarations() {
+    let shop = ShopFixture::new();
+    let orders = ship(&shop, &["1", "2"].map(|number| shop.sale(number, &[("LAMP", 1)])));
+    fill_gaps(&shop);
+    declare(&shop, &orders, "new");
+    let open =
+        || shop.call(json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 1 }))["undeclared"].take();
+    let entries =
+        json!([{ "order": orders[0], "tracking": "YT000000001" }, { "order": orders[1], "tracking": "YT000000000" }]);
+    let reply = shop.call(json!({ "call": "parcels-numbers", "entries": entries, "replace": true }));
+    assert_eq!(open(), json!({ "changed": 2 }));
+    assert_eq!(reply["warnings"].as_array().unwrap().len(), 2);
+    assert_has(&shop.call(json!({ "call": "home" })).to_string(), &["parcels-changed"]);
+    put_in_box(&shop, &orders, "BOX000001");
+    declare(&shop, &orders, "amend");
+    assert_eq!(open(), json!({}));
+    put_in_box(&shop, &orders[1..], "BOX000002");
+    assert_eq!(open(), json!({ "changed": 1, "9610": 1, "h7": 1 }));
+}
+
+#[test]
 fn refunded_pieces_are_not_declared() {
     let shop = ShopFixture::new();
     let orders = [shop.order("#1", &[("LAMP", 9)])];

@@ -81,6 +81,7 @@ const URGENT: &[&str] = &[
     "receipt-held",
     "receipt-rejected",
     "parcels-held",
+    "parcels-changed",
     "parcels-rejected",
     "carrier-held",
     "diverted",

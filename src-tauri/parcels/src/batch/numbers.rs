@@ -329,6 +329,12 @@ impl Numbering<'_> {
                 }
                 self.report.has_statuses = true;
             }
+            if order.numbers.tracking != numbers.tracking && crate::declare::is_declared(&self.pending, &order.order)? {
+                self.report.warnings.push(ParcelNumberProblem {
+                    number: order.sale.number.clone(),
+                    reason: self.run.text("parcel-batch.number-declared", &[]),
+                });
+            }
             ready.push((order, numbers));
         }
         for chunk in ready.chunks(CHUNK) {

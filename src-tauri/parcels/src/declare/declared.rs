@@ -31,6 +31,7 @@ use workspace::records::shape::Shape;
 
 const TYPES: &[&str] = &["order"];
 /// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
+/// Under `changed` they no longer are what was declared.
 pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", &["lot", "order"]);
 /// Those that are declared without being chosen. A carrier may have declared one that has arrived.
 pub(super) const UNDECLARED_UNDER_WAY: Role = Role::new("parcel-undeclared-under-way", &["lot", "order"]);
@@ -54,12 +55,7 @@ impl ParcelDeclared {
             let Some(lead) = known.as_ref().and_then(|one| one.stated.as_ref()?.under.clone()) else {
                 continue;
             };
-            let is_together = consumers::read(pending, &lead)?.is_some_and(|lead| {
-                let is_erased = lead.consumer.is_none() || order.consumer.is_none();
-                let [ours, theirs] =
-                    [order, &lead].map(|one| one.numbers.tracking.as_deref().map(consumers::tracking_key));
-                is_erased || (lead.shipment.is_some() && ours == theirs && lead.has_recipient_of(order))
-            });
+            let is_together = consumers::read(pending, &lead)?.is_some_and(|lead| is_still_with(order, &lead));
             if !is_together {
                 *known = None;
             }
@@ -77,6 +73,32 @@ impl ParcelDeclared {
     pub(super) fn has_files(&self) -> bool {
         self.export.iter().chain(&self.import).any(|one| one.stated.is_some())
     }
+}
+
+/// Whether an order that was declared with this one is still in its box. An erasure leaves nothing to tell by.
+fn is_still_with(order: &ConsumerOrder, other: &ConsumerOrder) -> bool {
+    let [ours, theirs] = [order, other].map(|one| one.numbers.tracking.as_deref().map(consumers::tracking_key));
+    let is_erased = order.consumer.is_none() || other.consumer.is_none();
+    is_erased || (other.shipment.is_some() && ours == theirs && other.has_recipient_of(order))
+}
+
+/// Whether goods, address or tracking number differ from a declaration that bears this order's number.
+fn has_changed(pending: &PendingView<'_>, order: &ConsumerOrder, declared: &ParcelDeclared) -> Result<bool> {
+    for (border, known) in ParcelBorder::BOTH.into_iter().zip([&declared.export, &declared.import]) {
+        let stated = known.as_ref().and_then(|known| known.stated.as_ref());
+        let Some(stated) = stated.filter(|stated| stated.under.is_none()) else {
+            continue;
+        };
+        let mut others = Vec::new();
+        for subject in &stated.further {
+            others.extend(consumers::read(pending, subject)?.filter(|other| is_still_with(order, other)));
+        }
+        let lead = order.clone();
+        if stated.checksum != checksum(pending.workspace, &ParcelBox { lead, others }, border)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 impl ParcelBorder {
@@ -156,6 +178,7 @@ pub(super) fn stated(document: DeclarationDocument, checksum: String, is_change:
         ioss: document.ioss,
         checksum,
         under: None,
+        further: Vec::new(),
     }
 }
 
@@ -262,7 +285,11 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         return Ok(());
     }
     let entries = stored_entries(&PendingView::new(workspace), &Subject::party(&workspace.party()))?;
-    let mut kinds = vec![("rejected", "parcels-rejected"), ("held", "parcels-held")];
+    let mut kinds = vec![
+        ("rejected", "parcels-rejected"),
+        ("held", "parcels-held"),
+        ("changed", "parcels-changed"),
+    ];
     for border in ParcelBorder::in_scope(entries.get("scope").map_or("", String::as_str)) {
         let code = match border {
             ParcelBorder::Export => "parcels-without-9610",
@@ -302,6 +329,9 @@ impl BusinessSystem for ParcelCustoms {
         // A parcel whose consumer is erased can no longer be declared.
         if !(order.stage == ParcelStage::Shipped || has_arrived(&order)) || order.consumer.is_none() {
             return Ok(());
+        }
+        if has_changed(derivation.pending, &order, &declared)? {
+            derivation.relate(PARCEL_UNDECLARED, "changed");
         }
         let open = receipts::open(derivation.workspace, &order.order)?;
         if !has_arrived(&order) && open.iter().any(|one| one.outcome == CustomsOutcome::Held) {

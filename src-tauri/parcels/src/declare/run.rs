@@ -264,6 +264,7 @@ impl Run<'_> {
             border,
             stated: ParcelStated {
                 under: (own.order != *lead).then(|| lead.clone()),
+                further: packed.others.iter().map(|other| other.order.clone()).collect(),
                 ..stated.clone()
             },
         }));

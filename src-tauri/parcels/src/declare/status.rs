@@ -20,7 +20,7 @@ pub struct ParcelCustomsStatus {
     /// Null if it cannot be read.
     pub declared: Option<ParcelDeclared>,
     pub unreadable: Option<UserError>,
-    /// The values of the filter `undeclared` that list it: `9610`, `h7`, `rejected` or `held`.
+    /// The values of the filter `undeclared` that list it: `9610`, `h7`, `rejected`, `held` or `changed`.
     pub open: Vec<String>,
 }
 

@@ -192,4 +192,8 @@ pub struct ParcelStated {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(as = "Option<String>", optional)]
     pub under: Option<Subject>,
+    /// The orders that the declaration covers beside the one whose number it bears.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub further: Vec<Subject>,
 }

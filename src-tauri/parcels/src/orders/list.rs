@@ -92,8 +92,8 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
                 "stuck, coming-back, in-transit, delivered, returning, lost …",
             )
         }
-        (_, Some(kind), _) if !matches!(kind, "9610" | "h7" | "rejected" | "held") => {
-            unknown("undeclared", kind, "9610, h7, rejected, held")
+        (_, Some(kind), _) if !matches!(kind, "9610" | "h7" | "rejected" | "held" | "changed") => {
+            unknown("undeclared", kind, "9610, h7, rejected, held, changed")
         }
         (.., Some(sort)) if !matches!(sort, "date" | "number" | "amount") => {
             unknown("sort", sort, "date, number, amount")

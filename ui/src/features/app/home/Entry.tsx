@@ -44,6 +44,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "parcels-without-9610": routeUrl(["parcels"], { undeclared: "9610" }),
   "parcels-without-h7": routeUrl(["parcels"], { undeclared: "h7" }),
   "parcels-rejected": routeUrl(["parcels"], { undeclared: "rejected" }),
+  "parcels-changed": routeUrl(["parcels"], { undeclared: "changed" }),
   "parcels-held": routeUrl(["parcels"], { undeclared: "held" }),
   "parcel-pages-recall": routeUrl(["parcels"], { pages: "1" }),
   "parcel-pages-outdated": routeUrl(["parcels"], { pages: "1" }),

@@ -6,7 +6,10 @@ import { Chip } from "../../../components/Chip";
 import { useLocale } from "../../../shared/format";
 
 /** Values of the filter `undeclared`, the most telling first. Only China's receipts are read. */
-const OPEN_STATES: Record<ParcelBorder, string[]> = { export: ["rejected", "held", "9610"], import: ["h7"] };
+const OPEN_STATES: Record<ParcelBorder, string[]> = {
+  export: ["rejected", "held", "9610", "changed"],
+  import: ["h7", "changed"],
+};
 
 export const openStateAt = (border: ParcelBorder, open: string[]) =>
   OPEN_STATES[border].find((state) => open.includes(state));

@@ -66,7 +66,7 @@ export function Chips({ choices: { filter, show }, counts }: { choices: ParcelCh
       {chips("day", Object.keys(counts?.days ?? {}).slice(-1), counts?.days, (day) =>
         t("parcels.list.shipped-on", { day: f.shortDate(day) }),
       )}
-      {chips("undeclared", ["9610", "h7", "rejected", "held"], counts?.undeclared, (name) =>
+      {chips("undeclared", ["9610", "h7", "rejected", "held", "changed"], counts?.undeclared, (name) =>
         t([`parcel-customs.chips.${name}`, "parcels.list.undeclared"], { name: name.toUpperCase() }),
       )}
       {chips("status", STATUSES, counts?.statuses, (name) => t(`parcels.status.${name}`))}
