@@ -139,6 +139,7 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
       <DetailTop>
         {view.recalled && <ProductRecalls product={view.product} />}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        {view.seller !== session.party && !view.recalled && <Hint>{t("concerns.other-lots")}</Hint>}
         <Concerns subject={row.subject} except={isLedgerRecall} />
         <div className="sr-listing-intro">
           <ListingPictures view={view} />
