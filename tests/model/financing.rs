@@ -92,6 +92,13 @@ fn assert_second_entry_is_noticed(seller: &Office, buyer: &Office) {
     });
 }
 
+/// What exceeds the lender's invoice would be with the seller, and one transfer does not reach both.
+fn assert_one_payee(buyer: &Office, invoice: &str) {
+    let input = json!({ "side": "supplier", "about": invoice, "amount": INVOICED + 1 });
+    let draft = poll(|| buyer.call(json!({ "call": "receipt-draft", "input": input })));
+    assert_eq!(draft["problems"][0]["code"], "account.two-payees");
+}
+
 #[test]
 fn a_lenders_exposure_equals_the_model() {
     let (seller, invitation) = Office::validating();
@@ -121,6 +128,7 @@ fn a_lenders_exposure_equals_the_model() {
             .then_some(())
             .ok_or_else(|| "the buyer does not know of the pledge".to_owned())
     });
+    assert_one_payee(&buyer, &invoice);
     let mut open = ADVANCE;
     for (reported, stated) in PARTS {
         let mut body = json!({ "invoice": invoice, "at": at });

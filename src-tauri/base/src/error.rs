@@ -46,6 +46,7 @@ error_codes! {
     AccountRateMissing = "account.rate-missing",
     AccountSetOff = "account.set-off",
     AccountSpent = "account.spent",
+    AccountTwoPayees = "account.two-payees",
     AfterSaleChanged = "after-sale.changed",
     AfterSaleDay = "after-sale.day",
     AfterSaleLot = "after-sale.lot",

@@ -300,3 +300,29 @@ fn a_credit_note_says_that_it_ends_a_request_for_financing() {
     let page = firms.call_as(seller, json!({ "call": "billing", "subject": invoice }));
     assert_eq!(page["financing_request"], Value::Null);
 }
+
+#[test]
+fn one_transfer_does_not_pay_both_seller_and_lender() {
+    let firms = CreditFixture::new();
+    let seller = &firms.seller;
+    let lender = &firms.lender;
+    let invoice = acknowledged_invoice(&firms, &json!({ "amount": 45_000, "currency": "EUR" }));
+    let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [lender] });
+    firms.sign_as(seller, "credit.finance-asked", &request, &json!({}));
+    let finance = format!("finance:{seller}:C-F");
+    let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": FAR_FUTURE });
+    let offer = firms.sign_as(lender, "credit.finance-offered", &offer, &json!({}));
+    let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer["id"], "lender": lender });
+    firms.sign_as(seller, "credit.finance-accepted", &taken, &json!({}));
+    let draft = |about: &str, amount: i64| {
+        let input = json!({ "side": "supplier", "about": about, "amount": amount, "currency": "EUR" });
+        firms.call_as(&firms.buyer, json!({ "call": "receipt-draft", "input": input }))
+    };
+    assert!(
+        !draft(&format!("party:{seller}:self"), 45_000)["allocations"]
+            .to_string()
+            .contains("C-R")
+    );
+    assert_eq!(draft(&invoice, 45_000)["problems"], json!([]));
+    assert_eq!(draft(&invoice, 50_000)["problems"][0]["code"], "account.two-payees");
+}

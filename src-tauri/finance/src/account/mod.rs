@@ -7,6 +7,7 @@ mod corrections;
 mod credits;
 pub mod firm_totals;
 mod parts;
+mod payees;
 mod proposal;
 mod receipt;
 mod render;

@@ -2,7 +2,7 @@
 
 use super::parts::{Part, receipt_of};
 use super::types::{Allocation, AllocationInput, CashReceiptDraft, CashReceiptInput};
-use super::{corrections, credits, money, proposal, supplier};
+use super::{corrections, credits, money, payees, proposal, supplier};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -359,6 +359,10 @@ impl Basis<'_> {
             Some(entered) => self.entered(entered)?,
             None => self.proposed(items, &invoices, draft, gross),
         };
+        if is_sent && input.allocations.is_none() {
+            let about = invoices.first().or(self.about.item.as_ref()).filter(|_| !self.moves());
+            payees::narrow(&self.pending, about, draft)?;
+        }
         let deducted = draft.deduct_credits();
         let expected = match input.allocations.is_none() && self.about.item.is_some() {
             _ if draft.allocated_currency() != draft.currency => 0,
@@ -445,6 +449,7 @@ impl Basis<'_> {
         self.add_return(&mut draft, day, today)?;
         self.add_money(&mut draft, &items)?;
         if self.side == AccountSide::Supplier {
+            payees::check(&self.pending, &mut draft)?;
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
         } else if !self.moves() && draft.returned.is_none() {
             draft.pledged = pledged_invoices(workspace, &self.aliases)?;
@@ -532,7 +537,11 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
         ),
     };
     if let Some(numbers) = &draft.pledged {
-        correction.explain(effect_message("consequence.receipt-pledged", []).with_value("numbers", numbers));
+        let code = match draft.side.unwrap_or_default() {
+            AccountSide::Customer => "consequence.receipt-pledged",
+            AccountSide::Supplier => "consequence.supplier-pledged",
+        };
+        correction.explain(effect_message(code, []).with_value("numbers", numbers));
     }
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));

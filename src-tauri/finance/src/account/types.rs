@@ -145,7 +145,7 @@ pub struct CashReceiptDraft {
     pub more: u32,
     /// The day of a recorded receipt that looks the same.
     pub repeats: Option<String>,
-    /// The numbers of the customer's open invoices that must be paid to a lender, if there are any.
+    /// The numbers of the customer's open invoices that must be paid to a lender; of a supplier's, the allocated ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub pledged: Option<String>,

@@ -183,7 +183,10 @@ function AllocationFields(props: FieldsProps) {
       <Conversion {...props} />
       <Difference {...props} />
       <Payees draft={draft} />
-      {draft.pledged && (
+      {draft.pledged && isSent(draft) && (
+        <Banner tone="late" title={t("consequences.supplier-pledged", { numbers: draft.pledged })} />
+      )}
+      {draft.pledged && !isSent(draft) && (
         <Banner tone="late" title={t("consequences.receipt-pledged", { numbers: draft.pledged })}>
           <Checkbox
             label={t("account.not-pledged")}
