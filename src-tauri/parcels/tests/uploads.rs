@@ -188,3 +188,18 @@ fn colleague_sees_what_is_online_and_takes_over() {
     second.wait_until(&status, "its own upload", |status| status["online"] == 2);
     assert!(!page_writes(&store).concat().contains("-L1/"));
 }
+
+#[test]
+fn a_page_follows_the_corrected_lot_of_its_parcel() {
+    let firm = ShopFixture::new();
+    let store = MockStore::start();
+    let (order, path) = parcel(&firm, "#1");
+    let right = firm.lot("LAMP-2", "LAMP", 10, 5);
+    firm.call(store.connect_call());
+    sync(&firm);
+    firm.repack(&order, "LAMP", "LAMP-2");
+    sync(&firm);
+    let part = &right.index_key().to_string()[..20];
+    assert!(store.file(&path).unwrap().contains(part));
+    assert!(store.file(&format!("t/{part}.js")).is_some());
+}

@@ -18,6 +18,7 @@ pub enum Step {
     Ship { lot: usize },
     Recall { lot: usize },
     Release { lot: usize },
+    Repack { parcel: usize, lot: usize },
     Status { parcel: usize },
     Erase { parcel: usize },
     Foreign { file: usize },
@@ -90,6 +91,7 @@ impl Book {
                 self.lots[lot].is_recalled = true;
             }
             Step::Release { lot } => self.lots[lot].is_recalled = false,
+            Step::Repack { parcel, lot } => self.parcels[parcel].lot = lot,
             Step::Status { parcel } => self.parcels[parcel].statuses += 1,
             Step::Erase { parcel } => self.parcels[parcel].is_erased = true,
             Step::Foreign { .. } => self.foreign_files += 1,

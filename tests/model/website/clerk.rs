@@ -59,6 +59,7 @@ impl Clerk {
                 self.office.call(json!({ "call": "labels", "request": request }))?;
             }
             Step::Ship { lot } => self.ship(lot)?,
+            Step::Repack { parcel, lot } => self.repack(parcel, lot)?,
             Step::Recall { lot } => self.recall(lot, &book.last_reason(lot))?,
             Step::Release { lot } => {
                 let body = json!({ "recall": self.recalls[lot], "about": [self.office.subject("lot", lot)],
@@ -81,6 +82,18 @@ impl Clerk {
         }
         self.office.wait_until_sent();
         Ok(())
+    }
+
+    fn repack(&self, parcel: usize, lot: usize) -> Outcome {
+        let office = &self.office;
+        let page = office.call(json!({ "call": "parcel", "order": self.slips[parcel].order }))?;
+        let mut draft = office.call(json!({ "call": "packing-draft", "subject": page["order"]["shipment"] }))?;
+        draft["input"]["rows"] = json!([{ "cartons": 1, "per_carton": "1",
+            "product": office.subject("product", lot), "lot": format!("N{lot}") }]);
+        let corrects = json!({ "record": draft["packing"] });
+        office
+            .sign(json!({ "call": "packing-review", "input": draft["input"], "corrects": corrects }))
+            .map(drop)
     }
 
     fn recall(&mut self, lot: usize, reason: &str) -> Outcome {

@@ -15,10 +15,11 @@ use book::{Book, Step};
 use clerk::Clerk;
 
 /// Each kind of change must outlast a restart during an outage, whatever the seed draws.
-const OPENING: [Step; 10] = [
+const OPENING: [Step; 11] = [
     Step::Label { lot: 0 },
-    Step::Ship { lot: 0 },
+    Step::Ship { lot: 2 },
     Step::Ship { lot: 1 },
+    Step::Repack { parcel: 0, lot: 0 },
     Step::Foreign { file: 0 },
     Step::Outage,
     Step::Erase { parcel: 1 },

@@ -13,6 +13,7 @@ use ledger::Subject;
 use serde_json::{Map, Value, json};
 use shipping::tracking::times;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::marketplace::view::EU_COUNTRIES;
 use systems::shared::goods::PartyRef;
 use trade::consumers;
@@ -36,11 +37,21 @@ pub(super) fn title(line: &ShopLine) -> &str {
     if line.title.is_empty() { &line.sku } else { &line.title }
 }
 
+/// It reads only the shipment, so a derivation may call it.
 pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<BTreeSet<Subject>> {
-    Ok(batch::contents(pending, order)?
-        .into_iter()
-        .map(|content| content.lot)
-        .collect())
+    let mut lots = BTreeSet::new();
+    let Some(shipment) = &order.shipment else {
+        return Ok(lots);
+    };
+    let found = pending.find_with_outbox(shipment)?;
+    for decoded in found.iter().flat_map(|found| &found.records) {
+        if let Payload::Packed(packed) = &decoded.payload
+            && packed.shipment == *shipment
+        {
+            lots.extend(packed.total_contents().map(|content| content.subject));
+        }
+    }
+    Ok(lots)
 }
 
 /// What the page says of the parcel itself. It reads no lot, so a derivation may call it.

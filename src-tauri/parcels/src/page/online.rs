@@ -99,7 +99,7 @@ fn state_without_lots(
     let workspace = pending.workspace;
     let subject = &order.order;
     let change = |shown: Value| -> Result<Option<PassportChange>> {
-        let current = site::version(order, &content::parcel(pending, order)?);
+        let current = site::current_version(pending, order)?;
         Ok((shown != current).then_some(PassportChange::Content))
     };
     let wanted = wanted_path(workspace, Some(order))?;
@@ -225,7 +225,7 @@ pub fn check(pending: &PendingView<'_>, base_url: &str, public: &PublicSite, ord
     for order in orders {
         let data = embedded_data(&read(&path(&order.sale.page_token))?, DATA_ID);
         let is_there = has_script && data["parcel"].is_object();
-        let version = is_there.then(|| site::version(order, &data["parcel"]));
+        let version = is_there.then(|| site::version(order, &data));
         PageKind::Parcel.save_check(workspace, &order.order, base_url, version)?;
         for lot in content::lots(pending, order)? {
             if !is_there || !checked_lots.insert(lot.clone()) {

@@ -64,10 +64,17 @@ pub(super) fn forget(workspace: &Workspace) -> Result<()> {
     Ok(workspace.local_store.clear(WRITTEN)?)
 }
 
-/// The shipment stands for the lots.
-pub(super) fn version(order: &ConsumerOrder, parcel: &Value) -> Value {
-    let text = json!([order.shipment, parcel]).to_string() + &order.page_aliases.concat();
+/// The version of a page with this data.
+pub(super) fn version(order: &ConsumerOrder, data: &Value) -> Value {
+    let text =
+        json!([order.shipment, data["parcel"], data["lots"], data["shop"]]).to_string() + &order.page_aliases.concat();
     json!(Hash::of(text.as_bytes()))
+}
+
+pub(super) fn current_version(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
+    let parcel = content::parcel(pending, order)?;
+    let lots = content::lots(pending, order)?;
+    Ok(version(order, &content::data(pending.workspace, order, &parcel, &lots)))
 }
 
 /// What the part of a lot shows.
@@ -101,7 +108,7 @@ impl LotVersion {
 pub(super) fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     Ok(
         match pending.workspace.local_store.get(WRITTEN, order.order.as_str())? {
-            Some(written) => written != version(order, &content::parcel(pending, order)?),
+            Some(written) => written != current_version(pending, order)?,
             None => order.shipment.is_some() && is_token(&order.sale.page_token),
         },
     )
@@ -170,7 +177,7 @@ pub(super) fn add_page(
         files.add(&path(alias), &content::redirect(&order.sale.page_token))?;
     }
     files.add(&path(&order.sale.page_token), &content::html(&data))?;
-    Ok((version(order, &parcel), lots))
+    Ok((version(order, &data), lots))
 }
 
 /// Adds the part of a lot and its passport.
