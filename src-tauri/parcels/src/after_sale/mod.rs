@@ -12,6 +12,7 @@ mod returns;
 pub mod types;
 
 pub use recalls::{ConsumerNotice, recall_notice};
+pub(crate) use restock::packed_for;
 pub use returns::money_text;
 pub(crate) use returns::unreturned_lines;
 

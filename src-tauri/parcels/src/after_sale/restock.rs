@@ -1,7 +1,7 @@
 //! Brings returned goods back by an ordinary shipment, so that they keep their lot and a recall sees them come back.
 
 use super::types::{ParcelReturn, ParcelReturnReason};
-use crate::batch;
+use crate::batch::{self, ParcelContent};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use goods::serials::query::lots_of;
@@ -35,6 +35,28 @@ struct Back {
     written_off: i64,
 }
 
+/// What a parcel holds for an ordered product: that product and, if it is short, what was packed beyond the order.
+pub(crate) fn packed_for<'a>(
+    order: &ConsumerOrder,
+    contents: &'a [ParcelContent],
+    product: &Subject,
+) -> Vec<&'a ParcelContent> {
+    let lines = order.parcel_lines();
+    let surplus = |product: &Subject| {
+        let packed = contents.iter().filter(|content| content.product == *product);
+        let packed: i64 = packed
+            .map(|content| content.quantity.millionths_in(content.quantity.unit))
+            .sum();
+        let ordered = lines.iter().filter(|line| line.product.as_ref() == Some(product));
+        packed - ordered.map(|line| i64::from(line.quantity) * PIECE).sum::<i64>()
+    };
+    let is_short = surplus(product) < 0;
+    contents
+        .iter()
+        .filter(|content| content.product == *product || (is_short && surplus(&content.product) > 0))
+        .collect()
+}
+
 /// Divides the returned lines among the lots that are still in the parcel.
 fn by_lot(
     pending: &PendingView<'_>,
@@ -57,9 +79,10 @@ fn by_lot(
             }
         }
         contents.order_by_key(|content| !named.contains(&content.lot));
-        for content in contents
+        for content in sold
+            .product
             .iter()
-            .filter(|content| Some(&content.product) == sold.product.as_ref())
+            .flat_map(|product| packed_for(order, &contents, product))
         {
             let held = Lookups::run(|lookups| {
                 let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));

@@ -154,7 +154,7 @@ pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Re
         } else {
             &batch::contents(pending, &sent)?
         };
-        let packed = contents.iter().filter(|content| content.product == product);
+        let packed = restock::packed_for(&sent, contents, &product).into_iter();
         let mut lots = Vec::from_iter(BTreeSet::from_iter(packed.map(|content| content.lot.clone())));
         if sent.shipment.is_none() {
             lots.extend(

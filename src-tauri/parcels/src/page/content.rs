@@ -137,7 +137,7 @@ pub(super) fn current(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resul
     data["returns"] = requests::read(pending, &order.order)?.receipt();
     let contents = batch::contents(pending, order)?;
     let returnable = after_sale::unreturned_lines(order).into_iter().map(|(product, open)| {
-        let packed = contents.iter().filter(|content| content.product == product);
+        let packed = after_sale::packed_for(order, &contents, &product).into_iter();
         let lots = Vec::from_iter(packed.map(|content| part_name(&content.lot)));
         json!({ "index": open.line, "left": open.left, "lots": lots })
     });

@@ -94,11 +94,15 @@ function LineFields(props: {
   line: ParcelReturnLine;
   restock: boolean;
   isElsewhere: boolean;
+  /** Its lots may also be those of another line. */
+  sharesLots: boolean;
   onChange(line: ParcelReturnLine): void;
 }) {
   const { t } = useLocale();
   const { open, line, onChange } = props;
-  const needsLot = props.isElsewhere ? line.restock : open.lots.length > 1 && line.quantity < open.left;
+  const needsLot = props.isElsewhere
+    ? line.restock
+    : open.lots.length > 1 && (line.quantity < open.left || props.sharesLots);
   const hasStock = line.quantity > 0 && open.lots.length > 0;
   return (
     <>
@@ -181,6 +185,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
             line={lines.find((one) => one.line === open.line) ?? { line: open.line, quantity: 0 }}
             restock={next.lines.find((one) => one.line === open.line)?.restock ?? !known.is_elsewhere}
             isElsewhere={known.is_elsewhere}
+            sharesLots={returnable.some((other) => other !== open && other.lots.some((lot) => open.lots.includes(lot)))}
             onChange={(line) => setLines([...lines.filter((one) => one.line !== open.line), line])}
           />
         ))}
