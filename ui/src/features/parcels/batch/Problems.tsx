@@ -19,7 +19,10 @@ export function Problems(props: {
   return (
     <Banner
       tone={tone}
-      title={t(title, { number: problems.length })}
+      title={t(title, {
+        number:
+          title === "parcel-batch.to-check" ? new Set(problems.map(({ number }) => number)).size : problems.length,
+      })}
       id={tone === "late" ? "batch-problems" : undefined}
     >
       <PlainList>
