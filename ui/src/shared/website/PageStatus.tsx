@@ -25,13 +25,14 @@ export function usePages(subjects: string[]) {
   );
 }
 
-/** `subjects` are our products, lots, items or consumers' orders. */
-export function PageStatus({ subjects }: { subjects: string[] }) {
+/** `subjects` are our products, lots, items or consumers' orders. An erased or cancelled order's page `mayBeAbsent`. */
+export function PageStatus({ subjects, mayBeAbsent }: { subjects: string[]; mayBeAbsent?: boolean }) {
   const { t, f } = useLocale();
   const { website, isConnected, isServed } = useWebsite();
   const { data: pages, error } = usePages(subjects);
   if (isServed) return <Hint>{t("website.ui.served")}</Hint>;
   if (error || !website || !pages?.[0]) return <ErrorBanner error={error} />;
+  if (mayBeAbsent && isConnected && pages[0].state === "not-published") return null;
   const missing = pages.filter((page) => !isOnline(page));
   const counts = { missing: f.number(missing.length), total: f.number(pages.length) };
   const summary = t(missing.length > 0 ? "website.ui.some-missing" : "website.ui.all-online", counts);

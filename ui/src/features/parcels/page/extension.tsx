@@ -62,7 +62,7 @@ export function OrderSection({ order }: { order: string }) {
       <div className="sr-stack">
         {status.requests.length > 0 && <Requests order={order} status={status} />}
         {url ? <Hint>{url}</Hint> : <Warning>{t("parcel-page.no-address")}</Warning>}
-        {url && <PageStatus subjects={[order]} />}
+        {url && <PageStatus subjects={[order]} mayBeAbsent />}
         <ButtonRow>
           <SecondaryButton onClick={() => setPreviewed(true)} data-testid="parcel-page-open">
             {t("parcel-page.preview")}
