@@ -525,3 +525,33 @@ fn a_credit_note_leaves_the_cash_discount_on_the_rest() {
         assert_eq!(seller.open(&invoice), open);
     }
 }
+
+#[test]
+fn corrections_after_a_credit_note_keep_the_cash_discount() {
+    let seller = Seller::new();
+    for (customer, number, credit) in [(&seller.rhine, "A", 10_000), (&seller.ruhr, "B", 1_000)] {
+        let invoice = seller.invoice(customer, number, 10);
+        let allocations = json!([{ "subject": invoice, "write_off": true }]);
+        seller.sign(receipt(
+            json!({ "about": invoice, "amount": 98_000, "allocations": allocations }),
+        ));
+        seller.sign(bill(
+            json!({ "about": invoice, "reduction": credit, "keeps_discount": true }),
+        ));
+        let to_refund = |invoice: &str| seller.on_account(customer, "USD") - seller.open(invoice);
+        for reference in ["T1", "T2"] {
+            seller.sign(correction(
+                &seller.first_payment(&invoice),
+                json!({ "reference": reference }),
+            ));
+            assert_eq!(to_refund(&invoice), credit * 98 / 100);
+        }
+        let mut replacement = bill(json!({ "about": invoice, "note": "Gate 2" }));
+        replacement["corrects"] = json!({ "record": seller.sheet(&invoice)["record"] });
+        seller.sign(replacement);
+        assert_eq!(
+            to_refund(&seller.firm.subject("invoice", &format!("{number}-R2"))),
+            credit * 98 / 100
+        );
+    }
+}

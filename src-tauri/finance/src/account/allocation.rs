@@ -143,6 +143,7 @@ impl CashReceiptDraft {
                 confirmed: true,
             },
             waives: 0,
+            shortfall: 0,
             confirms: None,
         })
     }
@@ -184,6 +185,7 @@ impl CashReceiptDraft {
             } else {
                 0
             };
+            part.shortfall = allocation.item.open - allocation.amount;
             part.confirms = allocation.confirms.as_ref().and_then(|record| record.parse().ok());
             part.line.transfer.received = self.received_by(gross_used);
             part.line.transfer.difference = (allocation.amount != value).then_some(allocation.amount - value);

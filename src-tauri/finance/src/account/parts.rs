@@ -13,7 +13,7 @@ use trade::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::pro_rata;
 use trade::billing::roles::RECEIPT_PART;
-use trade::billing::types::{BankTransfer, ForeignAmount, PaymentLine};
+use trade::billing::types::{BankTransfer, Billed, ForeignAmount, InvoiceSheet, PaymentLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
@@ -31,6 +31,8 @@ pub(super) struct Part {
     pub(super) line: PaymentLine,
     /// The most that it waives of its invoice.
     pub(super) waives: i64,
+    /// What it is meant to leave unpaid of it.
+    pub(super) shortfall: i64,
     /// The buyer's report.
     pub(super) confirms: Option<Hash>,
 }
@@ -96,6 +98,7 @@ impl Part {
             currency,
             line,
             waives: waived.map_or(0, |balance| balance.written_off),
+            shortfall: waived.map_or(0, |balance| balance.written_off),
             confirms: confirmation.and_then(|confirmation| confirmation.payment),
         })
     }
@@ -146,6 +149,20 @@ impl Part {
         self.line.arrived(&self.currency)
     }
 
+    /// The cash discount on what is `open`, for a payment that a correction enters after the credit notes that followed it.
+    fn kept_discount(&self, invoices: &[InvoiceSheet], open: i64) -> i64 {
+        let notes = invoices
+            .iter()
+            .flat_map(|sheet| &sheet.credit_notes)
+            .map(|note| &note.credited);
+        let credited: i64 = notes.filter(|note| note.keeps_discount).map(Billed::payable).sum();
+        let gross = self.line.gross();
+        let share = pro_rata(open + credited - gross, open, open + credited).min(self.waives);
+        // An earlier correction may have put the credited money on account already.
+        let most = if gross > open { share } else { self.shortfall };
+        share.min(most).max(0)
+    }
+
     /// Its records on the present state. What an invoice does not take goes on account.
     pub(super) fn into_changes(mut self, pending: &PendingView<'_>) -> Result<Vec<Change>> {
         let subject = parse_subject(&self.subject)?;
@@ -154,9 +171,11 @@ impl Part {
             let change = self.with_fields(Payload::MarketplaceAnnotated(annotation));
             return Ok(Vec::from_iter((self.line.gross() != 0).then_some(change)));
         }
-        let MoneyHolder { item, lines, .. } = MoneyHolder::read(pending, &subject)?;
+        let MoneyHolder {
+            item, lines, invoices, ..
+        } = MoneyHolder::read(pending, &subject)?;
         let (open, reports) = item.map(|item| (item.open, item.reports)).unwrap_or_default();
-        let rest = self.split_off(open);
+        let rest = self.split_off(open - self.kept_discount(&invoices, open));
         let whole = open - self.line.gross() <= self.waives;
         let mut changes = Vec::new();
         if self.line.gross() == 0 {

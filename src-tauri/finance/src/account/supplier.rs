@@ -30,6 +30,7 @@ pub(super) fn parts_of(workspace: &Workspace, payment: &str) -> Result<Vec<Part>
             currency: placed.line.currency,
             waives: line.transfer.discount.unwrap_or_default(),
             line,
+            shortfall: 0,
             confirms: None,
         };
         parts.push(if placed.number.is_empty() {
