@@ -90,7 +90,11 @@ impl BusinessSystem for Credit {
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        matches!(payload, Payload::FinanceOffered(_)).then_some("consequence.finance-offer-changeable")
+        match payload {
+            Payload::FinanceOffered(_) => Some("consequence.finance-offer-changeable"),
+            Payload::FinanceAccepted(_) => Some("consequence.pledge-endable"),
+            _ => None,
+        }
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
