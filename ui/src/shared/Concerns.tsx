@@ -95,12 +95,19 @@ interface Props extends Pick<ListProps, "except"> {
 }
 
 export function Concerns({ subject, except }: Props) {
-  const { shared } = useSession();
+  const { t } = useLocale();
+  const { shared, party } = useSession();
   const { data } = useCall({ call: "concerns", subject }, { fresh: true });
   if (!data) return null;
   // Nothing is withheld from a firm alone.
   const concerns = { found: data.found, unknown: shared ? data.unknown : [], clear: [] };
-  return <ConcernList key={subject} concerns={concerns} except={except} />;
+  const isLenders = subject.startsWith("finance:") && !subject.startsWith(`finance:${party}:`);
+  return (
+    <>
+      <ConcernList key={subject} concerns={concerns} except={except} />
+      {isLenders && data.found.length > 0 && <Hint>{t("concerns.whole-order")}</Hint>}
+    </>
+  );
 }
 
 /** Names what was checked and not found, for those who judge another firm's goods. */
