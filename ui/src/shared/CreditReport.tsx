@@ -144,6 +144,7 @@ function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: Cred
       <UnratedReason score={score} />
       <ol className="sr-plain">{parts}</ol>
       <CreditStatistics facts={facts} />
+      {name === "merchant" && facts.in_time !== null && <SoftParagraph>{t("report.in-time-means")}</SoftParagraph>}
       {score.faults > 0 && score.score === score.parts[0]?.points && (
         <SoftParagraph>{t("report.least", { least: f.number(score.score) })}</SoftParagraph>
       )}

@@ -102,6 +102,9 @@ impl CreditReport {
             let version = score.model.trim_start_matches("score-").to_owned();
             sheet.add_text(f.translate("score-model", &[("model", &version), ("faults", &faults)]));
             sheet.add_facts(score.fact_cells(f));
+            if matches!(score.role, ScoredRole::Merchant) && score.facts.in_time.is_some() {
+                sheet.add_text(f.message("score-in-time"));
+            }
             sheet.add_table(score.reasons_table(f, source));
         }
         sheet.add_heading(f.message("score-meaning"));
