@@ -230,9 +230,14 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   // Rows that other fields of the form know would otherwise come before the ones that were searched for.
   const matches = (row: Row) => row.subject === value || label(row).toLowerCase().includes(text.trim().toLowerCase());
   const all = new Map([...(c.wholeLots ? [] : known.filter(matches)), ...rows].map((row) => [row.subject, row]));
-  const data = [...all.values()]
-    .filter((r) => c.from.includes(tableOf(r)))
-    .map((row) => ({ value: row.subject, label: label(row) }));
+  const offered = [...all.values()].filter((r) => c.from.includes(tableOf(r)));
+  // Two firms may use the same number.
+  const hasNamesake = (row: Row) =>
+    offered.some((other) => other.number === row.number && f.local(other.owner) !== f.local(row.owner));
+  const data = offered.map((row) => ({
+    value: row.subject,
+    label: joinParts(label(row), hasNamesake(row) && f.local(row.owner)),
+  }));
   if (value && !data.some((d) => d.value === value)) data.push({ value, label: numberIn(value) });
   return (
     <SearchSelect
