@@ -1,9 +1,10 @@
 // Summarises a party's activity: listings, certificates issued or held, the trade known to us, and its credit file.
 
 import { useState } from "react";
-import type { Table } from "../../../api/generated";
+import type { Row, Table } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../../components/Blocks";
+import { BadgeLine, useBadges } from "../../../shared/Badges";
 import { CreditReportView } from "../../../shared/CreditReport";
 import {
   Attestation,
@@ -25,22 +26,36 @@ import { Vouchers } from "./Vouchers";
 const PAGE_ROWS = 10;
 const NEWEST_FIRST = { text: "", chip: "all", sort: "at", descending: true, limit: PAGE_ROWS };
 
+function RowLine({ row }: { row: Row }) {
+  const { f } = useLocale();
+  return (
+    <li className="sr-line">
+      <Link href={subjectUrl(row.subject)}>
+        {f.local(row.name)} <span className="sr-unbroken">{row.number}</span>
+      </Link>
+      <RowStates row={row} brief />
+    </li>
+  );
+}
+
+/** Its row says neither who signed it, for which goods, nor whether anybody vouches for the signer. */
+function CertificateLine({ row }: { row: Row }) {
+  const badge = useBadges(row.subject).data?.badges[0];
+  return badge ? <BadgeLine badge={badge} /> : <RowLine row={row} />;
+}
+
 function ShortList({ id, ...query }: { id: string; table: Table; by?: string; text?: string; chip?: string }) {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const [offset, setOffset] = useState(0);
   const found = useCall({ call: "list", ...NEWEST_FIRST, ...query, offset }, { keepPrevious: offset > 0 });
   const { rows, total } = found.data ?? { rows: [], total: 0 };
   if (!total) return null;
+  const Line = query.table === "certificates" ? CertificateLine : RowLine;
   return (
     <Section title={t([`parties.created.${query.table}`, `tables.${query.table}`])} id={id}>
       <PlainList>
         {rows.map((row) => (
-          <li key={row.subject} className="sr-line">
-            <Link href={subjectUrl(row.subject)}>
-              {f.local(row.name)} <span className="sr-unbroken">{row.number}</span>
-            </Link>
-            <RowStates row={row} brief />
-          </li>
+          <Line key={row.subject} row={row} />
         ))}
       </PlainList>
       <Pager offset={offset} size={PAGE_ROWS} total={total} onTurn={setOffset} />

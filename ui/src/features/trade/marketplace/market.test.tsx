@@ -296,3 +296,17 @@ describe("a certificate", () => {
     expect(await axeViolations()).toEqual([]);
   });
 });
+
+it("shows on a firm's page who signed a certificate, and that it is unconfirmed", async () => {
+  const subject = `party:${LAB}:self`;
+  const profile = { name: { en: "Lab" }, country: "DE", identifiers: [], roles: [] };
+  const detail = marketDetail({ type: "party", subject, party: LAB, profile, mandates: [] });
+  const row = { ...detail.row, subject: CERTIFICATE, type: "certificate", status: "ok" };
+  const badge: Badge = { ...BADGE, trusted: false, issuer: { ...BADGE.issuer, standing: "not-vouched" } };
+  renderApp(READY_SESSION, subjectUrl(subject), {
+    open: () => detail,
+    list: ({ table }) => ({ rows: [row], total: Number(table === "certificates"), chips: {} }),
+    badges: () => ({ badges: [badge], claims: [] }),
+  });
+  expect(await screen.findByTestId("badge")).toHaveTextContent(/In date, unconfirmed.*Lab/);
+});
