@@ -366,3 +366,21 @@ fn an_order_is_late_until_its_last_container_arrives() {
     assert!(!late_after(&[("CSNU6101019,Arrived,Hamburg,STAR 2W", -1)]));
     read_model::assert_equals_rebuilt(firm.app());
 }
+
+#[test]
+fn a_renumbered_job_updates_the_stored_one() {
+    let firm = forwarder();
+    let sheet = |number: &str, vessel: &str| {
+        let head = "Job No,HBL,Container,Mode,Shipper,Consignee,From,To,Vessel";
+        format!("{head}\n{number},QDH-1,CSNU6101003,FCL,Lux,Weber,Yantian,Hamburg,{vessel}\n")
+    };
+    take(&firm, sheet("A", "EVER ACE"));
+    import_with(
+        firm.app(),
+        sheet("A2", "EVER AIM"),
+        json!({ "answers": { "repeated-job:A2": "update" } }),
+    );
+    import_with(firm.app(), sheet("A2", "EVER ART"), json!({}));
+    assert_eq!(texts(&board(&firm, "", "all", "number")["rows"], "/number"), "A");
+    assert!(customer_report(&firm).contains("EVER ART"));
+}

@@ -14,7 +14,7 @@ use crate::files::rows::{Remark, ValidRow};
 use crate::files::shipments::actual_dates;
 use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
 use crate::files::shipments::firms;
-use crate::files::shipments::repeats::JobsAbove;
+use crate::files::shipments::repeats::{JobsAbove, follow_renumbered};
 use crate::files::types::{ImportChange, ImportNote, ImportReport};
 use crate::files::{ImportFile, notes, row_problem};
 use crate::undo::marks;
@@ -86,13 +86,13 @@ pub(in crate::files) fn reconcile(
     language: Language,
     report: &mut ImportReport,
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>, ReconcileSummary)> {
-    let party = workspace.party();
+    follow_renumbered(workspace, &file.answers, &mut rows)?;
     let pending = PendingView::new(workspace);
     let mut reconciler = Reconciler::new(workspace, file, language);
     let mut jobs_above = JobsAbove::default();
     let mut remaining = Vec::new();
     let mut seen = BTreeSet::new();
-    let subject_of = |row: &ValidRow| created_subjects(&row.payload, &party).into_iter().next();
+    let subject_of = |row: &ValidRow| created_subjects(&row.payload, &workspace.party()).into_iter().next();
     let subjects: Vec<Option<Subject>> = rows.iter().map(subject_of).collect();
     let distinct: BTreeSet<Subject> = subjects.iter().flatten().cloned().collect();
     let mut shipments = pending.find_shipments(&Vec::from_iter(distinct))?;

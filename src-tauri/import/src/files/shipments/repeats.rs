@@ -1,31 +1,82 @@
-//! Asks whether a new job that repeats another under a second number is left out.
+//! Asks whether a new job that repeats another under a second number is left out, or updates that job.
 
 use crate::files::rows::{Remark, ValidRow};
 use base::error::Result;
-use formats::answers::{Answers, Question};
+use formats::answers::{Answers, Question, question_id};
 use shipping::logistics::repeated_jobs;
 use std::collections::BTreeMap;
+use systems::Payload;
 use workspace::open_ledger::Workspace;
 
+const TOPIC: &str = "repeated-job";
 const SKIP: &str = "skip";
+const UPDATE: &str = "update";
+
+fn stored_original(workspace: &Workspace, row: &ValidRow) -> Result<Option<String>> {
+    let us = workspace.party();
+    Ok(workspace
+        .node
+        .with_confirmed(|tables| repeated_jobs::find(tables, &row.payload, &us))?)
+}
+
+fn ask(answers: &Answers, row: &ValidRow, original: &str, is_stored: bool) -> Option<String> {
+    let choices = [UPDATE, SKIP, "import"];
+    answers.ask(Question {
+        topic: TOPIC,
+        value: &row.id,
+        column: original,
+        row: Some(row.row),
+        choices: if is_stored { &choices[..] } else { &choices[1..] },
+        accepts_text: false,
+        // Tomorrow's sheet has the row again.
+        is_remembered: true,
+    })
+}
+
+/// Gives a row the number of the stored job that the user says it updates. A shipment cannot take another number.
+pub(in crate::files) fn follow_renumbered(
+    workspace: &Workspace,
+    answers: &Answers,
+    rows: &mut [ValidRow],
+) -> Result<()> {
+    for row in rows
+        .iter_mut()
+        .filter(|row| matches!(row.payload, Payload::ShipmentPlanned(_)))
+    {
+        if answers.answer_to(&question_id(TOPIC, &row.id)).as_deref() != Some(UPDATE) {
+            continue;
+        }
+        let Some(original) = stored_original(workspace, row)? else {
+            row.warnings.push(Remark::new("number", &row.id, "import.job-differs"));
+            continue;
+        };
+        ask(answers, row, &original, true);
+        for event in &mut row.progress.events {
+            event.number = Some(original.clone());
+        }
+        if let Payload::ShipmentPlanned(plan) = &mut row.payload {
+            plan.number.clone_from(&original);
+        }
+        row.id = original;
+    }
+    Ok(())
+}
 
 /// The numbers of the new jobs above, by [`repeated_jobs::job_key`].
 #[derive(Default)]
 pub(in crate::files) struct JobsAbove(BTreeMap<String, String>);
 
 impl JobsAbove {
-    /// The number of the stored job, or of the one above, that a row repeats.
-    fn original(&mut self, workspace: &Workspace, row: &ValidRow) -> Result<Option<String>> {
+    /// The number of the stored job, or of the one above, that a row repeats, and whether it is stored.
+    fn original(&mut self, workspace: &Workspace, row: &ValidRow) -> Result<Option<(String, bool)>> {
         let Some(key) = repeated_jobs::job_key(&row.payload) else {
             return Ok(None);
         };
         let first = self.0.entry(key).or_insert_with(|| row.id.clone());
         let above = (*first != row.id).then(|| first.clone());
-        let us = workspace.party();
-        let stored = workspace
-            .node
-            .with_confirmed(|tables| repeated_jobs::find(tables, &row.payload, &us))?;
-        Ok(stored.or(above))
+        let stored = stored_original(workspace, row)?;
+        let is_stored = stored.is_some();
+        Ok(stored.or(above).map(|number| (number, is_stored)))
     }
 
     /// Whether the user leaves this new row out. Without an answer it gets a warning, so that scripts still import it.
@@ -35,25 +86,16 @@ impl JobsAbove {
         answers: &Answers,
         row: &mut ValidRow,
     ) -> Result<bool> {
-        let Some(original) = self.original(workspace, row)? else {
+        let Some((original, is_stored)) = self.original(workspace, row)? else {
             return Ok(false);
         };
-        let answer = answers.ask(Question {
-            topic: "repeated-job",
-            value: &row.id,
-            column: &original,
-            row: Some(row.row),
-            choices: &[SKIP, "import"],
-            accepts_text: false,
-            // Tomorrow's sheet has the row again.
-            is_remembered: true,
-        });
+        let answer = ask(answers, row, &original, is_stored);
         if answer.is_none() {
             row.warnings.push(Remark::new("", &original, "import.job-repeated"));
         }
         let is_left_out = answer.as_deref() == Some(SKIP);
         if is_left_out {
-            answers.leave_out(row.row, "repeated-job");
+            answers.leave_out(row.row, TOPIC);
         }
         Ok(is_left_out)
     }
