@@ -144,7 +144,21 @@ fn a_count_outlasts_a_restart_and_ends_in_a_receipt_with_its_findings() {
         each(&view["exceptions"], "packages"),
         json!([["C39", "C40"], ["C07"], []])
     );
-    assert_one_shortage_on_home(&firm);
+    resolve_the_shortage(&firm, &view);
+}
+
+fn resolve_the_shortage(firm: &Machine, view: &Value) {
+    assert_one_shortage_on_home(firm);
+    let resolved =
+        json!({ "shipment": view["subject"], "exception": view["exceptions"][0]["record"], "note": "Found" });
+    firm.sign("logistics.exception-resolved.1", resolved, json!({}));
+    firm.wait_until(&json!({ "call": "home" }), "the end of the shortage", |home| {
+        home["watch"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|entry| entry["code"] != "shortage")
+    });
 }
 
 #[test]

@@ -14,7 +14,7 @@ use workspace::query::names;
 use workspace::query::pending::PendingSubject;
 use workspace::read_model::Derivation;
 
-/// How long after the last record a shortage found at delivery, which cannot be resolved, is shown: 30 days.
+/// How long after the last record a shortage found at delivery is shown, unless it is resolved: 30 days.
 const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
 
 /// Adds the tasks of a shipment that is open business of ours.
@@ -72,7 +72,9 @@ fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &Pendin
     let delivered = view.stage == Stage::Delivered;
     let missing = i64::from(row.discrepancy.map_or(0, |found| found.missing));
     let is_recent = |at: Time| !derivation.is_past(at.plus_millis(SHORTAGE_VISIBLE_MILLIS));
-    let is_shortage_listed = missing > 0 && (!delivered || row.at.parse().is_ok_and(is_recent));
+    let is_shortage_listed = missing > 0
+        && !super::shortage::is_resolved(view, &found.records)
+        && (!delivered || row.at.parse().is_ok_and(is_recent));
     if is_shortage_listed {
         let sent = row.quantity.as_ref().map_or(0, |packages| packages.value);
         let values = [("counted", (sent - missing).to_string()), ("sent", sent.to_string())];

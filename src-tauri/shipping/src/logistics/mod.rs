@@ -9,6 +9,7 @@ mod home;
 mod outlook;
 mod package_marks;
 pub mod repeated_jobs;
+pub(crate) mod shortage;
 mod sign_preview;
 
 use crate::working_status::delivery;

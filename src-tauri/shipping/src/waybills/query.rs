@@ -77,6 +77,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
         totals,
         packing: trade.packing,
         delivered_packages: delivered.map(|(_, packages)| packages),
+        is_shortage_resolved: crate::logistics::shortage::is_resolved(&view, &found.records),
         delivered_by: delivered.map(|(by, _)| names::party_name(workspace, by)).transpose()?,
         view,
     })

@@ -50,6 +50,7 @@ pub struct Waybill {
     pub packing: PackingList,
     /// The packages that were counted at the delivery.
     pub delivered_packages: Option<u32>,
+    pub is_shortage_resolved: bool,
     /// The firm that recorded the delivery.
     pub delivered_by: Option<LocalText>,
 }

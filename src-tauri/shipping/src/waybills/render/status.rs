@@ -187,7 +187,12 @@ impl Issuer {
             .map(|(_, key)| self.message(key));
         let late = eta(entry).zip(due(waybill)).map(|(eta, due)| (eta - due).num_days());
         let short = (waybill.delivered_packages).map(|count| i64::from(waybill.totals.packages) - i64::from(count));
-        let counted = [("status.late", late), ("status.short", short)].into_iter();
+        let shortage = if waybill.is_shortage_resolved {
+            "status.short-resolved"
+        } else {
+            "status.short"
+        };
+        let counted = [("status.late", late), (shortage, short)].into_iter();
         let counted = counted.filter_map(|(code, count)| {
             let count = count.filter(|count| *count > 0)?.to_string();
             Some(self.words.join(" / ", |f| f.translate(code, &[("count", &count)])))

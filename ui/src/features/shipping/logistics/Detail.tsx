@@ -148,6 +148,7 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
       {missing > 0 && !view.exceptions.some(({ code }) => code === "shortage") && (
         <Banner tone="refused" id="shortage-banner" title={t("states.shortage")}>
           {t("shipments.short", { counted: f.number(sent - missing), sent: f.number(sent) })}
+          {view.stage === "delivered" && <div>{t("shipments.short-later")}</div>}
         </Banner>
       )}
       {view.exceptions.map(
