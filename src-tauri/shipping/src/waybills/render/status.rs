@@ -153,8 +153,10 @@ impl Issuer {
         let is_open = waybill.delivery().is_none();
         let exceptions = waybill.view.exceptions.iter().map(|one| one.code);
         let exceptions = exceptions.filter(|code| !stated.contains(code) && (is_open || code.outlasts_delivery()));
-        let keys =
-            exceptions.map(|code| format!("values.code.{}", serde_json::json!(code).as_str().unwrap_or_default()));
+        let keys = exceptions.map(|code| match code {
+            ExceptionCode::Other => "paper.status.other".to_owned(),
+            _ => format!("values.code.{}", serde_json::json!(code).as_str().unwrap_or_default()),
+        });
         let is_held = is_open && waybill.view.filings.iter().any(|filing| filing.held.is_some());
         let mut keys: Vec<String> = keys.chain(is_held.then(|| "paper.status.held".to_owned())).collect();
         keys.sort();
@@ -175,7 +177,9 @@ impl Issuer {
         let is_etd_past = etd(entry).zip(today).is_some_and(|(etd, today)| etd < today);
         let has_left = entry.cargo.status >= CargoStatus::InTransit
             || waybill.departure().is_some_and(|_| !waybill.freight.progress.is_mixed);
+        let is_etd_planned = is_etd_past && entry.cargo.departed.is_none() && waybill.departure().is_none();
         let marks = [
+            (is_etd_planned && has_left, "paper.status.etd-planned"),
             (is_etd_past && !has_left, "paper.status.etd-missed"),
             (line.is_held, "values.code.held"),
             (line.is_held_by_carrier, "states.carrier-held"),
