@@ -128,7 +128,7 @@ describe("attaching", () => {
     const user = userEvent.setup();
     const transport = renderApp(freshSession, FORM_URL);
     await attachFiles(pdfFile("a.pdf"), pdfFile("b.pdf", "other"));
-    expect(await screen.findByText("b.pdf is attached.")).toBeVisible();
+    expect(await screen.findByText("b.pdf will be attached when you save.")).toBeVisible();
     expect(requestsOf(transport, "document-attach").map((one) => [one.name, one.media_type, atob(one.file)])).toEqual([
       ["a.pdf", "application/pdf", "hello"],
       ["b.pdf", "application/pdf", "other"],
