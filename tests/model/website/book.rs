@@ -20,6 +20,7 @@ pub enum Step {
     Release { lot: usize },
     Repack { parcel: usize, lot: usize },
     Status { parcel: usize },
+    Return { parcel: usize },
     Erase { parcel: usize },
     Foreign { file: usize },
     Outage,
@@ -97,7 +98,7 @@ impl Book {
             Step::Foreign { .. } => self.foreign_files += 1,
             Step::Outage => self.is_down = true,
             Step::Recovery => self.is_down = false,
-            Step::Restart => {}
+            Step::Restart | Step::Return { .. } => {}
         }
     }
 

@@ -72,6 +72,13 @@ impl Clerk {
                 let sheet = format!("{header}\nYT{parcel:016},{},Dresden,{words}\n", SystemClock.now());
                 self.office.import("events", &sheet, &json!({}))?;
             }
+            Step::Return { parcel } => {
+                let entry =
+                    json!({ "lines": [{ "line": 0, "quantity": 1, "lot": format!("N{}", book.parcels[parcel].lot) }] });
+                let order = &self.slips[parcel].order;
+                self.office
+                    .call(json!({ "call": "parcel-return", "order": order, "entry": entry, "booked": 0 }))?;
+            }
             Step::Erase { parcel } => {
                 self.office
                     .call(json!({ "call": "parcels-erase", "orders": [self.slips[parcel].order] }))?;

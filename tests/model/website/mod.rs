@@ -15,7 +15,7 @@ use book::{Book, Step};
 use clerk::Clerk;
 
 /// Each kind of change must outlast a restart during an outage, whatever the seed draws.
-const OPENING: [Step; 11] = [
+const OPENING: [Step; 13] = [
     Step::Label { lot: 0 },
     Step::Ship { lot: 2 },
     Step::Ship { lot: 1 },
@@ -27,6 +27,8 @@ const OPENING: [Step; 11] = [
     Step::Status { parcel: 0 },
     Step::Restart,
     Step::Recovery,
+    Step::Status { parcel: 0 },
+    Step::Return { parcel: 0 },
 ];
 
 fn take(clerk: &mut Clerk, book: &mut Book, step: Step) -> Outcome {
