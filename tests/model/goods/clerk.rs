@@ -195,9 +195,19 @@ impl Clerk {
             row["lot"].take();
         }
         let order = json!(self.office.numbered("order", &number));
-        self.sign_dated(self.office.packing(&order, &number, vec![row], sale.day)?, is_in_count)?;
+        let packing = self.office.packing(&order, &number, vec![row], sale.day)?;
+        if let Some(expires) = book.lots[lot].expires.filter(|day| *day >= TODAY && sale.day == TODAY) {
+            self.try_arrival_after(expires, packing.clone())?;
+        }
+        self.sign_dated(packing, is_in_count)?;
         self.office.depart(&number, sale.day)?;
         self.office.deliver(&number, sale.day)
+    }
+
+    fn try_arrival_after(&self, expires: Day, mut packing: Value) -> Outcome {
+        packing["input"]["eta"] = time(expires + 2)["time"].take();
+        let review = self.office.call(packing)?.to_string();
+        same("warned of expiry on the way", review.contains("concern-expiry"), true)
     }
 
     fn invoice_only(&self, product: usize, count: i64, book: &Book) -> Outcome {

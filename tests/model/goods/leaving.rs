@@ -1,7 +1,7 @@
-//! Stories in which goods leave without a packing list.
+//! Stories about goods that leave the stock.
 
 use super::answers;
-use super::book::{Book, Channel, Load, Purchase, TODAY};
+use super::book::{Book, Channel, Load, Purchase, Sale, TODAY};
 use super::clerk::Clerk;
 use super::forms::{date, time};
 use super::late_receipts::delivery;
@@ -58,4 +58,21 @@ fn numbering_a_piece_changes_the_stock_of_no_day() {
         figures(&office, "products", &product).unwrap()["recalled"][0],
         pieces(20)
     );
+}
+
+#[test]
+fn selling_a_lot_warns_if_it_would_expire_on_the_way() {
+    let input = Load { lot: 0, pieces: 5 };
+    let sale = Sale {
+        retailer: 0,
+        load: Load { lot: 1, pieces: 2 },
+        day: TODAY,
+    };
+    compare_after(&[
+        Step::Process { input, expires: 18 },
+        Step::Sell {
+            sale,
+            is_in_count: false,
+        },
+    ]);
 }
