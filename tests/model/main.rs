@@ -9,6 +9,7 @@ mod books;
 mod calendar;
 mod clerk;
 mod crediting;
+mod declared_parcels;
 mod dice;
 mod ending;
 mod financing;
