@@ -243,6 +243,18 @@ impl Clerk {
         )
     }
 
+    /// The sheet has other numbers for the same jobs, whose rows are to update them.
+    pub fn import_renumbered(&self, book: &Book) -> Outcome {
+        let mut answers = json!({});
+        for job in &book.jobs {
+            answers[job.number.replace('N', "repeated-job:NEW")] = json!("update");
+        }
+        let options = json!({ "eta_only": true, "language": "en", "answers": answers });
+        self.office
+            .import("shipments", &job_sheet(book).replace("\nN", "\nNEW"), &options)
+            .map(drop)
+    }
+
     fn import_jobs(&self, book: &Book, changed: usize) -> Outcome {
         let (preview, report) = self.import("shipments", &job_sheet(book))?;
         let outcome = json!([report["accepted"], preview["values"]["conflicts"]]);

@@ -56,6 +56,8 @@ fn the_board_equals_the_model_after_every_step() {
 fn rare_orders_of_reports_give_the_same_board() {
     let mut book = draw::jobs(&[Choice::default(); 2]);
     let mut clerk = Clerk::new(&book).unwrap();
+    book.jobs[0].free_days += 1;
+    clerk.import_renumbered(&book).unwrap();
     for step in [
         // A part that was split off has no ETD, and its departure comes after its discharge.
         Step::Sheet(vec![(0, Fact::Rolled), (0, Fact::Discharged)]),
