@@ -269,8 +269,26 @@ impl Clerk {
             "moves": receipt.parts.iter().any(|part| part.1 < 0) } })
     }
 
+    /// A file that is looked at and declined issues no revision.
+    fn decline_print(&self, invoice: usize) -> Outcome {
+        let subject = &self.invoices[invoice];
+        let issued = || -> Outcome<Value> {
+            let options = self
+                .office
+                .call(json!({ "call": "paper-options", "subject": subject }))?;
+            Ok(options["issued"][0]["next"].clone())
+        };
+        let before = issued()?;
+        self.office.call(
+            json!({ "call": "paper", "paper": "invoice", "subject": subject, "language": "en",
+            "format": "xlsx", "dry_run": true }),
+        )?;
+        crate::answers::same("the next revision", issued()?, before)
+    }
+
     /// The printed invoice must state its total.
     fn print(&self, invoice: usize, books: &Books) -> Outcome {
+        self.decline_print(invoice)?;
         let file = self.office.call(
             json!({ "call": "paper", "paper": "invoice", "subject": self.invoices[invoice],
             "language": "en", "format": "xlsx" }),
