@@ -91,6 +91,25 @@ fn play(office: &Office, number: usize, steps: &[Step]) -> Outcome {
     Ok(())
 }
 
+fn import_cut_export(office: &Office) -> Outcome {
+    let product = json!({ "number": "N1", "name": { "en": "Cable" }, "unit": "H87" });
+    office.record("supply-chain.product-defined", &product)?;
+    let head = "#1009,b@example.org,paid,unfulfilled,2025-03-01,EUR,25,0,0,25";
+    let cut = format!("{HEADER}\n{head},2,Lamp,10,N0,Bo Lang,Weg 9,89073,Ulm,DE\n");
+    office.import(
+        "orders",
+        &format!("{cut}#1009,,,,,,,,,,1,Cable,5,N1,,,,,\n"),
+        &json!({}),
+    )?;
+    office.import("orders", &cut, &json!({}))?;
+    let orders = office.call(json!({ "call": "parcels-select", "filter": { "stage": "to-ship" } }))?;
+    same(
+        "lines after a cut export",
+        items(&read(office, &orders[0])?["sale"]["lines"]).count(),
+        2,
+    )
+}
+
 fn deliver_undeclared(office: &Office) -> Outcome {
     let shipped = office.call(json!({ "call": "parcels-select", "filter": { "stage": "shipped" } }))?;
     let orders = json!([shipped[0]]);
@@ -128,6 +147,7 @@ fn split_orders_equal_the_model_after_every_step() -> Outcome {
         play(&office, 1_001 + round, &steps)?;
         steps.rotate_left(1);
     }
+    import_cut_export(&office)?;
     deliver_undeclared(&office)?;
     erase_and_restore(&mut office)
 }

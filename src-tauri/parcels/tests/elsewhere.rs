@@ -394,3 +394,13 @@ fn home_names_consumers_who_are_imported_after_the_recall_the_mailing_or_the_clo
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     tell_of("#4", "recall-late-holder");
 }
+
+#[test]
+fn an_export_that_has_lost_a_row_takes_no_goods_off_its_order() {
+    let firm = ShopFixture::new();
+    let whole = AHEAD.replace("fulfilled", "pending").replace("partial", "unfulfilled");
+    import_orders(&firm.app, &whole, 1);
+    let before = firm.read(&order(&firm.app, "#1")).sale;
+    import_orders(&firm.app, whole.lines().next().unwrap(), 1);
+    assert_eq!(firm.read(&order(&firm.app, "#1")).sale, before);
+}

@@ -60,6 +60,16 @@ fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
     ones == others
 }
 
+/// Whether paid lines are gone while the total stays and nothing is refunded, as in a file that was cut or filtered.
+fn has_lost_rows(old: &ShopSale, new: &ShopSale) -> bool {
+    let [before, after] = [old, new].map(|sale| {
+        let paid = sale.lines.iter().filter(|line| line.is_added.is_none() && line.net > 0);
+        Vec::from_iter(paid.filter_map(|line| line.as_sold()))
+    });
+    let is_part = after.len() < before.len() && after.iter().all(|line| before.contains(line));
+    is_part && new.amounts.total == old.amounts.total && new.refunded_in_shop == 0
+}
+
 pub(super) struct Merge<'a> {
     reader: &'a SaleReader<'a>,
     pending: &'a PendingView<'a>,
@@ -232,11 +242,15 @@ impl<'a> Merge<'a> {
                 amount_text(sale.amounts.total, &sale.currency)
             )
         };
+        let is_cut = !is_same && has_lost_rows(old, new);
+        if is_cut {
+            self.reader.rows.warn("", "", "import.shop.rows-lost");
+        }
         if lines.iter().any(|line| line.product.is_some())
             && self.takes(
                 if is_same { "total_tax" } else { "goods" },
                 [old, new].map(text),
-                self.is_older || is_earlier,
+                self.is_older || is_earlier || is_cut,
             )
         {
             // A shop that takes refunded pieces off the order lowers its total by as much.
