@@ -21,6 +21,8 @@ use partner_files::serial_search::lots_advised_with;
 use serde::Serialize;
 use shipping::working_status;
 use std::collections::BTreeSet;
+use systems::State;
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIAL_LENGTH;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
@@ -31,6 +33,7 @@ use ts_rs::TS;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::namesakes::mark_rows;
+use workspace::query::parties::is_shop;
 use workspace::query::party_types::NamesakeMarks;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls, shipments, twins};
@@ -220,6 +223,15 @@ fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>,
     }
 }
 
+fn is_parcel_or_return(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
+    if let Some(State::Shipment(state)) = pending.try_state(shipment)?.as_deref()
+        && matches!(&state.consignor, PartyRef::Partner(partner) if is_shop(partner))
+    {
+        return Ok(true);
+    }
+    is_shop_subject(pending, shipment)
+}
+
 /// Exact numbers first. A parcel's shipment comes after the consumer's order, whose page is the one to work on.
 fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>> {
     let pending = PendingView::new(workspace);
@@ -227,17 +239,38 @@ fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>>
     let has_order = rows.iter().any(|row| row.r#type == "order");
     for row in rows {
         let is_parcel =
-            has_order && row.r#type == "shipment" && is_shop_subject(&pending, &parse_subject(&row.subject)?)?;
+            has_order && row.r#type == "shipment" && is_parcel_or_return(&pending, &parse_subject(&row.subject)?)?;
         keyed.push(((!row.number.eq_ignore_ascii_case(text), is_parcel), row));
     }
     keyed.order_by_key(|(key, _)| *key);
     Ok(keyed.into_iter().map(|(_, row)| row).collect())
 }
 
+/// A shop's number such as `#1001` is not in the index, and would find only the order's return.
+fn add_returned_order(workspace: &Workspace, text: &str, rows: &mut Vec<Row>) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let Some(first) = rows.first().filter(|row| row.r#type == "shipment") else {
+        return Ok(());
+    };
+    if is_parcel_or_return(&pending, &parse_subject(&first.subject)?)? {
+        for order in consumers::by_number(workspace, text.trim())? {
+            let mut row = names::row(workspace, &order)?;
+            show_stage(&pending, &mut row);
+            rows.retain(|other| other.subject != row.subject);
+            rows.insert(0, row);
+        }
+    }
+    Ok(())
+}
+
 /// Searches by free text, number, code, scanned label or record id.
 pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
-    let found = search_subjects(workspace, text, limit)?;
+    let mut found = search_subjects(workspace, text, limit)?;
     if !found.rows.is_empty() {
+        if found.exact.is_none() {
+            add_returned_order(workspace, text, &mut found.rows)?;
+            found.rows.truncate(limit as usize);
+        }
         return Ok(found);
     }
     // A carrier's number may have been read as an unknown GTIN or SSCC.

@@ -456,3 +456,13 @@ fn goods_that_were_packed_by_mistake_come_back_for_the_line_that_they_replaced()
     firm.call(json!({ "call": "parcel-return", "order": order, "entry": entry, "booked": 0 }));
     assert_eq!(lamps(&firm), 100);
 }
+
+#[test]
+fn a_search_finds_the_order_before_its_return() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1001", &[("LAMP", 1)]);
+    ship(&firm, &[&order]);
+    firm.call(json!({ "call": "parcel-return", "order": order, "entry": {}, "booked": 0 }));
+    let found = firm.call(json!({ "call": "search", "text": "#1001", "limit": 20 }));
+    assert_eq!(found["rows"][0]["subject"], json!(order));
+}
