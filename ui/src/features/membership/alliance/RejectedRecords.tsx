@@ -25,6 +25,7 @@ import { FormsContext, RecordBody, SubjectLink } from "../../../shared/RecordBod
 import { recordUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { isOnLedger, useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
+import { RejectedReturns } from "./RejectedReturns";
 
 /** Dismisses a rejected record after one confirmation. */
 function DismissButton({ line, title }: { line: RejectedRecordLine; title: string }) {
@@ -235,6 +236,7 @@ export function RejectedRecords({
       <Hint>{t("desks.aside-why")}</Hint>
       <ErrorBanner error={mutation.error ?? previewError} />
       <div className="sr-stack">
+        <RejectedReturns lines={lines} />
         {locked && <Hint>{t("errors.locked")}</Hint>}
         {(isPaged ? !locked : ready.length > 0) && (
           <div>
