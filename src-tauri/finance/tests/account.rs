@@ -478,6 +478,12 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     let open = || invoices.each_ref().map(|invoice| seller.open(invoice));
     let debit = json!({ "about": rhine, "amount": 199_000, "charges": 1_000, "day": day(-3) });
     seller.sign(receipt(debit.clone()));
+    let workspace = seller.firm.app().workspace().unwrap();
+    let stated = statement::read(&workspace, AccountSide::Customer, rhine, Some(&day(-3)), None).unwrap();
+    assert_eq!(
+        stated.currencies[0].entries[0].transferred.as_ref().unwrap().amount,
+        199_000
+    );
     let paid = seller.first_payment(&invoices[0]);
     for (offset, code) in [(-4, "billing.early-day"), (2, "billing.future-day")] {
         assert_eq!(
@@ -489,7 +495,6 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     assert_eq!(open(), [100_000; 2]);
     assert_eq!(seller.on_account(rhine, "USD"), 0);
     assert_eq!(seller.stated("reversal"), 199_000);
-    let workspace = seller.firm.app().workspace().unwrap();
     let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&day(-2))).unwrap();
     assert_eq!(earlier.currencies[0].closing, -200_000);
     assert!(

@@ -2,7 +2,7 @@
 
 use super::supplier::paid_since;
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Hash, Subject};
@@ -12,7 +12,8 @@ use systems::shared::money::Money;
 use trade::billing::entries::EntryKind;
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
-use trade::billing::types::AccountSide;
+use trade::billing::roles::RECEIPT_FROM;
+use trade::billing::types::{AccountSide, PaymentLine};
 use trade::payables;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -48,7 +49,7 @@ pub struct StatementEntry {
     pub record: Option<Hash>,
     /// Of a supplier: the bank's reference, or the number of a credit note.
     pub reference: String,
-    /// Of a supplier: all that left the bank, if the entry is only a part of it or in another currency.
+    /// All that passed the bank, if the entry is only a part of it or, of a supplier, in another currency.
     pub transferred: Option<Money>,
 }
 
@@ -135,8 +136,35 @@ impl CurrencyAccount {
     }
 }
 
+/// All that has arrived with a receipt of several parts, by the record of each.
+fn divided_receipts(workspace: &Workspace, aliases: &[Subject]) -> Result<BTreeMap<String, Money>> {
+    let mut receipts = BTreeMap::<String, (Money, Vec<String>)>::new();
+    for alias in aliases {
+        for related in RECEIPT_FROM.page(workspace, alias.as_str(), 0, u32::MAX)?.rows {
+            let (currency, line): (String, PaymentLine) =
+                serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+            let arrived = line.arrived(&currency);
+            let nothing = Money {
+                amount: 0,
+                currency: arrived.currency,
+            };
+            let (sum, records) = receipts
+                .entry(line.receipt().to_owned())
+                .or_insert((nothing, Vec::new()));
+            sum.amount += arrived.amount;
+            records.push(line.record);
+        }
+    }
+    let mut by_record = BTreeMap::new();
+    for (sum, records) in receipts.into_values().filter(|(_, records)| records.len() > 1) {
+        by_record.extend(records.into_iter().map(|record| (record, sum.clone())));
+    }
+    Ok(by_record)
+}
+
 fn customer_entries(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<StatementEntry>> {
     let side = AccountSide::Customer;
+    let receipts = divided_receipts(workspace, aliases)?;
     let mut entries = Vec::new();
     for entry in side.read_model(workspace)?.entries_of_firm(aliases, side.accounts())? {
         let Some(amount) = entry.amount else {
@@ -160,7 +188,9 @@ fn customer_entries(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<St
             amount,
             record: entry.record,
             reference: String::new(),
-            transferred: None,
+            transferred: entry
+                .record
+                .and_then(|record| receipts.get(&record.to_string()).cloned()),
         });
     }
     Ok(entries)

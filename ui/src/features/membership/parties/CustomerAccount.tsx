@@ -113,6 +113,13 @@ function WholeTransfer({ payment }: { payment: string }) {
   return <Subline>{t("payables.part-of", { amount: f.money({ amount, currency }) })}</Subline>;
 }
 
+/** Likewise for money from a customer. */
+function WholeReceipt({ record }: { record: string }) {
+  const { t, f } = useLocale();
+  const whole = useCall({ call: "receipt-draft", input: { about: "" }, corrects: { record } }).data;
+  return whole ? <Subline>{t("payables.part-of", { amount: f.money(whole) })}</Subline> : null;
+}
+
 /** With `supplier`, its subject, they are ours to that firm. */
 function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; supplier?: string }) {
   const { t, f } = useLocale();
@@ -121,6 +128,8 @@ function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; sup
   const row = (payment: CustomerPayment, n: number) => {
     const { subject, currency, line } = payment;
     const { record, transfer, amount } = line;
+    const receipt = !supplier && !transfer.moved && !transfer.returned && transfer.receipt;
+    const [first, second] = receipt ? payments.filter((other) => other.line.transfer.receipt === receipt) : [];
     const isDivided = !transfer.moved && payments.some((other) => other !== payment && other.line.record === record);
     return (
       <tr key={`${record} ${n}`}>
@@ -129,6 +138,7 @@ function PaymentTable({ payments, supplier }: { payments: CustomerPayment[]; sup
           {joinParts(/^order:[^\n]*$/.test(subject) && t("kinds.billing.deposit"), !supplier && transfer.reference)}
           {supplier && transfer.reference && <Subline>{transfer.reference}</Subline>}
           {supplier && isDivided && <WholeTransfer payment={record} />}
+          {first && second && <WholeReceipt record={first.line.record} />}
           <PaymentNotes line={line} currency={currency} />
         </th>
         <td>{f.date(transfer.day)}</td>
