@@ -92,11 +92,16 @@ pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
         _ if line.transfer.set_off.is_some() => EntryKind::SetOff,
         _ => kind,
     };
+    let charge = if matches!(kind, EntryKind::Reversal) {
+        kind
+    } else {
+        EntryKind::BankCharge
+    };
     let difference = line.transfer.difference.unwrap_or_default();
     [
         kind.entry(&line.record, &line.transfer.day, difference - line.amount),
         EntryKind::ExchangeDifference.entry(&line.record, &line.transfer.day, -difference),
-        EntryKind::BankCharge.entry(&line.record, &line.transfer.day, -line.transfer.charges),
+        charge.entry(&line.record, &line.transfer.day, -line.transfer.charges),
     ]
 }
 
