@@ -95,7 +95,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         "order" => of_order(&pending, &subject)?,
         "invoice" => {
             let sheet = billing::query::invoice_sheet(workspace, &subject)?;
-            shipment = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
+            shipment = shipment_of(&pending, &sheet)?;
             of_invoice(&pending, &subject, &sheet)?
         }
         "shipment" => of_shipment(workspace, &subject)?,
@@ -135,6 +135,19 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         e_invoice,
         issued: issued::list(workspace, &subject)?,
     })
+}
+
+/// An invoice that was written before the packing belongs to its order's only shipment.
+fn shipment_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<String>> {
+    let named = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
+    if named.is_some() || sheet.order.is_empty() || sheet.cancelled {
+        return Ok(named);
+    }
+    let order = OrderHistory::find(pending, &parse_subject(&sheet.order)?)?;
+    Ok(order.and_then(|order| match order.view.shipments.as_slice() {
+        [only] => Some(only.subject.clone()),
+        _ => None,
+    }))
 }
 
 fn of_order(pending: &PendingView<'_>, subject: &Subject) -> Result<Found> {

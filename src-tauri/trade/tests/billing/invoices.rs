@@ -432,3 +432,12 @@ fn samples_without_an_order_get_an_invoice_for_customs() {
     let declared = trade::papers::consignment::of_shipment(&workspace, &shipment.parse().unwrap()).unwrap();
     assert_eq!(declared.charges.unwrap().total, 3_500);
 }
+
+#[test]
+fn an_invoice_from_before_the_packing_offers_the_set_of_documents() {
+    let (firm, customer, order) = factory();
+    sign(&firm, bill(json!({ "about": order, "number": "N1" })));
+    let shipment = ship(&firm, (&order, &customer), "S1", [3, 2], None);
+    let options = firm.call(json!({ "call": "paper-options", "subject": firm.subject("invoice", "N1") }));
+    assert_eq!(options["shipment"], shipment);
+}
