@@ -199,6 +199,9 @@ fn return_after_discount(office: &Office, invoice: &Invoice) -> Outcome {
     let credit = json!({ "about": subject, "lines": [line], "keeps_discount": true });
     office.sign(json!({ "call": "billing-review", "input": credit }))?;
     let page = office.call(json!({ "call": "billing", "subject": subject }))?;
+    let input = json!({ "about": office.subject("partner", 0), "currency": "EUR" });
+    let next = office.call(json!({ "call": "receipt-draft", "input": input }))?;
+    same("may be deducted", whole(&next["in_credit"][0][1]), piece)?;
     same("to refund", whole(&page["invoices"][0]["balance"]["open"]), -piece)
 }
 

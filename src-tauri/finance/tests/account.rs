@@ -560,3 +560,15 @@ fn corrections_after_a_credit_note_keep_the_cash_discount() {
         );
     }
 }
+
+#[test]
+fn a_receipt_names_the_credit_that_the_customer_may_have_deducted() {
+    let seller = Seller::new();
+    let [first, second] = ["R1", "R2"].map(|number| seller.invoice(&seller.rhine, number, 10));
+    seller.sign(receipt(json!({ "about": first })));
+    seller.sign(bill(json!({ "about": first, "reduction": 39_000 })));
+    let draft = seller
+        .firm
+        .call(json!({ "call": "receipt-draft", "input": { "about": second, "amount": 61_000 } }));
+    assert_eq!(draft["in_credit"], json!([[first, 39_000]]));
+}

@@ -10,7 +10,7 @@ use ledger::{Hash, Subject};
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::pro_rata;
-use trade::billing::roles::PLEDGED_AGAINST;
+use trade::billing::roles::{IN_CREDIT, PLEDGED_AGAINST};
 use trade::billing::supplier_payment::{self, PaymentPlan};
 use trade::billing::types::{AccountSide, PayableItem};
 use trade::billing::{check_amount, check_text, money_text};
@@ -27,6 +27,7 @@ use workspace::signing::types::{Correcting, Review};
 const MAX_ALLOCATIONS: usize = 400;
 /// Further open items in a draft; the others are found by their number.
 const MAX_LISTED: usize = 50;
+const MAX_CREDITS: usize = 5;
 
 fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> Result<MoneyHolder> {
     match side {
@@ -42,6 +43,22 @@ fn pledged_invoices(workspace: &Workspace, aliases: &[Subject]) -> Result<Option
         invoices.extend(PLEDGED_AGAINST.subjects(workspace, alias.as_str())?);
     }
     Ok((!invoices.is_empty()).then(|| formats::table::join_names(invoices.iter().map(names::number_of))))
+}
+
+/// The largest credits that a customer may have deducted. Waiving that gap would grant them twice.
+fn invoices_in_credit(workspace: &Workspace, aliases: &[Subject], currency: &str) -> Result<Vec<(String, i64)>> {
+    let mut found = Vec::new();
+    for alias in aliases {
+        let mut rows = IN_CREDIT.page(workspace, alias.as_str(), 0, u32::MAX)?.rows;
+        rows.retain(|row| row.data.as_deref() == Some(currency));
+        found.extend(
+            rows.iter()
+                .rev()
+                .take(MAX_CREDITS)
+                .map(|row| (row.subject.to_string(), row.rank)),
+        );
+    }
+    Ok(found)
 }
 
 /// The parts of the receipt that is corrected, the chosen one first.
@@ -452,6 +469,7 @@ impl Basis<'_> {
             payees::check(&self.pending, &mut draft)?;
             draft.documents = Some(supplier::documents_of(workspace, &draft.allocations)?);
         } else if !self.moves() && draft.returned.is_none() {
+            draft.in_credit = invoices_in_credit(workspace, &self.aliases, draft.allocated_currency())?;
             draft.pledged = pledged_invoices(workspace, &self.aliases)?;
             if draft.pledged.is_some() && input.not_pledged == Some(false) {
                 draft.problems.push(ErrorCode::AccountPledged.into());

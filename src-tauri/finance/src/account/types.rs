@@ -137,6 +137,10 @@ pub struct CashReceiptDraft {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<SupplierCredit>>", optional)]
     pub credits: Vec<SupplierCredit>,
+    /// Of new money from a customer: some invoices on which we owe it money in this currency, with the amounts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<(String, i64)>>", optional)]
+    pub in_credit: Vec<(String, i64)>,
     /// What stays on account, in `currency`.
     pub rest: i64,
     /// The first 50 of the customer's other open items.

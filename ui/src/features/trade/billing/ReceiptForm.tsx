@@ -10,6 +10,7 @@ import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
+import { numberOf } from "../../../shared/billing/Tables";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { FormFooter } from "../../../shared/form/Footer";
 import { decimalToInput } from "../../../shared/form/numbers";
@@ -180,6 +181,17 @@ function AllocationFields(props: FieldsProps) {
       )}
       <ItemTable {...props} movesFrom={isFixed && draft.rest === 0 ? main : undefined} />
       <Credits {...props} />
+      {draft.in_credit?.map(([invoice, amount]) => (
+        <Banner
+          key={invoice}
+          tone="late"
+          title={t("account.may-be-deducted", {
+            number: numberOf(invoice),
+            amount: f.money({ amount, currency: draft.worth?.currency ?? draft.currency }),
+            action: t("account.move-excess"),
+          })}
+        />
+      ))}
       <Conversion {...props} />
       <Difference {...props} />
       <Payees draft={draft} />
