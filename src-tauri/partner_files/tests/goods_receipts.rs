@@ -296,6 +296,25 @@ fn a_members_single_items_are_stock_unless_they_are_rejected() {
 }
 
 #[test]
+fn the_seller_is_asked_for_the_arrival_on_which_a_receipt_waits() {
+    let network = TestNetwork::new(1);
+    let hamburg = place("Hamburg", "DEHAM");
+    let (purchase, seller) = Purchase::from_member(&network, "DAP", &hamburg);
+    purchase.receive(&[("YA", 50, 10), ("YB", 40, 0)]);
+    let home = json!({ "call": "home" });
+    seller.wait_until(&home, "the task", |home| {
+        home.to_string().contains("receipt-awaits-arrival")
+    });
+    let now = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+00:00" });
+    let arrival =
+        json!({ "shipment": seller.subject("shipment", "S-1"), "place": hamburg, "at": now, "mode": "vessel" });
+    seller.sign("logistics.arrived.1", arrival, json!({}));
+    seller.wait_until(&home, "no task", |home| {
+        !home.to_string().contains("receipt-awaits-arrival")
+    });
+}
+
+#[test]
 fn a_members_goods_are_usable_before_their_delivery() {
     let network = TestNetwork::new(1);
     let (purchase, _seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));

@@ -42,6 +42,7 @@ const LAST_CODES: &[&str] = &[
     "supplier-booking-doubtful",
     "recall-late-holder",
     "receipt-ahead",
+    "receipt-awaits-arrival",
     "supplier-hs-code",
     "supplier-net-mass",
 ];

@@ -57,8 +57,11 @@ impl BusinessSystem for GoodsReceipts {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        if is_consumer_order(derivation) || !purchase::is_purchase(derivation.workspace, derivation.subject)? {
+        if is_consumer_order(derivation) {
             return Ok(());
+        }
+        if !purchase::is_purchase(derivation.workspace, derivation.subject)? {
+            return warnings::derive_sale(derivation);
         }
         warnings::derive(derivation)
     }

@@ -7,6 +7,7 @@ use super::expected::purchases_of;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptStatus, LotSource, ReceiptDifference};
 use super::{ahead, draft};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::table::join_names;
 use goods::supply_chain::booking::booking_day;
@@ -18,16 +19,17 @@ use goods::supply_chain::received_items;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::EventTime;
+use systems::shared::goods::{EventTime, PartyRef};
 use systems::shared::stock::uses;
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
@@ -231,6 +233,34 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
         }
     }
     Ok(Vec::new())
+}
+
+/// Asks the seller for the arrival without which the rules do not count its customer's receipt.
+pub(super) fn derive_sale(derivation: &Derivation<'_>) -> Result<()> {
+    let us = PartyRef::Party(derivation.workspace.party());
+    let order = derivation.pending.signed_state(derivation.subject)?;
+    if matches!(order.as_deref(), Some(State::Order(order)) if order.seller == us && matches!(order.buyer, PartyRef::Party(_)))
+        && let Some(View::Order(view)) = derivation.view()?
+    {
+        for sent in view
+            .shipments
+            .iter()
+            .filter(|sent| !sent.counted && !sent.to_count && sent.arrived.is_none())
+        {
+            let shipment = parse_subject(&sent.subject)?;
+            let state = derivation.pending.signed_state(&shipment)?;
+            if matches!(state.as_deref(), Some(State::Shipment(state)) if state.received) {
+                let task = home_entry(
+                    "receipt-awaits-arrival",
+                    None,
+                    None,
+                    &[("shipment", number_of(&shipment))],
+                );
+                derivation.add_task(HomeColumn::Now, task);
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Keeps rejected and missing items out of the stock.
