@@ -47,10 +47,14 @@ fn acknowledged_invoice(seller: &Office, buyer: &Office) -> String {
         &json!({ "order": order, "offer": offer }),
         None,
     );
-    let invoiced = json!({ "number": "N0", "order": order, "due": FAR_FUTURE });
+    acknowledge(seller, buyer, "N0")
+}
+
+fn acknowledge(seller: &Office, buyer: &Office, number: &str) -> String {
+    let invoiced = json!({ "number": number, "order": buyer.subject("order", 0), "due": FAR_FUTURE });
     let id = sign(seller, "marketplace.invoiced", &invoiced, Some(INVOICED));
     let record = seller.call(json!({ "call": "record", "id": id })).unwrap();
-    let invoice = seller.subject("invoice", 0);
+    let invoice = seller.numbered("invoice", number);
     let owed = json!({ "invoice": invoice, "owed": true, "amount": record["entry"]["committed"]["amount"] });
     sign(buyer, "marketplace.invoice-answered", &owed, None);
     invoice
@@ -99,6 +103,19 @@ fn assert_one_payee(buyer: &Office, invoice: &str) {
     assert_eq!(draft["problems"][0]["code"], "account.two-payees");
 }
 
+/// A reported payment ends the request for a second invoice.
+fn assert_lapse_is_noticed(seller: &Office, buyer: &Office, lender: &Office) {
+    let invoice = acknowledge(seller, buyer, "N1");
+    let asked = json!({ "number": "N1", "invoice": invoice, "lenders": [lender.party] });
+    sign(seller, "credit.finance-asked", &asked, None);
+    let paid = json!({ "invoice": invoice, "at": { "time": SystemClock.now(), "zone": "+01:00" } });
+    sign(buyer, "marketplace.paid", &paid, Some(100));
+    poll(|| {
+        let home = seller.call(json!({ "call": "home" }))?.to_string();
+        home.contains("finance-lapsed").then_some(()).ok_or(home)
+    });
+}
+
 #[test]
 fn a_lenders_exposure_equals_the_model() {
     let (seller, invitation) = Office::validating();
@@ -144,4 +161,5 @@ fn a_lenders_exposure_equals_the_model() {
         assert_exposure(&lender, &finance, open);
     }
     assert_second_entry_is_noticed(&seller, &buyer);
+    assert_lapse_is_noticed(&seller, &buyer, &lender);
 }

@@ -299,6 +299,14 @@ fn a_credit_note_says_that_it_ends_a_request_for_financing() {
     assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
     let page = firms.call_as(seller, json!({ "call": "billing", "subject": invoice }));
     assert_eq!(page["financing_request"], Value::Null);
+    assert!(
+        firms
+            .call_as(seller, json!({ "call": "home" }))
+            .to_string()
+            .contains("finance-lapsed")
+    );
+    let offered = firms.actions(&firms.lender, &format!("finance:{seller}:C-F"));
+    assert!(!is_available(&offered, "credit.finance-offered"));
 }
 
 #[test]

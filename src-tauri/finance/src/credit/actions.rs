@@ -80,16 +80,18 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) ->
     let drawn = KindId::FinanceDrawn;
     let repaid = KindId::FinanceRepaid;
     let ended = KindId::FinanceEnded;
-    let pledged = Some("credit.invoice-pledged").filter(|rule| view.obstacle.as_deref() == Some(*rule));
+    let lapsed = ["credit.invoice-pledged", "credit.invoice-over"]
+        .into_iter()
+        .find(|rule| view.obstacle.as_deref() == Some(*rule));
     let kinds = match (view.stage, view.seller == us) {
         (Asked, true) => {
             let open = view.offers.iter().any(|offer| !offer.over);
             let none = (!open).then_some("credit.offer-gone");
-            return vec![(KindId::FinanceAccepted, pledged.or(none)), (ended, None)];
+            return vec![(KindId::FinanceAccepted, lapsed.or(none)), (ended, None)];
         }
         (Asked, false) if view.lenders.contains(&us) && !view.declined.contains(&us) => {
             let too_early = (rules < RuleSet::Two).then_some("shared.rule-set");
-            return vec![(KindId::FinanceOffered, pledged), (KindId::FinanceDeclined, too_early)];
+            return vec![(KindId::FinanceOffered, lapsed), (KindId::FinanceDeclined, too_early)];
         }
         (Pledged, true) => vec![drawn, ended],
         (Sent, true) => vec![drawn],

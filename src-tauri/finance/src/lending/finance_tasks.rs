@@ -4,6 +4,7 @@ use super::sharing::{Sharing, open_lenders};
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::concerns::Finder;
+use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::view::FinanceView;
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
@@ -36,6 +37,12 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
         }
         for expiry in sharing.expiries {
             derivation.expire_after(expiry);
+        }
+    } else if derivation.is_ours() && view.obstacle.as_deref() == Some("credit.invoice-over") {
+        let state = derivation.pending.try_state(&parse_subject(&view.invoice)?)?;
+        let invoice = state.as_deref().and_then(State::invoice);
+        if invoice.is_some_and(|invoice| !invoice.settled && !derivation.is_past(invoice.due)) {
+            derivation.add_task(HomeColumn::Now, home_entry("finance-lapsed", None, None, &[]));
         }
     }
     Ok(())
