@@ -21,11 +21,12 @@ use formats::spelling::spelling_key;
 use ledger::Subject;
 use node::model::MoneyEntry;
 use serde_json::json;
-use systems::Payload;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
+use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
@@ -163,7 +164,30 @@ impl Account<'_> {
             self.add_deposit(deposit, &sources)?;
         }
         reconcile::report_holders(self.derivation, &self.reader.unlisted)?;
-        Ok(!sources.is_incomplete)
+        Ok(!sources.is_incomplete || (sources.documents.is_empty() && self.has_own_copy()?))
+    }
+
+    /// A member's invoice from before we were linked comes without its amount. Our entry or its file stands for it, and
+    /// Home asks for one.
+    fn has_own_copy(&mut self) -> Result<bool> {
+        let derivation = self.derivation;
+        let state = derivation.pending.signed_state(derivation.subject)?;
+        let Some(State::Invoice(invoice)) = state.as_deref() else {
+            return Ok(false);
+        };
+        if !matches!(invoice.payer, PartyRef::Partner(_)) {
+            return Ok(false);
+        }
+        let number = names::number_of(derivation.subject);
+        let known = self.reader.connected(derivation.subject, &number)?;
+        let has_copy = known.iter().any(|copy| !copy.is_cancelled);
+        if !has_copy && !invoice.settled {
+            derivation.add_task(
+                HomeColumn::Watch,
+                home_entry("supplier-invoice-unread", None, None, &[]),
+            );
+        }
+        Ok(has_copy)
     }
 
     fn post(&self, account: &'static str, entries: &Entries<'_>) {

@@ -195,7 +195,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
         {entry.values.hazard && <strong>{t(`values.hazard.${entry.values.hazard}`)}</strong>}
       </span>
       <span className="sr-soft sr-todo-details">
-        {entry.row && !entry.row.generated_number && <span>{entry.row.number}</span>}
+        {entry.row && entry.row.type !== "party" && !entry.row.generated_number && <span>{entry.row.number}</span>}
         {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
         {entry.code.startsWith("concern-") && entry.row?.type === "finance" && <span>{t("concerns.whole-order")}</span>}
         {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
