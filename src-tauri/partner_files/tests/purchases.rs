@@ -148,3 +148,13 @@ fn rejected_goods_have_a_lot_that_a_recount_adds_to() {
     sign(buyer, &purchase.review("IN-1", 30, None, &Value::Null));
     assert_eq!(purchase.stock(), 0, "this receipt books nothing");
 }
+
+#[test]
+fn rejected_goods_are_left_to_ship_with_the_rest() {
+    let purchase = Purchase::new();
+    sign(&purchase.buyer, &purchase.review("IN-1", 60, None, &Value::Null));
+    let shipped = purchase
+        .buyer
+        .call(json!({ "call": "shipped", "order": purchase.order }));
+    assert_eq!(shipped["lines"][0]["open"]["value"], 42);
+}

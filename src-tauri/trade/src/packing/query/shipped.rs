@@ -40,7 +40,13 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
                 gone = plus(&gone, &part.quantities[at]);
             }
         }
-        let open = line.ordered.millionths_in(unit) - gone.millionths_in(unit);
+        // The buyer awaits replacements with the rest. An order that is received in full takes no further shipment.
+        let rejected = if order.complete {
+            0
+        } else {
+            line.rejected.millionths_in(unit)
+        };
+        let open = line.ordered.millionths_in(unit) - gone.millionths_in(unit) + rejected;
         lines.push(ShippedLine {
             product: parse_subject(&line.product)?,
             ordered: line.ordered.clone(),
