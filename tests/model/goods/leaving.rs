@@ -3,7 +3,7 @@
 use super::answers;
 use super::book::{Book, Channel, Load, Purchase, Sale, TODAY};
 use super::clerk::Clerk;
-use super::forms::{date, time};
+use super::forms::{date, order_input, time};
 use super::late_receipts::delivery;
 use super::steps::Step;
 use crate::answers::figures;
@@ -36,6 +36,32 @@ fn goods_that_were_only_invoiced_have_left() {
 #[test]
 fn an_order_that_waited_during_a_count_leaves_after_it() {
     compare_after(&[Step::SentAfterCount(Load { lot: 0, pieces: 3 })]);
+}
+
+#[test]
+fn another_suppliers_lot_of_the_same_number_is_shown_apart() {
+    let office = compare_after(&[]).office;
+    let product = office.subject("product", 0);
+    let mut input = order_input(
+        &json!({ "partner": office.numbered("partner", "File") }),
+        &product,
+        7,
+        800,
+    );
+    input["purpose"] = json!("purchase");
+    input["number"] = json!("P1");
+    office.sign(json!({ "call": "order-review", "input": input })).unwrap();
+    let line = json!({ "product": product, "number": "N0", "received": pieces(7), "rejected": pieces(0) });
+    let input = json!({ "order": office.numbered("order", "P1"), "origin": "CN", "lines": [line] });
+    office
+        .sign(json!({ "call": "review-goods-receipt", "input": input }))
+        .unwrap();
+    let list = office.call(json!({ "call": "stock-list" })).unwrap();
+    let shares = &list["products"][0]["lots"][0]["suppliers"];
+    assert_eq!(
+        [&shares[0]["on_hand"], &shares[1]["on_hand"]],
+        [&pieces(7), &pieces(20)]
+    );
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::articles::{our_product, units_fit};
 use super::blocking::{blocked_now, recalled_at};
 use super::counts::{Stock, stock_model};
+use super::lot_identity::Identity;
 use super::shelves::{self, Shelf};
 use super::stock_totals::sum_by_unit;
 use super::{beside_lots, expiry};
@@ -23,6 +24,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 
 /// Products of a page.
 const PAGE_SIZE: usize = 20;
@@ -89,6 +91,18 @@ pub struct ListedLot {
     /// Received, but not usable until the shipment is delivered.
     pub awaiting_delivery: Quantity,
     pub in_transit: Quantity,
+    /// What is on hand of each supplier, if several have used this number.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<SupplierStock>>", optional)]
+    pub suppliers: Vec<SupplierStock>,
+}
+
+/// One supplier's part of the goods with a lot number.
+#[derive(Debug, Serialize, TS)]
+pub struct SupplierStock {
+    pub lot: String,
+    pub name: LocalText,
+    pub on_hand: Quantity,
 }
 
 /// What to list.
@@ -150,6 +164,27 @@ fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalTex
     })
 }
 
+fn by_supplier(pending: &PendingView<'_>, shelf: &Shelf) -> Result<Vec<SupplierStock>> {
+    let mut sums = BTreeMap::new();
+    let has_several = shelf.on_hand.len() > 1;
+    for balance in shelf.balances.iter().filter(|one| has_several && one.millionths != 0) {
+        let lot = shelves::labelled_lot(pending, &balance.lot)?;
+        if let Some(identity) = if_here(Identity::read(pending, &lot))?.flatten() {
+            let (_, sum) = sums.entry(identity.supplier).or_insert((lot, 0_i64));
+            *sum += balance.millionths;
+        }
+    }
+    let mut found = Vec::new();
+    for (supplier, (lot, sum)) in sums.iter().filter(|_| sums.len() > 1) {
+        found.push(SupplierStock {
+            lot: lot.to_string(),
+            name: names::display_name(pending.workspace, supplier)?,
+            on_hand: Quantity::from_millionths(*sum, shelf.unit),
+        });
+    }
+    Ok(found)
+}
+
 fn listed_lot(
     pending: &PendingView<'_>,
     shelf: &Shelf,
@@ -186,6 +221,7 @@ fn listed_lot(
         blocked: sum(|balance| balance.blocked),
         awaiting_delivery: sum(|balance| balance.awaiting_delivery),
         in_transit: sum(|balance| balance.in_transit),
+        suppliers: by_supplier(pending, shelf)?,
     }))
 }
 

@@ -44,8 +44,13 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
         <tr key={lot.lot}>
           <td />
           <td>
-            <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>{" "}
+            {lot.suppliers ? lot.number : <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>}{" "}
             {lot.recalled && <StateChip state={lot.undecided ? "possibly-recalled" : "recalled"} />}
+            {lot.suppliers?.map((part) => (
+              <Hint key={part.lot}>
+                <Link href={subjectUrl(part.lot)}>{f.pair(f.local(part.name), f.quantity(part.on_hand))}</Link>
+              </Hint>
+            ))}
             {lot.recalled && lot.recalled.value > 0 && (
               <Hint>{f.pair(t("stock.list.recalled"), f.quantity(lot.recalled))}</Hint>
             )}

@@ -31,8 +31,10 @@ export function useEntryRows({ subject, reason, day, search, offset }: RowQuery,
     { call: "stock-list", subject, day, with_spent: wanted !== "" },
     { ...options, enabled: byWholeLot },
   );
-  const onHand = useCall({ call: "stock-on-hand", subject, search, offset }, { ...options, enabled: !byWholeLot });
-  if (byWholeLot) {
+  // A difference must not be booked on another supplier's lot of the same number.
+  const byDelivery = !byWholeLot || Boolean(list.data?.products.some(({ lots }) => lots.some((lot) => lot.suppliers)));
+  const onHand = useCall({ call: "stock-on-hand", subject, search, offset }, { ...options, enabled: byDelivery });
+  if (!byDelivery) {
     const lots = (list.data?.products ?? [])
       .flatMap((product) => product.lots)
       .filter((lot) => lot.on_hand.value > 0 || lot.in_transit.value + lot.awaiting_delivery.value === 0)
