@@ -114,7 +114,21 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
 /// Gives a row the sum of our stocks. While the model is rebuilt, the lot's own balance stands for its first stock.
 fn set_quantity(workspace: &Workspace, lot: &Subject, row: &mut Row, is_current: bool) -> Result<()> {
     // The lot's own stock comes first.
-    for stock in workspace.node.read_model().stock_balances(lot, true)? {
+    let stocks = workspace.node.read_model().stock_balances(lot, true)?;
+    // What we have kept of a delivery is not where a later shipment has taken the rest.
+    let is_kept = stocks
+        .iter()
+        .any(|stock| stock.received_in.is_some() && stock.millionths > 0);
+    let mut deliveries = stocks.iter().filter_map(|stock| stock.received_in.as_ref());
+    if is_kept
+        && row
+            .shipment
+            .as_deref()
+            .is_some_and(|last| deliveries.all(|came| came.as_str() != last))
+    {
+        row.place = None;
+    }
+    for stock in stocks {
         let before = match stock.received_in {
             Some(_) => row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit)),
             None if is_current => 0,
