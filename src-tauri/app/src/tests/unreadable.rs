@@ -137,6 +137,17 @@ fn a_member_of_the_network_gets_what_was_entered_before_its_link() {
             "descending": false, "offset": 0, "limit": 10 });
         buyer.wait_until(&list, table, |page| page["rows"].as_array().unwrap().len() == count);
     }
+    let entry = json!({ "call": "open", "subject": seller.subject("partner", "K1") });
+    buyer.wait_until(&entry, "the seller's entry", |page| page["view"].is_object());
+    let firms = json!({ "call": "list", "table": "parties", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 10 });
+    buyer.wait_until(&firms, "only members", |page| {
+        page["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|row| row["type"] == "party")
+    });
     // Earlier amounts were not opened to it.
     assert_eq!(invoice_facts(&buyer)[0]["balance"], Value::Null);
 }

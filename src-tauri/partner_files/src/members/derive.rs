@@ -145,6 +145,12 @@ impl BusinessSystem for Twins {
     }
 
     fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {
+        // Another firm's entry for us is no partner of ours.
+        if subject.type_name() == "partner"
+            && workspace.try_state(subject)?.and_then(|state| state.linked_party()) == Some(workspace.party())
+        {
+            return Ok(true);
+        }
         if subject
             .owner()
             .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
