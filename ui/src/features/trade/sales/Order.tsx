@@ -138,6 +138,19 @@ function OrderTurn({ detail, view }: DetailProps & { view: OrderView }) {
   return <AwaitingAction detail={{ ...detail, owed }} />;
 }
 
+/** An order that is received in full takes no further shipment, though its buyer lacks what it has rejected. */
+function GoodsNotices({ detail, view }: DetailProps & { view: OrderView }) {
+  const { t } = useLocale();
+  const isSeller = useSession().party === idOf(view.seller);
+  const isShort = view.stage === "agreed" && view.complete && !view.closed && lacksRejectedGoods(view);
+  return (
+    <>
+      <LeftoverShipments detail={detail} view={view} />
+      {isSeller && isShort && <Banner tone="late" id="rejected-rest" title={t("orders.rejected-rest")} />}
+    </>
+  );
+}
+
 export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
@@ -179,7 +192,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       <OrderStepper view={view} isDelivered={detail.row.status === "delivered"} />
       <OrderTurn {...props} />
       <DetailTop>
-        <LeftoverShipments detail={detail} view={view} />
+        <GoodsNotices {...props} />
         <Concerns subject={view.subject} />
         <SanctionsHits subject={view.subject} />
         <OrderRejectedNotice view={view} />
