@@ -315,6 +315,22 @@ fn the_seller_is_asked_for_the_arrival_on_which_a_receipt_waits() {
 }
 
 #[test]
+fn the_stock_sheet_keeps_equal_lot_numbers_of_two_makers_apart() {
+    let purchase = Purchase::typed();
+    make(&purchase.buyer, "YA", &purchase.product, 7);
+    purchase.receive(&[("YA", 60, 0)]);
+    let file = purchase
+        .buyer
+        .call(json!({ "call": "stock-list-export", "language": "en" }));
+    let bytes = ::base::convert::decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+    let mut book: calamine::Xlsx<_> = calamine::open_workbook_from_rs(std::io::Cursor::new(bytes)).unwrap();
+    let sheet = calamine::Reader::worksheet_range(&mut book, "By lot").unwrap();
+    let mut rows = Vec::from_iter(sheet.rows().skip(1).map(|row| format!("{} {}", row[5], row[3])));
+    rows.sort();
+    assert_eq!(rows, ["YA 60", "YA 7"]);
+}
+
+#[test]
 fn a_members_goods_are_usable_before_their_delivery() {
     let network = TestNetwork::new(1);
     let (purchase, _seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));

@@ -103,6 +103,10 @@ pub struct SupplierStock {
     pub lot: String,
     pub name: LocalText,
     pub on_hand: Quantity,
+    /// Its row of the spreadsheet.
+    #[serde(skip)]
+    #[ts(skip)]
+    row: ListedLot,
 }
 
 /// What to list.
@@ -164,23 +168,34 @@ fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalTex
     })
 }
 
-fn by_supplier(pending: &PendingView<'_>, shelf: &Shelf) -> Result<Vec<SupplierStock>> {
-    let mut sums = BTreeMap::new();
-    let has_several = shelf.on_hand.len() > 1;
-    for balance in shelf.balances.iter().filter(|one| has_several && one.millionths != 0) {
+/// Empty unless the shelf has several suppliers, and all are known.
+fn by_supplier(
+    pending: &PendingView<'_>,
+    shelf: &Shelf,
+    blocked: &BTreeSet<Subject>,
+    recalled: &BTreeSet<Subject>,
+) -> Result<Vec<SupplierStock>> {
+    let mut parts = BTreeMap::<_, Vec<StockBalance>>::new();
+    for balance in shelf.balances.iter().filter(|_| shelf.balances.len() > 1) {
         let lot = shelves::labelled_lot(pending, &balance.lot)?;
-        if let Some(identity) = if_here(Identity::read(pending, &lot))?.flatten() {
-            let (_, sum) = sums.entry(identity.supplier).or_insert((lot, 0_i64));
-            *sum += balance.millionths;
-        }
+        let Some(identity) = if_here(Identity::read(pending, &lot))?.flatten() else {
+            return Ok(Vec::new());
+        };
+        parts.entry(identity.supplier).or_default().push(balance.clone());
     }
+    let has_several = parts.len() > 1;
     let mut found = Vec::new();
-    for (supplier, (lot, sum)) in sums.iter().filter(|_| sums.len() > 1) {
-        found.push(SupplierStock {
-            lot: lot.to_string(),
-            name: names::display_name(pending.workspace, supplier)?,
-            on_hand: Quantity::from_millionths(*sum, shelf.unit),
-        });
+    for (supplier, balances) in parts.into_iter().filter(|_| has_several) {
+        for part in shelves::group(pending, balances)? {
+            if let Some(row) = listed_lot(pending, &part, blocked, recalled)? {
+                found.push(SupplierStock {
+                    lot: row.lot.clone(),
+                    name: names::display_name(pending.workspace, &supplier)?,
+                    on_hand: row.on_hand.clone(),
+                    row,
+                });
+            }
+        }
     }
     Ok(found)
 }
@@ -221,7 +236,7 @@ fn listed_lot(
         blocked: sum(|balance| balance.blocked),
         awaiting_delivery: sum(|balance| balance.awaiting_delivery),
         in_transit: sum(|balance| balance.in_transit),
-        suppliers: by_supplier(pending, shelf)?,
+        suppliers: by_supplier(pending, shelf, blocked, recalled)?,
     }))
 }
 
@@ -361,6 +376,18 @@ fn write_beside_lots(
     sheet.write_row(row, 7, figures).map(drop)
 }
 
+/// The rows of the sheet by lot. They name a supplier where several have used one number.
+fn lot_rows(list: &StockList) -> Vec<(&ProductStock, &ListedLot, Option<&LocalText>)> {
+    let mut rows = Vec::new();
+    for product in &list.products {
+        for lot in &product.lots {
+            rows.extend(lot.suppliers.is_empty().then_some((product, lot, None)));
+            rows.extend(lot.suppliers.iter().map(|part| (product, &part.row, Some(&part.name))));
+        }
+    }
+    rows
+}
+
 /// One sheet by lot, and one with the sums by product.
 fn workbook(
     list: &StockList,
@@ -385,11 +412,11 @@ fn workbook(
     let more = LOT_COLUMNS.map(text);
     sheet.write_row_with_format(0, 0, headings.iter().chain(&more), &bold)?;
     let mut rows = 1_u32..;
-    let lots = list
-        .products
-        .iter()
-        .flat_map(|product| product.lots.iter().map(move |lot| (product, lot)));
-    for ((product, lot), row) in lots.zip(&mut rows) {
+    for ((product, lot, supplier), row) in lot_rows(list).into_iter().zip(&mut rows) {
+        if let Some(name) = supplier {
+            sheet.write_string_with_format(0, 11, text("supplier"), &bold)?;
+            sheet.write_string(row, 11, LocaleFormat::new(language).localize(name))?;
+        }
         begin_row(sheet, row, product, &lot.on_hand)?;
         sheet.write_string(row, 5, &lot.number)?;
         if let Some(day) = &lot.expires {
