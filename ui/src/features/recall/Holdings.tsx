@@ -52,7 +52,8 @@ function Reported({ totals }: { totals: RecallTotals }) {
 
 function Lines({ holder }: { holder: RecallHolding }) {
   const { t, f } = useLocale();
-  const parcels = holder.is_shop ? new Set(holder.lines.flatMap((line) => line.shipment?.subject ?? [])).size : 0;
+  const held = holder.lines.filter(({ quantity }) => quantity.value > 0);
+  const parcels = holder.is_shop ? new Set(held.flatMap((line) => line.shipment?.subject ?? [])).size : 0;
   return (
     <details>
       <summary className="sr-soft">
