@@ -148,15 +148,14 @@ impl ShopFixture {
         self.enter(&self.sale(number, lines), &consumer("Anna Weber"))
     }
 
-    /// Corrects a parcel's packing to two pieces of this lot.
-    pub(crate) fn repack(&self, order: &Subject, product: &str, lot: &str) {
-        let mut draft = self.call(json!({ "call": "packing-draft", "subject": self.read(order).shipment }));
-        draft["input"]["rows"] =
-            json!([{ "cartons": 1, "per_carton": "2", "product": self.subject("product", product), "lot": lot }]);
+    /// Corrects a parcel's packing to this lot.
+    pub(crate) fn repack(&self, order: &Subject, lot: &str) {
+        let draft = self.call(json!({ "call": "packing-draft", "subject": self.read(order).shipment }));
+        let mut payload = self.call(json!({ "call": "record", "id": draft["packing"] }))["entry"]["payload"].take();
+        payload["body"]["packages"][0]["contents"][0]["subject"] = json!(self.subject("lot", lot));
         let corrects = json!({ "record": draft["packing"] });
-        let reply = self.call(json!({ "call": "packing-review", "input": draft["input"], "corrects": corrects }));
-        let review = reply["review"].get("review").unwrap_or(&reply["review"]);
-        self.call(json!({ "call": "sign", "review": review, "draft": null }));
+        let review = self.call(json!({ "call": "review", "payloads": [payload], "corrects": corrects }));
+        self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     }
 
     pub(crate) fn read(&self, order: &Subject) -> ConsumerOrder {

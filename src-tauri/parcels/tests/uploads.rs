@@ -197,7 +197,7 @@ fn a_page_follows_the_corrected_lot_of_its_parcel() {
     let right = firm.lot("LAMP-2", "LAMP", 10, 5);
     firm.call(store.connect_call());
     sync(&firm);
-    firm.repack(&order, "LAMP", "LAMP-2");
+    firm.repack(&order, "LAMP-2");
     sync(&firm);
     let part = &right.index_key().to_string()[..20];
     assert!(store.file(&path).unwrap().contains(part));

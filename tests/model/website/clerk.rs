@@ -94,12 +94,12 @@ impl Clerk {
     fn repack(&self, parcel: usize, lot: usize) -> Outcome {
         let office = &self.office;
         let page = office.call(json!({ "call": "parcel", "order": self.slips[parcel].order }))?;
-        let mut draft = office.call(json!({ "call": "packing-draft", "subject": page["order"]["shipment"] }))?;
-        draft["input"]["rows"] = json!([{ "cartons": 1, "per_carton": "1",
-            "product": office.subject("product", lot), "lot": format!("N{lot}") }]);
+        let draft = office.call(json!({ "call": "packing-draft", "subject": page["order"]["shipment"] }))?;
+        let mut payload = office.call(json!({ "call": "record", "id": draft["packing"] }))?["entry"]["payload"].take();
+        payload["body"]["packages"][0]["contents"][0]["subject"] = json!(office.subject("lot", lot));
         let corrects = json!({ "record": draft["packing"] });
         office
-            .sign(json!({ "call": "packing-review", "input": draft["input"], "corrects": corrects }))
+            .sign(json!({ "call": "review", "payloads": [payload], "corrects": corrects }))
             .map(drop)
     }
 
