@@ -7,13 +7,14 @@ use super::expected::declared_goods;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
 use super::{ahead, warnings};
+use crate::packing::stated;
 use base::convert::{parse_subject, short_hash};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::booking::booking_day;
 use goods::supply_chain::expiry;
 use ledger::Subject;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::supply_chain::records::AdjustmentReason;
@@ -229,6 +230,22 @@ pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<G
     })
 }
 
+/// The origin of our articles, or else the supplier's country. None if they differ.
+fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<String>> {
+    let pending = PendingView::new(workspace);
+    let mut origins = BTreeSet::new();
+    for article in &purchase.articles {
+        if article.our_product.owner() == Some(workspace.party()) {
+            origins.extend(if_here(stated::origin(&pending, &article.our_product))?.flatten());
+        }
+    }
+    match origins.len() {
+        0 => arrival::country_of(workspace, &purchase.view.seller),
+        1 => Ok(origins.pop_first()),
+        _ => Ok(None),
+    }
+}
+
 /// The proposal for a delivery without a shipment.
 fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft> {
     let articles = purchase.articles.iter();
@@ -238,7 +255,7 @@ fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft
         status: GoodsReceiptStatus::New,
         record: None,
         day: today(workspace).to_string(),
-        origin: arrival::country_of(workspace, &purchase.view.seller)?,
+        origin: proposed_origin(workspace, purchase)?,
         lacks_packages: true,
         lines: articles
             .map(|article| blank_row(article, Some(article.open())))
