@@ -131,8 +131,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
-    billing::query::mark_cancelled(&pending, &mut row);
-    trade::sales::deadline::show_deadline(&pending, &mut row);
+    complete_status(&pending, &mut row)?;
     deduct_withheld(&pending, &subject, &mut row)?;
     let position = Positions::new(&pending)?.update(&mut row)?;
     show_working_status(&pending, &mut row, names.values_mut())?;
@@ -172,6 +171,13 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         view,
         timeline,
     })
+}
+
+/// Adds what the tables do not know.
+fn complete_status(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
+    billing::query::mark_cancelled(pending, row);
+    trade::sales::deadline::show_deadline(pending, row);
+    goods::supply_chain::recalled_rows::mark(pending, std::slice::from_mut(row))
 }
 
 /// Of the shipments that a page mentions, only an order shows the status.

@@ -19,6 +19,19 @@ pub(super) fn pass_on(firm: &Machine, file: &Value) -> Value {
     let id = take(firm, file)["entries"][0]["id"].take();
     let notice = case(firm, &id);
     assert!(notice["summary"]["supplier"]["as_of"].is_string());
+    if notice["scope"]["subjects"][0]
+        .as_str()
+        .is_some_and(|goods| goods.starts_with("lot:"))
+    {
+        let list = json!({ "call": "list", "table": "lots", "text": "", "chip": "recalled", "sort": "number",
+        "descending": false, "offset": 0, "limit": 50 });
+        let listed = firm.call(list);
+        let first = &listed["rows"][0];
+        assert_eq!(first["status"], "recalled", "before the notice is acknowledged");
+        assert_eq!(listed["chips"]["recalled"], listed["total"]);
+        let page = firm.call(json!({ "call": "open", "subject": first["subject"] }));
+        assert_eq!(page["row"]["status"], "recalled");
+    }
     recall(
         firm,
         json!({ "call": "recall-review", "scope": notice["scope"], "terms": notice["summary"]["terms"], "notice": id }),

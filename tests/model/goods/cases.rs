@@ -74,11 +74,14 @@ fn a_recall_finds_both_deliveries_of_a_lot() {
 
 #[test]
 fn a_recall_finds_goods_that_were_sold_before_their_file_came() {
-    recall_after(
+    let clerk = recall_after(
         Office::alone(),
         Channel::File,
         &[sell(0, 50), Step::LateFile(0), Step::SupplierRecall(0)],
     );
+    let list = json!({ "call": "list", "table": "lots", "text": "", "chip": "recalled", "sort": "number",
+        "descending": false, "offset": 0, "limit": 50 });
+    assert_eq!(clerk.office.call(list).unwrap()["rows"][0]["status"], "recalled");
 }
 
 #[test]

@@ -21,7 +21,7 @@ use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
 use goods::supply_chain::lot_identity;
-use goods::supply_chain::stock;
+use goods::supply_chain::{recalled_rows, stock};
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::freight::facts::Freight;
@@ -81,7 +81,7 @@ fn check_filter(list: &ListQuery) -> Result<()> {
 
 fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
     lot_identity::search_cartons(&mut query);
-    let mut page = stock::rows(pending.workspace, query, our_stock)?;
+    let mut page = recalled_rows::lots(pending.workspace, query, our_stock)?;
     names::show_carton_numbers(pending, &mut page.rows)?;
     Ok(page)
 }
@@ -167,6 +167,11 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
         Table::Shipments => workspace::query::shipments::board(workspace, query),
         Table::Filings => customs::cases::list::rows(workspace, query),
         Table::Lots => lots(pending, query, list.our_stock == Some(true)),
+        Table::Items => {
+            let mut page = read_model::rows(workspace, &query)?;
+            recalled_rows::mark(pending, &mut page.rows)?;
+            Ok(page)
+        }
         Table::Products if list.our_stock == Some(true) => stock::rows(workspace, query, true),
         _ => read_model::rows(workspace, &query),
     }

@@ -172,7 +172,7 @@ fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>
 }
 
 /// Those of these goods that are among `named`, or made from them.
-fn stemming_from<'a>(
+pub(super) fn stemming_from<'a>(
     pending: &PendingView<'_>,
     goods: impl IntoIterator<Item = &'a Subject>,
     named: &BTreeSet<Subject>,

@@ -29,6 +29,7 @@ pub mod product_index;
 mod production;
 pub mod recall_cases;
 pub mod recall_types;
+pub mod recalled_rows;
 pub mod receipts;
 pub mod received_items;
 pub mod rejected;

@@ -105,7 +105,12 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
     if !received.is_empty() {
         let own = OWN.subjects(workspace, kind)?;
         let received = received.into_iter().map(|(goods, _)| goods);
-        query.among = Some(own.iter().map(Subject::to_string).chain(received).collect());
+        let wanted = query.among.take().map(BTreeSet::from_iter);
+        let all = own.iter().map(Subject::to_string).chain(received);
+        query.among = Some(
+            all.filter(|one| wanted.as_ref().is_none_or(|wanted| wanted.contains(one)))
+                .collect(),
+        );
         query.by.clear();
     }
     Ok(())
