@@ -776,6 +776,7 @@ error_codes! {
     StatusDismissed = "status.dismissed",
     StatusFuture = "status.future",
     StatusGone = "status.gone",
+    StatusPartDelivery = "status.part-delivery",
     StatusSequence = "status.sequence",
     StatusOtherDocument = "status.other-document",
     StatusNoCargo = "status.no-cargo",

@@ -352,3 +352,19 @@ fn headers_of_job_sheets_keep_their_meaning() {
     });
     assert_eq!(guessed, cases.map(|(_, fields)| fields));
 }
+
+#[test]
+fn a_part_of_a_master_waybill_delivers_none_of_its_jobs() {
+    let firm = forwarder();
+    let job = "Lux,Weber,Air,PVG,FRA,020-12345675,Gears";
+    take(
+        &firm,
+        format!("Job No,Shipper,Consignee,Mode,From,To,MAWB,Goods,Pkgs,HAWB\nA,{job},4,H1\nB,{job},2,H2\n"),
+    );
+    let sheet = format!(
+        "MAWB,Status,Location,Date,Pieces\n02012345675,Delivered,FRA,{},4\n",
+        day(&firm, -1)
+    );
+    let seen = preview(firm.app(), "sheet", sheet.as_bytes(), Some("events"));
+    assert!(seen.to_string().contains("status.part-delivery"), "{}", seen["report"]);
+}

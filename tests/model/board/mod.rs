@@ -5,6 +5,7 @@ mod book;
 mod clerk;
 mod days;
 mod draw;
+mod part_deliveries;
 mod steps;
 
 use crate::dice::Choice;

@@ -5,6 +5,7 @@ use super::journey::Journey;
 use super::judge::Setting;
 use super::log::Report;
 use super::matching::{Lines, Matched};
+use super::part_deliveries::PackagesSent;
 use super::times;
 use super::types::{ShipmentStatus, StatusLine, StatusOutcome};
 use base::error::{ErrorCode, Result, UserError};
@@ -54,6 +55,7 @@ struct Round<'a> {
     workspace: &'a Workspace,
     identity: &'a Identity,
     setting: &'a Setting,
+    sent: &'a PackagesSent,
     composer: Composer<'a>,
     overwrite: bool,
 }
@@ -64,6 +66,7 @@ pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: boo
     // A missing key is an error of the run, not of its events.
     Signer::new(workspace, &identity).key()?;
     let setting = Setting::of(workspace)?;
+    let sent = PackagesSent::of(&shipments);
     let mut works: Vec<Work> = shipments.into_iter().map(Work::new).collect();
     // A record depends on those before it, so a shipment is drafted again without the first one that is refused.
     while works.iter().any(|work| !work.is_valid) {
@@ -71,6 +74,7 @@ pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: boo
             workspace,
             identity: &identity,
             setting: &setting,
+            sent: &sent,
             composer: Composer::new(workspace),
             overwrite,
         };
@@ -308,7 +312,8 @@ impl Work {
             &mut report,
             is_listed && !was_dropped && !self.is_consolidated && !line.event.withdrawn,
         )?;
-        Ok((report, refusal))
+        let part = intake.sink.round.sent.hold_back(&self.journey, &self.lines, line);
+        Ok((report, refusal.or(part.filter(|_| !intake.overwrite))))
     }
 
     /// Decides every line from the signed state, and drafts the records.

@@ -16,6 +16,7 @@ pub mod log;
 mod matching;
 pub mod misread;
 pub mod origin;
+mod part_deliveries;
 mod places;
 pub mod positions;
 pub mod problems;

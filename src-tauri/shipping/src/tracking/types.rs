@@ -48,6 +48,10 @@ pub struct StatusEvent {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub voyage: Option<String>,
+    /// The packages that a delivery is for, if the source counts them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub packages: Option<u32>,
     /// The source's own words.
     pub text: Option<String>,
     /// The DCSA codes that decide its kind, until an import has noted them as its reading.

@@ -209,6 +209,7 @@ pub(in crate::files) struct Columns {
     pub(in crate::files) codes: Vec<usize>,
     pub(in crate::files) code_list: Option<&'static str>,
     pub(in crate::files) zone: Option<usize>,
+    pub(in crate::files) packages: Option<usize>,
     /// Columns with a further status for the row's place and time.
     pub(in crate::files) further: Vec<usize>,
     pub(in crate::files) time: TimeHeader,
@@ -229,6 +230,7 @@ impl Columns {
                 .collect(),
             codes: Vec::from_iter(source.column("code")),
             zone: source.column("zone"),
+            packages: packages_column(source, answers),
             time: header("time"),
             planned_time: TimeHeader {
                 is_estimate: true,
@@ -278,14 +280,23 @@ impl Columns {
             };
             answers.read_as(header, meaning);
         }
-        columns.code_list = columns
-            .codes
-            .iter()
-            .copied()
-            .chain(source.column("event"))
-            .find_map(list);
+        let coded = columns.codes.iter().copied();
+        columns.code_list = coded.chain(source.column("event")).find_map(list);
         columns
     }
+}
+
+/// The column that counts the packages of a status, as air cargo is delivered in parts.
+fn packages_column(source: &Source<'_>, answers: &Answers) -> Option<usize> {
+    const HEADERS: &str = "pieces pcs noofpieces packages pkgs colli kolli Packstücke Stück 件数";
+    let (index, header) = source.table.headers.iter().enumerate().find(|(_, header)| {
+        let key = spelling_key(header);
+        !source.mapping.columns.contains_key(*header)
+            && answers.chosen_meaning(header).as_deref() != Some("ignore")
+            && HEADERS.split(' ').any(|known| spelling_key(known) == key)
+    })?;
+    answers.mark_read(header);
+    Some(index)
 }
 
 /// A cell of a column such as `Customs status` or `On hold` as a status text.

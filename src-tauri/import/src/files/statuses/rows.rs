@@ -43,6 +43,7 @@ pub(in crate::files) struct Draft {
     pub(in crate::files) conveyance: Option<String>,
     pub(in crate::files) voyage: Option<String>,
     pub(in crate::files) mode: Option<Mode>,
+    pub(in crate::files) packages: Option<u32>,
     pub(in crate::files) is_milestone: bool,
     /// Without a place it concerns an end of the route.
     pub(in crate::files) is_end: bool,
@@ -243,8 +244,11 @@ impl<'a> Drafter<'a> {
             (vessel, _) => vessel,
         };
         let mode = given("mode").and_then(|text| vocabulary::parse_mode(&text)).or(mode);
+        // Also `3/5` and `3 pcs`.
+        let count = |column: usize| row.1.text(column).split(['/', ' ']).next()?.parse::<u32>().ok();
         Some(Draft {
             row: row.0,
+            packages: self.columns.packages.and_then(count).filter(|packages| *packages > 0),
             numbers,
             conveyance,
             voyage,

@@ -364,6 +364,7 @@ impl RowParser<'_> {
             conveyance: if is_new { named } else { listed.or(named) },
             voyage: draft.voyage.clone().filter(|_| !is_new),
             text,
+            packages: draft.packages.filter(|_| kind == StatusKind::Delivered),
             reading: draft.reading.clone(),
             ..StatusEvent::default()
         }

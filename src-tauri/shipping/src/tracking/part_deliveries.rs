@@ -1,0 +1,56 @@
+//! Keeps the delivery of some packages from counting as that of the whole shipment.
+
+use super::intake::Taken;
+use super::journey::Journey;
+use super::matching::{Lines, Matched};
+use super::types::StatusLine;
+use base::error::ErrorCode;
+use formats::status_words::StatusKind;
+use ledger::Time;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The time and packages of a delivery that counts them. One of a container is judged by that container.
+fn counted(line: &StatusLine) -> Option<(Time, u64)> {
+    let event = &line.event;
+    let is_delivery = event.kind == StatusKind::Delivered && event.container.is_none() && !event.withdrawn;
+    let packages = event.packages.filter(|_| is_delivery)?;
+    Some((line.reported.as_ref()?.at.time, packages.into()))
+}
+
+/// By the row of such a delivery, the packages of all its shipments: a master waybill has several.
+pub(super) struct PackagesSent(BTreeMap<u32, u64>);
+
+impl PackagesSent {
+    pub(super) fn of(shipments: &[Matched]) -> Self {
+        let mut sent = BTreeMap::<u32, u64>::new();
+        for one in shipments {
+            for (_, line) in one.lines.iter().filter(|(_, line)| counted(line).is_some()) {
+                *sent.entry(line.event.row).or_default() += u64::from(one.journey.packages);
+            }
+        }
+        Self(sent)
+    }
+
+    /// What becomes of a line that leaves packages undelivered; `None` for any other.
+    pub(super) fn hold_back(&self, journey: &Journey, lines: &Lines, line: &StatusLine) -> Option<Taken> {
+        let (time, _) = counted(line)?;
+        let sent = *self.0.get(&line.event.row)?;
+        let parts = BTreeSet::from_iter(lines.iter().filter_map(|(_, other)| counted(other)));
+        let delivered: u64 = parts.iter().filter(|(at, _)| *at <= time).map(|(_, count)| count).sum();
+        if delivered >= sent {
+            return None;
+        }
+        let is_completed = parts.iter().map(|(_, count)| count).sum::<u64>() >= sent
+            || journey
+                .reports()
+                .iter()
+                .any(|known| known.kind() == StatusKind::Delivered);
+        if is_completed {
+            return Some(Taken::Repeat(None));
+        }
+        let reason = ErrorCode::StatusPartDelivery
+            .with("value", delivered)
+            .with("expected", sent);
+        Some(Taken::conflict(reason, None, true))
+    }
+}
