@@ -359,7 +359,7 @@ fn a_part_of_a_master_waybill_delivers_none_of_its_jobs() {
     let job = "Lux,Weber,Air,PVG,FRA,020-12345675,Gears";
     take(
         &firm,
-        format!("Job No,Shipper,Consignee,Mode,From,To,MAWB,Goods,Pkgs,HAWB\nA,{job},4,H1\nB,{job},2,H2\n"),
+        format!("Job No,Shipper,Consignee,Mode,From,To,MAWB,Goods,Pcs,HAWB\nA,{job},4,H1\nB,{job},2,H2\n"),
     );
     let sheet = format!(
         "MAWB,Status,Location,Date,Pieces\n02012345675,Delivered,FRA,{},4\n",

@@ -255,6 +255,19 @@ impl<'a> SheetReader<'a> {
             row.cells.insert("package_type", Cell::from_text(code));
         }
     }
+
+    /// Beside air waybills, `Pcs` counts packages.
+    fn add_air_pieces(&self, row: &mut RowParser<'_>) {
+        let columns = || self.mapping.columns.iter();
+        if columns().any(|(header, field)| field == "quantity" && header.eq_ignore_ascii_case("pcs"))
+            && columns().all(|(_, field)| field != "packages")
+            && columns().any(|(header, _)| header.to_uppercase().contains("AWB"))
+            && row.cell("goods").is_some()
+            && let Some(pieces) = row.cell("quantity").cloned()
+        {
+            row.cells.entry("packages").or_insert(pieces);
+        }
+    }
 }
 
 /// Reads a section of a sheet of products or shipments.
@@ -264,6 +277,7 @@ pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize],
     for (number, cells) in section.iter().filter_map(|position| reader.table.rows.get(*position)) {
         let mut row = reader.row(*number, cells);
         if reader.sheet == SheetKind::Shipments {
+            reader.add_air_pieces(&mut row);
             reader.add_package_type(&mut row);
             row.continue_job(&mut job_above);
         }
