@@ -62,6 +62,7 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
     let carrier = waybill.carrier.clone().filter(|_| is_all_road);
     let vehicle = departed.filter(|moved| moved.mode == Some(Mode::Truck));
     let vehicle = vehicle.and_then(|moved| moved.conveyance.clone());
+    let vehicle = vehicle.or_else(|| waybill.conveyance.clone().filter(|_| is_all_road));
     [
         joined(taken_over.into_iter().flatten(), "\n"),
         joined(delivery.into_iter().flatten(), "\n"),
