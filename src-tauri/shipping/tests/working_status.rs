@@ -363,6 +363,12 @@ fn an_order_is_late_until_its_last_container_arrives() {
         ("CSNU6101019,Departed,Yantian,STAR 2W", -25),
         ("CSNU6101003,Arrived,Hamburg,MOON 1W", -5),
     ]));
+    let query = json!({ "table": "orders", "text": "", "chip": "agreed", "sort": "number", "descending": false });
+    let file = make(
+        &firm,
+        json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }),
+    );
+    assert!(String::from_utf8(file).unwrap().contains("SO"));
     assert!(!late_after(&[("CSNU6101019,Arrived,Hamburg,STAR 2W", -1)]));
     read_model::assert_equals_rebuilt(firm.app());
 }

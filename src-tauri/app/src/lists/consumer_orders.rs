@@ -25,8 +25,9 @@ pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) 
         if query.chip == BUSINESS {
             query.chip.clear();
         }
-        let needs_model =
-            query.chip == "late" || CHIPS.contains(&query.chip.as_str()) || SORT_KEYS.contains(&query.sort.as_str());
+        let needs_model = matches!(query.chip.as_str(), "late" | "agreed" | "delivered")
+            || CHIPS.contains(&query.chip.as_str())
+            || SORT_KEYS.contains(&query.sort.as_str());
         if needs_model || (all_chips && !read_model::is_far_behind(workspace, &["order"])?) {
             query.documents.sealed = Some(SEALED);
         }

@@ -225,6 +225,7 @@ pub(crate) fn export(
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS, false)?;
     page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
     page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    page.rows.iter_mut().for_each(|row| show_deadline(&pending, row));
     page.rows
         .iter_mut()
         .for_each(|row| consumer_orders::show_stage(&pending, row));

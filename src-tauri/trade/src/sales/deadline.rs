@@ -93,6 +93,11 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView) -> Result<Op
     if due.is_some() && derivation.row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by)) {
         derivation.relate_ranked(ORDER_KIND, "+late", 0, None);
     }
+    if due.is_some() && derivation.row.status == "delivered" {
+        for correction in ["-delivered", "+agreed"] {
+            derivation.relate_ranked(ORDER_KIND, correction, 0, None);
+        }
+    }
     Ok(due)
 }
 
