@@ -79,9 +79,14 @@ fn a_recall_finds_goods_that_were_sold_before_their_file_came() {
         Channel::File,
         &[sell(0, 50), Step::LateFile(0), Step::SupplierRecall(0)],
     );
-    let list = json!({ "call": "list", "table": "lots", "text": "", "chip": "recalled", "sort": "number",
+    let mut list = json!({ "call": "list", "table": "lots", "text": "", "chip": "recalled", "sort": "number",
         "descending": false, "offset": 0, "limit": 50 });
-    assert_eq!(clerk.office.call(list).unwrap()["rows"][0]["status"], "recalled");
+    assert_eq!(
+        clerk.office.call(list.clone()).unwrap()["rows"][0]["status"],
+        "recalled"
+    );
+    list["table"] = json!("products");
+    assert_eq!(clerk.office.call(list).unwrap()["total"], 1);
 }
 
 #[test]

@@ -81,7 +81,8 @@ fn check_filter(list: &ListQuery) -> Result<()> {
 
 fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
     lot_identity::search_cartons(&mut query);
-    let mut page = recalled_rows::lots(pending.workspace, query, our_stock)?;
+    let read = |query| stock::rows(pending.workspace, query, our_stock);
+    let mut page = recalled_rows::page(pending.workspace, query, read)?;
     names::show_carton_numbers(pending, &mut page.rows)?;
     Ok(page)
 }
@@ -167,12 +168,12 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
         Table::Shipments => workspace::query::shipments::board(workspace, query),
         Table::Filings => customs::cases::list::rows(workspace, query),
         Table::Lots => lots(pending, query, list.our_stock == Some(true)),
-        Table::Items => {
-            let mut page = read_model::rows(workspace, &query)?;
-            recalled_rows::mark(pending, &mut page.rows)?;
-            Ok(page)
+        Table::Products if list.our_stock == Some(true) => {
+            recalled_rows::page(workspace, query, |query| stock::rows(workspace, query, true))
         }
-        Table::Products if list.our_stock == Some(true) => stock::rows(workspace, query, true),
+        Table::Products | Table::Items => {
+            recalled_rows::page(workspace, query, |query| read_model::rows(workspace, &query))
+        }
         _ => read_model::rows(workspace, &query),
     }
 }

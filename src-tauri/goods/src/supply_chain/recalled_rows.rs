@@ -2,12 +2,12 @@
 //! the ledger.
 
 use super::blocking::{recalled_off_ledger, stemming_from};
-use super::stock;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use ledger::Subject;
 use node::{RowPage, RowQuery};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -38,34 +38,60 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     Ok(())
 }
 
-/// The named goods and all lots that are made from them.
-fn reached(workspace: &Workspace) -> Result<BTreeSet<String>> {
+/// The named goods of one type and all that are made from them. A product has the number of its lots among them.
+fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>> {
     let mut open = Vec::from_iter(named(workspace)?);
-    let mut found = BTreeSet::new();
+    let mut seen = BTreeSet::new();
+    let mut found = BTreeMap::<String, u32>::new();
+    let mut lots = BTreeSet::new();
     while let Some(goods) = open.pop() {
-        if matches!(goods.type_name(), "product" | "lot" | "reservation") && found.insert(goods.to_string()) {
-            open.extend(workspace.node.derived_from(&goods)?);
+        if matches!(goods.type_name(), "product" | "lot" | "reservation") && seen.insert(goods.clone()) {
+            let derived = workspace.node.derived_from(&goods)?.into_iter();
+            open.extend(derived.filter(|one| wanted == "item" || one.type_name() != "item"));
+        }
+        if wanted != "product" {
+            found.extend((goods.type_name() == wanted).then(|| (goods.to_string(), 1)));
+        } else if goods.type_name() == "item" {
+            lots.extend(
+                workspace
+                    .try_state(&goods)?
+                    .map(|state| state.links())
+                    .unwrap_or_default(),
+            );
+        } else if goods.type_name() == "lot" {
+            lots.insert(goods);
+        }
+    }
+    let pending = PendingView::new(workspace);
+    for lot in &lots {
+        if let Some(State::Lot(state)) = pending.try_state(lot)?.as_deref()
+            && !state.void
+            && let Some(product) = state.links.iter().find(|link| link.type_name() == "product")
+        {
+            *found.entry(product.to_string()).or_default() += 1;
         }
     }
     Ok(found)
 }
 
-/// A page of lots. The filter for recalled ones counts these too, and lists them first.
-pub fn lots(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
-    let mut reached = reached(workspace)?;
-    reached.retain(|lot| query.among.as_ref().is_none_or(|among| among.contains(lot)));
+/// A page of products, lots or items. The filter for recalled ones counts these too, and lists them first.
+pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) -> Result<RowPage>) -> Result<RowPage> {
+    let mut reached = reached(workspace, query.type_filter.first().map_or("", String::as_str))?;
+    reached.retain(|goods, _| query.among.as_ref().is_none_or(|among| among.contains(goods)));
     if reached.is_empty() {
-        return stock::rows(workspace, query, our_stock);
+        return read(query);
     }
     let of_reached = RowQuery {
-        among: Some(reached.iter().cloned().collect()),
+        among: Some(reached.keys().cloned().collect()),
         chip: "all".to_owned(),
         offset: 0,
         limit: u32::MAX,
         ..query.clone()
     };
-    let is_added = |row: &Row| is_unmarked(row) && reached.contains(&row.subject);
-    let mut added = stock::rows(workspace, of_reached, our_stock)?.rows;
+    let is_added = |row: &Row| {
+        !row.recalled && row.recalled_lots.is_none() && row.status != "cancelled" && reached.contains_key(&row.subject)
+    };
+    let mut added = read(of_reached)?.rows;
     added.retain(is_added);
     let count = saturating_u32(added.len() as u64);
     let is_filtered = query.chip == CHIP;
@@ -74,16 +100,19 @@ pub fn lots(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
     if is_filtered {
         query.offset = offset.saturating_sub(count);
     }
-    let mut page = stock::rows(workspace, query, our_stock)?;
+    let mut page = read(query)?;
     if is_filtered {
         page.rows.splice(..0, added.into_iter().skip(offset as usize));
         page.rows.truncate(limit as usize);
         page.total += count;
     }
     *page.chips.entry(CHIP.to_owned()).or_default() += count;
-    page.rows
-        .iter_mut()
-        .filter(|row| is_added(row))
-        .for_each(Row::inherit_recall);
+    for row in page.rows.iter_mut().filter(|row| is_added(row)) {
+        if row.r#type == "product" {
+            row.recalled_lots = reached.get(&row.subject).copied();
+        } else {
+            row.inherit_recall();
+        }
+    }
     Ok(page)
 }
