@@ -272,6 +272,20 @@ fn a_lot_that_expires_on_the_way_is_named_in_the_review_and_on_home() {
 }
 
 #[test]
+fn a_material_can_be_used_in_the_minute_in_which_it_came() {
+    let firm = Firm::with_lot(10);
+    sign_all(&firm.0.firm, &[product_payload("Q")]);
+    let minute = start_of(firm.date(-2)).unwrap().time.plus_millis(600_000);
+    let mut making = firm.making("B", 10, -2);
+    making["lot"]["at"]["time"] = json!(minute.plus_millis(30_000));
+    firm.sign(making);
+    let mut processing = firm.processing(&json!({ "number": "B", "quantity": pieces(1) }), -2);
+    processing["lot"]["at"]["time"] = json!(minute);
+    firm.sign(processing);
+    assert_eq!(firm.stock(0), "A 10, B 9, OUT 1");
+}
+
+#[test]
 fn picking_takes_the_earliest_expiry_and_no_expired_lot_unasked() {
     let firm = Firm::with_lot(10);
     sign_all(&firm.0.firm, &[product_payload("Q")]);

@@ -83,6 +83,8 @@ pub(crate) fn review_lot(
         taken: BTreeMap::new(),
         warnings: Vec::new(),
     };
+    let lot = &batch.after_materials(materials)?;
+    batch.lot = lot;
     let mut inputs = Vec::new();
     // The row of each input.
     let mut rows = Vec::new();

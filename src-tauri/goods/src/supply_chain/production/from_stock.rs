@@ -11,16 +11,38 @@ use crate::supply_chain::lot_identity::{carton_number, has_number};
 use crate::supply_chain::picking::{self, Candidate, Obstacle};
 use crate::supply_chain::shelves::labelled_lot;
 use base::error::{ErrorCode, Result};
+use ledger::Time;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
+use systems::supply_chain::records::LotMade;
 use workspace::hooks::effects::effect_message;
 use workspace::query::pending::PendingView;
 use workspace::signing::late_entry;
 
+const MINUTE_MILLIS: i64 = 60_000;
+
 impl Batch<'_> {
+    /// The lot, not older than the materials that came in its minute. A form states no seconds.
+    pub(super) fn after_materials(&self, materials: &[LotMaterial]) -> Result<LotMade> {
+        let mut lot = self.lot.clone();
+        if lot.at.time.millis() % MINUTE_MILLIS != 0 {
+            return Ok(lot);
+        }
+        let end = lot.at.time.plus_millis(MINUTE_MILLIS - 1);
+        for (row, material) in materials.iter().enumerate() {
+            let found = self.candidates(material, end);
+            for one in found.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
+                if one.priority.made <= end {
+                    lot.at.time = lot.at.time.max(one.priority.made);
+                }
+            }
+        }
+        Ok(lot)
+    }
+
     /// The stocks that a row may mean. None if it describes a purchase, or a product that we do not have.
-    fn candidates(&self, material: &LotMaterial) -> Result<Vec<Candidate>> {
+    fn candidates(&self, material: &LotMaterial, time: Time) -> Result<Vec<Candidate>> {
         let number = typed(material.number.as_ref());
         let product = match (typed(material.material.as_ref()), number) {
             _ if material.received.is_some() || typed(material.supplier.as_ref()).is_some() => None,
@@ -32,7 +54,7 @@ impl Batch<'_> {
         let pending = PendingView::new(self.workspace);
         let at = &self.lot.at;
         let mut found = Vec::new();
-        for one in picking::candidates(self.workspace, &[product].into(), at.time, booking_day(at))? {
+        for one in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
             let is_meant = match number {
                 Some(number) => {
                     has_number(&pending, &one.stock.lot, number)?
@@ -51,7 +73,7 @@ impl Batch<'_> {
     pub(super) fn pick(&mut self, material: &LotMaterial, quantity: &Quantity) -> Result<Option<Vec<Value>>> {
         let number = typed(material.number.as_ref());
         let wanted = quantity.millionths().unwrap_or_default();
-        let mut candidates = self.candidates(material)?;
+        let mut candidates = self.candidates(material, self.lot.at.time)?;
         candidates.retain(|one| units_fit(one.unit, quantity.unit));
         let named = number
             .map(|number| self.own("lot", number))
