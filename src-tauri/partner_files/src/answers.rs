@@ -36,6 +36,7 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
         number: case.details.number,
         outcome,
         goods: Vec::new(),
+        advised: Vec::new(),
         total: None,
     });
     Ok(())

@@ -49,6 +49,7 @@ pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> 
         number: names::number_of(ours),
         outcome,
         goods: Vec::new(),
+        advised: Vec::new(),
         total: None,
     }
 }

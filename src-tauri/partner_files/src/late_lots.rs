@@ -208,6 +208,18 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
     intake.plan.add(workspace, changes).map(drop)
 }
 
+/// What the file states of the lots in ours; nothing if that is what we have received.
+fn advised_otherwise(ours: &ReceivedLot, inside: &[&Lot]) -> Vec<(String, Quantity)> {
+    let amount = |quantity: &Quantity| i128::from(quantity.millionths_in(ours.quantity.unit));
+    if inside.iter().map(|theirs| amount(&theirs.quantity)).sum::<i128>() == amount(&ours.quantity) {
+        return Vec::new();
+    }
+    inside
+        .iter()
+        .map(|theirs| (theirs.carton_number(), theirs.quantity.clone()))
+        .collect()
+}
+
 /// Returns the supplier's numbers that our lot may hold.
 fn adopt(
     intake: &mut Intake<'_>,
@@ -249,6 +261,7 @@ fn adopt(
     intake.report.entries.push(PartnerFileEntry {
         number: carton_number(&PendingView::new(workspace), &ours.lot)?,
         goods: vec![(number_of(&ours.product), ours.quantity.clone())],
+        advised: advised_otherwise(ours, inside),
         ..entry("lot", &ours.lot, outcome)
     });
     if let ([theirs], 1) = (inside, numbers.len()) {

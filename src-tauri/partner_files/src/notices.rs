@@ -91,6 +91,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
             number,
             outcome,
             goods: Vec::new(),
+            advised: Vec::new(),
             total: None,
         };
         intake.report.entries.insert(0, entry);

@@ -114,6 +114,10 @@ pub struct PartnerFileEntry {
     pub outcome: PartnerFileOutcome,
     /// Its goods by article number.
     pub goods: Vec<(String, Quantity)>,
+    /// Of a lot that we received before the file came: the sender's lots in it with their quantities, if these differ.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<(String, Quantity)>>", optional)]
+    pub advised: Vec<(String, Quantity)>,
     /// The total of an order or invoice.
     pub total: Option<Money>,
 }

@@ -36,6 +36,11 @@ function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolea
             {entry.goods.map(([article, quantity]) => (
               <Subline key={article}>{joinParts(article, f.quantity(quantity))}</Subline>
             ))}
+            {entry.advised?.map(([lot, quantity]) => (
+              <Subline key={lot}>
+                {t("partner-file.advised-otherwise", { lot, quantity: f.quantity(quantity) })}
+              </Subline>
+            ))}
           </li>
         ))}
       </PlainList>
