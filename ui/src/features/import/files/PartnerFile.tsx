@@ -10,6 +10,7 @@ import { InvoiceDifferences } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
+import { useImportState } from "../../../shared/importStore";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { revealUnpicked } from "../../../shared/SearchSelect";
 import { PartnerSelect } from "../../../shared/SendToPartner";
@@ -123,12 +124,21 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
   );
 }
 
+/** A file that was imported or refused is not shown again when the user comes back to the page. */
+function useEnded(ended: boolean) {
+  const [, change] = useImportState();
+  useEffect(() => {
+    if (ended) change({ ended });
+  }, [change, ended]);
+}
+
 export function PartnerFile({ name, content: file, onClose }: { name: string; content: string; onClose(): void }) {
   const { t, f } = useLocale();
   const [choices, setChoices] = useState<PartnerFileChoices>({});
   const [planned, setPlanned] = useState<PartnerFileReport>();
   const preview = useCallMutation<"partner-file-preview">();
   const taken = useRefreshingMutation<"partner-file-import">();
+  useEnded(taken.isSuccess || (preview.isError && !planned));
   const read = preview.mutate;
   const report = taken.data ?? planned;
   useEffect(
