@@ -20,6 +20,7 @@ use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
+use workspace::reads::if_here;
 
 /// The state of a subject, unless the reader lacks it or has only the copy of a grant that has ended.
 pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Arc<State>>> {
@@ -257,6 +258,13 @@ impl<'a> Scope<'a> {
                 && (matches!(decoded.payload, Payload::ExceptionRaised(_)) || planned.replace(day) != Some(day))
             {
                 announced = Some(day);
+            }
+        }
+        let state = self.pending.signed_state(shipment)?;
+        if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.container.is_some()) {
+            for system in self.pending.workspace.systems {
+                let eta = if_here(system.last_container_eta(&self.pending, shipment))?.flatten();
+                announced = announced.max(eta.map(days::day_of));
             }
         }
         Ok(announced)

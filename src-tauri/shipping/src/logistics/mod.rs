@@ -14,7 +14,7 @@ mod sign_preview;
 
 use crate::working_status::delivery;
 use base::error::{Result, UserError};
-use ledger::{Record, Subject};
+use ledger::{Record, Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::Delivery;
 use systems::view::Row;
@@ -42,6 +42,13 @@ impl BusinessSystem for Logistics {
         (row.r#type == "shipment")
             .then(|| facts::read(pending, row))
             .transpose()
+    }
+
+    fn last_container_eta(&self, pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Time>> {
+        let progress = crate::containers::progress(pending, shipment)?;
+        Ok(progress
+            .and_then(|progress| progress.final_eta.or(progress.eta))
+            .map(|eta| eta.time))
     }
 
     fn awaits_container(&self, pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {

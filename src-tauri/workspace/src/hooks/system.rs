@@ -61,6 +61,11 @@ pub trait BusinessSystem: Sync {
         Ok(None)
     }
 
+    /// The latest ETA of a shipment's containers. A derivation may ask.
+    fn last_container_eta(&self, pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Time>> {
+        Ok(None)
+    }
+
     /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.
     fn awaits_container(&self, pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {
         Ok(false)
