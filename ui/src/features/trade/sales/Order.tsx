@@ -34,6 +34,7 @@ import { OrderSteps } from "./OrderSteps";
 import { placingEntry } from "./orderCorrection";
 import { pricesOf, quantityToNumber } from "./prefill";
 import { OrderStepper } from "./Steps";
+import { StillInStock } from "./StillInStock";
 import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, useOrderTermsFacts } from "./Terms";
 
 const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
@@ -151,6 +152,9 @@ function GoodsNotices({ detail, view }: DetailProps & { view: OrderView }) {
   );
 }
 
+const wasQuoted = ({ detail }: DetailProps) =>
+  detail.timeline.some((entry) => QUOTATION_KINDS.includes(entry.payload.kind) && entry.height !== null);
+
 export function OrderPage(props: DetailProps & { view: OrderView }) {
   const { t, f } = useLocale();
   const { party } = useSession();
@@ -163,7 +167,6 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
   const other = sides.find((id) => id !== party) ?? "";
   const [buyer = "", seller = ""] = sides.map((id) => nameOf(id, detail.names, f.language));
   const role = sides[0] === party ? "buying" : sides[1] === party ? "selling" : "between";
-  const quoted = detail.timeline.some((entry) => QUOTATION_KINDS.includes(entry.payload.kind) && entry.height !== null);
   const placed = !["cancelled", "declined"].includes(view.stage) && placingEntry(detail, party);
   const pricesHidden = view.prices !== null && !pricesOf(detail, view) && sides.includes(party ?? "");
   return (
@@ -178,7 +181,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         isLoading={isLoading}
         {...sellerSteps}
         {...suggestedActions(view, detail, party)}
-        pdfs={availablePdfs(view, quoted)}
+        pdfs={availablePdfs(view, wasQuoted(props))}
         after={
           <>
             <OrderSteps view={view} isDelivered={detail.row.status === "delivered"} />
@@ -211,6 +214,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       </div>
       <OrderShipments detail={detail} view={view} />
       {role === "buying" && view.shipments.length > 0 && <PurchaseReceipts detail={detail} />}
+      {role === "selling" && <StillInStock view={view} />}
       <OrderContract detail={detail} view={view} />
       <OrderBilling view={view} />
       <InvoiceReminder view={view} />
