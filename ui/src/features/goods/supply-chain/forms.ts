@@ -10,8 +10,8 @@ import { asStandalone, type Field, type Form, type FormContext } from "../../../
 import { kindOf, viewOf } from "../../../shared/payload";
 import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
-import { MassBalance } from "./MassBalance";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
+import { ProcessingNotes } from "./ProcessingNotes";
 import { withPackingFacts } from "./packingFacts";
 import { serialNumberField } from "./SerialField";
 
@@ -175,7 +175,7 @@ const processingForm: Form = {
     AT,
     DIFFERENCE_FIELD,
   ],
-  Extra: MassBalance,
+  Extra: ProcessingNotes,
   // The record's outputs have no expiry dates.
   fixed: (_from, values) => assembleBody([{ path: "outputs", type: "list", fields: OUTPUT_FIELDS }], values).body,
   reviewCall: processingReviewCall,
