@@ -165,7 +165,7 @@ fn a_box_is_declared_with_all_its_orders() {
     put_in_box(&shop, &orders, "BOX000001");
     assert_eq!(
         exceptions(&write(&shop, &orders, "amend")),
-        ["declared-apart 3", "above-limit 2"]
+        ["declared-apart 3", "joined-orders 2", "above-limit 2"]
     );
 
     put_in_box(&shop, &orders[..1], "BOX000002");

@@ -258,6 +258,10 @@ impl Run<'_> {
                     .add(other, Cause::DeclaredApart, Some(border), &own.reference);
             }
         }
+        // A CEB list names one order, with whose lines its own must agree, and a waybill number is used once.
+        if border == Border::Export && !packed.others.is_empty() {
+            self.exceptions.add(&packed.lead, Cause::JoinedOrders, Some(border), "");
+        }
         let lead = &packed.lead.order;
         self.output.written.extend(packed.orders().map(|own| ParcelWritten {
             order: own.order.clone(),
@@ -519,6 +523,7 @@ impl Run<'_> {
                         | Cause::FullDeclaration
                         | Cause::Changed
                         | Cause::DeclaredApart
+                        | Cause::JoinedOrders
                         | Cause::AlikeItems
                         | Cause::NoVat
                         | Cause::OutsideEu

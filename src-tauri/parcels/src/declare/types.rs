@@ -87,6 +87,7 @@ pub enum ParcelCause {
     MixedBox,
     PartOfBox,
     DeclaredApart,
+    JoinedOrders,
     Address,
     AboveLimit,
     Excise,
