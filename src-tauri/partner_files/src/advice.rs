@@ -230,7 +230,7 @@ pub struct Lot {
 }
 
 impl Lot {
-    pub(super) fn carton_number(&self) -> String {
+    pub fn carton_number(&self) -> String {
         self.number.clone().unwrap_or_else(|| number_of(&self.id))
     }
 

@@ -633,6 +633,9 @@ fn serial_numbers_that_do_not_fit_into_a_file_are_reported() {
     let shipment = ship(seller, "S-2", &sale.to_buyer, &[("BIG", 1_001)]);
     let even = Vec::from_iter((1..=1_001).map(|at| format!("N{:04}", 2 * at)));
     seller.call(json!({ "call": "shipment-serials-save", "shipment": shipment, "text": even.join("\n") }));
+    let made =
+        seller.call(json!({ "call": "partner-file", "about": shipment, "partner": sale.to_buyer, "bare": true }));
+    assert_eq!(made["lots_without_serials"], json!(["BIG"]));
     let report = import(&sale.buyer, &send(seller, &shipment, &sale.to_buyer), &json!({})).unwrap();
     assert_eq!(report["warnings"][0]["code"], "partner-file.serials-omitted");
     let page = open(&sale.buyer, &report["entries"][0]["id"]);

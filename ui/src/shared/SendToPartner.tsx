@@ -53,7 +53,7 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
   const code = useCall({ call: "sender-code" }).data;
   const made = useCallMutation<"partner-file">((file) => {
     saveFile(file.name, file.content);
-    onSaved();
+    if (!file.lots_without_serials) onSaved();
   });
   const save = () => !revealUnpicked() && partner && made.mutate({ call: "partner-file", about, partner, bare });
   return (
@@ -72,6 +72,11 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
       )}
       {kind !== "answer" && <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />}
       {code && <Hint>{t("partner-file.our-code", { code })}</Hint>}
+      {made.data?.lots_without_serials && (
+        <Warning role="alert">
+          {t("partner-file.serials-not-sent", { lots: made.data.lots_without_serials.join(", ") })}
+        </Warning>
+      )}
       <ErrorBanner error={made.error} />
       <ButtonRow>
         <Button onClick={save} disabled={!partner} loading={made.isPending} data-testid="partner-file-save">

@@ -38,7 +38,7 @@ calls!(
         /// Only the evidence, without the document around it.
         #[ts(optional)]
         bare: Option<bool>,
-    ) -> Result<base::replies::GeneratedFile> {
+    ) -> Result<super::types::SentFile> {
         super::partner_file::make(workspace, &about, &partner, bare == Some(true))
     }
 

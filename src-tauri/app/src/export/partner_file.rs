@@ -1,5 +1,6 @@
 //! Makes the file for a partner on another ledger: a document with the evidence of a signed advice, or that alone.
 
+use super::types::SentFile;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::platform::file_name;
@@ -10,7 +11,7 @@ use goods::supply_chain::recall_types::RecallStatus;
 use goods::supply_chain::suppliers::own_subject;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Subject};
-use partner_files::advice::{Advice, HEAD_FIELD, Side};
+use partner_files::advice::{Advice, HEAD_FIELD, Lot, Side};
 use partner_files::describe::Outgoing;
 use recall::cases::{by_file, file_answers, files};
 use serde::{Deserialize, Serialize};
@@ -183,43 +184,64 @@ fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Subjec
     }
 }
 
+fn bare(kind: &str, number: &str, file: &[u8]) -> GeneratedFile {
+    GeneratedFile::inline(file_name(kind, number, "evidence.json"), file)
+}
+
+/// The notice of a recall, or our answer to the supplier's.
+fn recall_file(
+    workspace: &Workspace,
+    mut outgoing: Outgoing<'_>,
+    about: &str,
+    partner: &Subject,
+    is_bare: bool,
+) -> Result<GeneratedFile> {
+    let case = recall_cases::require(workspace, about)?;
+    let stated = by_file::stated_to(workspace, &case, partner)?;
+    outgoing.advice.answer = file_answers::to_supplier(workspace, &case, partner)?;
+    if stated.is_none() && outgoing.advice.answer.is_some() {
+        return Ok(bare(
+            "recall-answer",
+            &case.details.number,
+            &evidence(workspace, outgoing, partner)?,
+        ));
+    }
+    outgoing
+        .advice
+        .recalls
+        .push(stated.ok_or_else(|| ErrorCode::RecallHolder.at("partner").with("value", partner))?);
+    let file = evidence(workspace, outgoing, partner)?;
+    if is_bare || case.status() == RecallStatus::Withdrawn {
+        Ok(bare("recall", &case.details.number, &file))
+    } else {
+        files::letter_with(workspace, about, partner.as_str(), &file)
+    }
+}
+
 /// `about` is an order, an invoice, a shipment, or the id or number of a recall.
-pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: bool) -> Result<GeneratedFile> {
+pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: bool) -> Result<SentFile> {
     let partner = names::subject_of(&names::survivor(
         workspace,
         &PartyRef::Partner(parse_subject(partner)?),
     )?);
     let mut outgoing = Outgoing::to(workspace, &partner)?;
-    let bare =
-        |kind: &str, number: &str, file: &[u8]| GeneratedFile::inline(file_name(kind, number, "evidence.json"), file);
     let Ok(subject) = about.parse::<Subject>() else {
-        let case = recall_cases::require(workspace, about)?;
-        let stated = by_file::stated_to(workspace, &case, &partner)?;
-        outgoing.advice.answer = file_answers::to_supplier(workspace, &case, &partner)?;
-        if stated.is_none() && outgoing.advice.answer.is_some() {
-            return Ok(bare(
-                "recall-answer",
-                &case.details.number,
-                &evidence(workspace, outgoing, &partner)?,
-            ));
-        }
-        outgoing
-            .advice
-            .recalls
-            .push(stated.ok_or_else(|| ErrorCode::RecallHolder.at("partner").with("value", &partner))?);
-        let file = evidence(workspace, outgoing, &partner)?;
-        return if is_bare || case.status() == RecallStatus::Withdrawn {
-            Ok(bare("recall", &case.details.number, &file))
-        } else {
-            files::letter_with(workspace, about, partner.as_str(), &file)
-        };
+        return Ok(SentFile {
+            file: recall_file(workspace, outgoing, about, &partner, is_bare)?,
+            lots_without_serials: Vec::new(),
+        });
     };
     let paper = describe(workspace, &mut outgoing, &subject)?.filter(|_| !is_bare);
     add_recalls(workspace, &mut outgoing.advice, &partner)?;
+    let omitted = outgoing.advice.lots.iter().filter(|lot| lot.omitted_serials.is_some());
+    let lots_without_serials = omitted.map(Lot::carton_number).collect();
     let file = evidence(workspace, outgoing, &partner)?;
     let printed = paper
         .map(|paper| document(workspace, &subject, paper, &file))
         .transpose()?
         .flatten();
-    Ok(printed.unwrap_or_else(|| bare(subject.type_name(), &names::number_of(&subject), &file)))
+    Ok(SentFile {
+        file: printed.unwrap_or_else(|| bare(subject.type_name(), &names::number_of(&subject), &file)),
+        lots_without_serials,
+    })
 }

@@ -118,3 +118,15 @@ pub struct DisclosedQuantity {
     /// How much.
     pub quantity: Quantity,
 }
+
+/// The file for a partner.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SentFile {
+    /// The file.
+    #[serde(flatten)]
+    pub file: GeneratedFile,
+    /// The numbers of the lots whose serial numbers did not fit.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub lots_without_serials: Vec<String>,
+}
