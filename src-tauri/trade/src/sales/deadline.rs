@@ -11,8 +11,10 @@ use crate::purchases::expected::goods_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
+use ledger::Subject;
 use systems::State;
 use systems::logistics::state::Stage;
+use systems::marketplace::state::ShipmentId;
 use systems::shared::goods::PartyRef;
 use systems::view::{OrderView, Row};
 use workspace::open_ledger::Workspace;
@@ -57,6 +59,32 @@ fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     Ok(is_known && lacks_goods)
 }
 
+fn is_delivered(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
+    let state = pending.signed_state(shipment)?;
+    Ok(matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered))
+}
+
+/// Reads only states, which spares a list the history of each finished order.
+fn has_open_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
+    let state = pending.signed_state(order)?;
+    let Some(State::Order(order)) = state.as_deref() else {
+        return Ok(false);
+    };
+    for tracked in order
+        .shipments
+        .iter()
+        .filter(|tracked| !tracked.delivered && tracked.counted.is_none())
+    {
+        let ShipmentId::Subject(shipment) = &tracked.shipment else {
+            return Ok(true);
+        };
+        if !is_delivered(pending, shipment)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let Some(delivery) = &view.delivery else {
         return Ok(false);
@@ -64,8 +92,7 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let pending = PendingView::new(workspace);
     for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
         let shipment = parse_subject(&tracked.subject)?;
-        let state = pending.signed_state(&shipment)?;
-        if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered) {
+        if is_delivered(&pending, &shipment)? {
             continue;
         }
         for system in workspace.systems {
@@ -107,6 +134,7 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
         && matches!(row.status.as_str(), "agreed" | "delivered")
         && row.due.is_none()
         && let Ok(order) = parse_subject(&row.subject)
+        && (row.status == "agreed" || has_open_shipment(pending, &order) == Ok(true))
         && is_shop_subject(pending, &order) == Ok(false)
         && let Ok(Some(View::Order(view))) = pending.view_with_outbox(&order)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)
