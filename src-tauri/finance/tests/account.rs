@@ -494,6 +494,7 @@ fn a_returned_debit_reopens_its_invoices_and_keeps_earlier_balances() {
     seller.sign(correction(&paid, json!({ "returned": day(-1) })));
     assert_eq!(open(), [100_000; 2]);
     assert_eq!(seller.on_account(rhine, "USD"), 0);
+    assert_eq!(seller.stated("payment"), -199_000);
     assert_eq!(seller.stated("reversal"), 200_000);
     let earlier = statement::read(&workspace, AccountSide::Customer, rhine, None, Some(&day(-2))).unwrap();
     assert_eq!(earlier.currencies[0].closing, -200_000);

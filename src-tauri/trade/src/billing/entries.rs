@@ -88,6 +88,7 @@ pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 3] {
     let kind = match line.transfer.moved {
         Some(true) => EntryKind::Move,
         _ if line.amount < 0 && line.transfer.returned.is_some() => EntryKind::Reversal,
+        _ if line.transfer.returned.is_some() => EntryKind::Payment,
         _ if line.amount < 0 => EntryKind::Refund,
         _ if line.transfer.set_off.is_some() => EntryKind::SetOff,
         _ => kind,

@@ -39,6 +39,7 @@ impl<'a> Entries<'a> {
             SupplierLineKind::Payment if transfer.set_off.is_some() => EntryKind::SetOff,
             SupplierLineKind::Payment if line.is_refund() && transfer.returned.is_some() => EntryKind::Reversal,
             SupplierLineKind::Payment if line.is_refund() => EntryKind::Refund,
+            SupplierLineKind::Payment if transfer.returned.is_some() => EntryKind::Payment,
             SupplierLineKind::Payment => payment,
         };
         let difference = transfer.difference.unwrap_or_default();
