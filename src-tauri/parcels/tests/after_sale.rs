@@ -449,7 +449,7 @@ fn goods_that_were_packed_by_mistake_come_back_for_the_line_that_they_replaced()
     let firm = ShopFixture::new();
     let order = firm.order("#1", &[("CABLE", 2)]);
     ship(&firm, &[&order]);
-    firm.repack(&order, "LAMP-1");
+    assert!(firm.repack(&order, "LAMP-1").to_string().contains("stock-not-ordered"));
     report_status(&firm, &order, "delivered");
     assert_eq!(lamps(&firm), 98);
     let entry = json!({ "lines": [{ "line": 0, "quantity": 2, "restock": true }] });

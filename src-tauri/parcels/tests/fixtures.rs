@@ -148,14 +148,15 @@ impl ShopFixture {
         self.enter(&self.sale(number, lines), &consumer("Anna Weber"))
     }
 
-    /// Corrects a parcel's packing to this lot.
-    pub(crate) fn repack(&self, order: &Subject, lot: &str) {
+    /// Corrects a parcel's packing to this lot, and returns the review.
+    pub(crate) fn repack(&self, order: &Subject, lot: &str) -> Value {
         let draft = self.call(json!({ "call": "packing-draft", "subject": self.read(order).shipment }));
         let mut payload = self.call(json!({ "call": "record", "id": draft["packing"] }))["entry"]["payload"].take();
         payload["body"]["packages"][0]["contents"][0]["subject"] = json!(self.subject("lot", lot));
         let corrects = json!({ "record": draft["packing"] });
         let review = self.call(json!({ "call": "review", "payloads": [payload], "corrects": corrects }));
         self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+        review
     }
 
     pub(crate) fn read(&self, order: &Subject) -> ConsumerOrder {

@@ -10,6 +10,7 @@ mod restock;
 pub mod retention;
 mod returns;
 pub mod types;
+mod wrong_goods;
 
 pub use recalls::{ConsumerNotice, recall_notice};
 pub(crate) use restock::packed_for;
@@ -17,13 +18,16 @@ pub use returns::money_text;
 pub(crate) use returns::unreturned_lines;
 
 use base::error::{ErrorCode, Result};
+use systems::Payload;
 use trade::consumers::{self, types::ConsumerOrder};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
+use workspace::reads::if_here;
 use workspace::records::details::Declaration;
 use workspace::signing::correction::{Correction, Step};
+use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
@@ -43,6 +47,13 @@ impl BusinessSystem for AfterSale {
         erasure::derive(derivation)?;
         persons::derive(derivation)?;
         concurrent::derive(derivation)
+    }
+
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let Payload::Packed(packed) = signing.payload else {
+            return Ok(Vec::new());
+        };
+        Ok(if_here(wrong_goods::warnings(&PendingView::new(signing.workspace), packed))?.unwrap_or_default())
     }
 
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
