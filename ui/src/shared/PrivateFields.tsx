@@ -119,7 +119,7 @@ function PrivateFieldValue({
   payload: Payload;
   names: SubjectNames;
 }) {
-  const { f } = useLocale();
+  const { t, f } = useLocale();
   const kind = kindOf(payload);
   const form = useContext(FormsContext).find((one) => one.kind === kind);
   const body = bodyOf(payload);
@@ -127,6 +127,8 @@ function PrivateFieldValue({
   const total = isPrices(fields.prices)
     ? { amount: totalPrice(fields.prices), currency: fields.prices.currency }
     : null;
+  if (name === "parcel_events" && Array.isArray(value))
+    return f.list(value.map((event) => t(`parcels.status.${event?.status}`)));
   if (name === "terms") return <OrderTermsFacts value={value} total={total} />;
   if (name === "customer_terms") return <CustomerTermsFacts value={value} />;
   if (isPrices(value))
