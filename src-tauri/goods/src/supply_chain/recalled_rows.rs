@@ -24,8 +24,19 @@ fn is_unmarked(row: &Row) -> bool {
     matches!(row.r#type.as_str(), "lot" | "item") && !row.recalled && row.status != "cancelled"
 }
 
+fn add_lots(rows: &mut [Row], reached: &BTreeMap<String, u32>) {
+    for row in rows.iter_mut().filter(|row| row.r#type == "product" && !row.recalled) {
+        if let Some(count) = reached.get(&row.subject) {
+            row.recalled_lots = Some(row.recalled_lots.unwrap_or_default() + count);
+        }
+    }
+}
+
 /// Marks those among rows of any type.
 pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
+    if rows.iter().any(|row| row.r#type == "product") {
+        add_lots(rows, &reached(pending.workspace, "product")?);
+    }
     if !rows.iter().any(is_unmarked) {
         return Ok(());
     }
@@ -38,7 +49,7 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
     Ok(())
 }
 
-/// The named goods of one type and all that are made from them. A product has the number of its lots among them.
+/// The named goods of one type and all that are made from them. A product has the number of its further lots.
 fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>> {
     let mut open = Vec::from_iter(named(workspace)?);
     let mut seen = BTreeSet::new();
@@ -63,12 +74,19 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
         }
     }
     let pending = PendingView::new(workspace);
+    let mut counted = BTreeMap::<Subject, BTreeSet<Subject>>::new();
     for lot in &lots {
         if let Some(State::Lot(state)) = pending.try_state(lot)?.as_deref()
             && !state.void
             && let Some(product) = state.links.iter().find(|link| link.type_name() == "product")
         {
-            *found.entry(product.to_string()).or_default() += 1;
+            if !counted.contains_key(product) {
+                let goods = workspace.node.with_outbox(|tables| tables.recalled_goods(product))?;
+                counted.insert(product.clone(), BTreeSet::from_iter(goods));
+            }
+            if !counted[product].contains(lot) && workspace.node.recalled_items(product, lot)?.is_empty() {
+                *found.entry(product.to_string()).or_default() += 1;
+            }
         }
     }
     Ok(found)
@@ -107,12 +125,13 @@ pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) 
         page.total += count;
     }
     *page.chips.entry(CHIP.to_owned()).or_default() += count;
-    for row in page.rows.iter_mut().filter(|row| is_added(row)) {
-        if row.r#type == "product" {
-            row.recalled_lots = reached.get(&row.subject).copied();
-        } else {
-            row.inherit_recall();
-        }
+    for row in page
+        .rows
+        .iter_mut()
+        .filter(|row| row.r#type != "product" && is_added(row))
+    {
+        row.inherit_recall();
     }
+    add_lots(&mut page.rows, &reached);
     Ok(page)
 }
