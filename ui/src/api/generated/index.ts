@@ -849,6 +849,10 @@ moved?: boolean,
  */
 received?: string, 
 /**
+ * Of a payment that the bank took back, and of its reversal: the day of that.
+ */
+returned?: string, 
+/**
  * Of a payment to a supplier: the cash discount or other rest that we deduct beside it.
  */
 discount?: number, 
@@ -976,6 +980,10 @@ notify?: NamedAddress,
  * Of a credit note: its goods and fees are not to be invoiced again.
  */
 is_final?: boolean, 
+/**
+ * Of a credit note: what was waived is a cash discount, of which it takes back only its own share.
+ */
+keeps_discount?: boolean, 
 /**
  * The number of the void document that it replaces.
  */
@@ -1145,6 +1153,10 @@ available: number,
  */
 deductible?: number, 
 /**
+ * Of a credit note for a part: what is waived of the invoice, if anything.
+ */
+waived?: number, 
+/**
  * The numbers of the order's earlier invoices, or of the invoice's earlier credit notes.
  */
 earlier: Array<string>, 
@@ -1256,6 +1268,10 @@ returned?: boolean,
  * Of a credit note: its goods and fees are not to be invoiced again.
  */
 is_final?: boolean, 
+/**
+ * Of a credit note: what was waived is a cash discount, and stays on the rest. Otherwise the note takes its place.
+ */
+keeps_discount?: boolean, 
 /**
  * Of a credit note: lower prices, of which it credits the difference. Later notes credit goods at these prices.
  */
@@ -1495,7 +1511,11 @@ left: Quantity,
 /**
  * The serial numbers and ranges that the supplier has stated.
  */
-serials?: Array<string>, };
+serials?: Array<string>, 
+/**
+ * How many serial numbers did not fit into the file.
+ */
+omitted_serials?: number, };
 
 export type BoxNeed = "required" | "messages" | "useful" | "rare";
 
@@ -1857,7 +1877,11 @@ number?: string,
  * `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`,
  * but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
  */
-revision?: string, }
+revision?: string, 
+/**
+ * Shows the warnings and what the file discloses, and issues nothing.
+ */
+dry_run?: boolean, }
 | { "call": "home", 
 /**
  * Entries of each group, 1–500; all without it. With it, the only entry is `indexing` while a large ledger is read.
@@ -2071,6 +2095,7 @@ backup?: string,
 give_up?: boolean, }
 | { "call": "confirm-votes-lost", }
 | { "call": "confirm-clock", }
+| { "call": "record-again-today", }
 | { "call": "set-clock-check", 
 /**
  * If false, a jump is only reported.
@@ -3449,7 +3474,11 @@ subject: string,
 /**
  * All orders that the shipment is to carry.
  */
-orders?: Array<string>, }
+orders?: Array<string>, 
+/**
+ * Proposes a lorry within Europe, and not only within our country.
+ */
+road_in_europe?: boolean, }
 | { "call": "packing-preview", 
 /**
  * The input.
@@ -3509,7 +3538,11 @@ language?: string,
 /**
  * `next`, `draft`, `issued` or none, as for `paper`.
  */
-revision?: string, }
+revision?: string, 
+/**
+ * Issues nothing if there are warnings.
+ */
+ask_first?: boolean, }
 | { "call": "letterhead", }
 | { "call": "letterhead-save", 
 /**
@@ -3777,7 +3810,11 @@ purpose: OrderPurpose,
 /**
  * The other side, once chosen.
  */
-party?: PartyRef, }
+party?: PartyRef, 
+/**
+ * Proposes DAP for a sale within Europe, and not only within our country.
+ */
+road_in_europe?: boolean, }
 | { "call": "order-review", 
 /**
  * The document.
@@ -4874,7 +4911,11 @@ scope: RecallScope,
 /**
  * `en`, `zh` or `de`.
  */
-language: string, }
+language: string, 
+/**
+ * The id of the recall, to list the same holders as its page.
+ */
+id?: string, }
 | { "call": "recall-review", 
 /**
  * The faulty goods.
@@ -5330,7 +5371,7 @@ language?: string, }
 orders: Array<string>, }
 | { "call": "parcels-declare-preview", 
 /**
- * Consumers' orders; null for all that are shipped and undeclared.
+ * Consumers' orders; null for all that are under way and undeclared.
  */
 orders: Array<string> | null, 
 /**
@@ -5339,7 +5380,7 @@ orders: Array<string> | null,
 mode: ParcelDeclareMode, }
 | { "call": "parcels-declare", 
 /**
- * Consumers' orders; null for all that are shipped and undeclared.
+ * Consumers' orders; null for all that are under way and undeclared.
  */
 orders: Array<string> | null, 
 /**
@@ -5892,6 +5933,10 @@ difference: number,
  */
 day: string, 
 /**
+ * The day on which the bank took it back.
+ */
+returned?: string, 
+/**
  * Its reference.
  */
 reference: string, 
@@ -5907,6 +5952,10 @@ documents?: Array<string>,
  * Of a new payment to a supplier: its credits. The items of the allocations are net of the chosen ones.
  */
 credits?: Array<SupplierCredit>, 
+/**
+ * Of new money from a customer: some invoices on which we owe it money in this currency, with the amounts.
+ */
+in_credit?: Array<[string, number]>, 
 /**
  * What stays on account, in `currency`.
  */
@@ -5924,7 +5973,7 @@ more: number,
  */
 repeats: string | null, 
 /**
- * The numbers of the customer's open invoices that must be paid to a lender, if there are any.
+ * The numbers of the customer's open invoices that must be paid to a lender; of a supplier's, the allocated ones.
  */
 pledged?: string, 
 /**
@@ -5982,6 +6031,10 @@ exchange_difference?: boolean,
  */
 day?: string, 
 /**
+ * The day on which the bank took the money back, so that it pays nothing; empty if it did not.
+ */
+returned?: string, 
+/**
  * The bank's or payer's reference.
  */
 reference?: string, 
@@ -5993,6 +6046,10 @@ allocations?: Array<AllocationInput>,
  * Of a new payment to a supplier: the ids of the credits to deduct. Without `allocations` they are proposed.
  */
 credits?: Array<string>, 
+/**
+ * If the customer has pledged invoices: true confirms that the money is for none of them, and false refuses it.
+ */
+not_pledged?: boolean, 
 /**
  * Of a draft: lists only the further open items whose number contains this.
  */
@@ -6719,7 +6776,11 @@ last: string,
 /**
  * Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
  */
-stops_signing: boolean, };
+stops_signing: boolean, 
+/**
+ * Present if `record-again-today` can end the wait for `last`: how many records that concerns.
+ */
+future_records?: number, };
 
 export type ColleagueInvitation = { 
 /**
@@ -7436,7 +7497,11 @@ penalty: Money | null,
 /**
  * The part of `share` that has accrued so far.
  */
-accrued: Bps, };
+accrued: Bps, 
+/**
+ * The order's place, if it is a stop without an ETA. `days_late` is then the most that it can be.
+ */
+lacks_eta_at?: Place, };
 
 export type ContractClaimView = { 
 /**
@@ -10506,6 +10571,10 @@ evidence_omitted?: boolean,
  */
 revision?: string, 
 /**
+ * True if it shows a new revision that is not issued: ask again without `dry_run` for the file to send.
+ */
+unissued?: boolean, 
+/**
  * Of a trade document: what to know before it is sent.
  */
 warnings?: Array<PaperWarning>, 
@@ -11491,7 +11560,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder" | "sold-earlier";
 
 export type GeneratedFile = { 
 /**
@@ -14441,7 +14510,11 @@ blocked: Quantity,
 /**
  * Received, but not usable until the shipment is delivered.
  */
-awaiting_delivery: Quantity, in_transit: Quantity, };
+awaiting_delivery: Quantity, in_transit: Quantity, 
+/**
+ * What is on hand of each supplier, if several have used this number.
+ */
+suppliers?: Array<SupplierStock>, };
 
 export type ListingChanged = { 
 /**
@@ -17971,6 +18044,10 @@ at: string | null, };
 
 export type PaperSet = { 
 /**
+ * True if it shows a new revision that is not issued: ask again without `ask_first` for the file to send.
+ */
+unissued?: boolean, 
+/**
  * What to know before they are sent.
  */
 warnings?: Array<PaperWarning>, 
@@ -18111,7 +18188,7 @@ gaps: Array<ParcelCustomsEntry>, };
 
 export type ParcelBorder = "export" | "import";
 
-export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "lot-unknown" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased" | "inside-eu" | "partly-inside-eu";
+export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "lot-unknown" | "cancelled" | "no-tracking" | "shared-tracking" | "mixed-box" | "part-of-box" | "declared-apart" | "joined-orders" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased" | "inside-eu" | "partly-inside-eu" | "arrived";
 
 export type ParcelConflict = { 
 /**
@@ -18139,7 +18216,7 @@ export type ParcelCustomsStatus = { order: string,
  */
 declared: ParcelDeclared | null, unreadable: UserError | null, 
 /**
- * The values of the filter `undeclared` that list it: `9610`, `h7`, `rejected` or `held`.
+ * The values of the filter `undeclared` that list it: `9610`, `h7`, `rejected`, `held` or `changed`.
  */
 open: Array<string>, };
 
@@ -18697,7 +18774,15 @@ lines: Array<[string, string, string]>, ioss: string | null,
 /**
  * Of the order at the time.
  */
-checksum: string, };
+checksum: string, 
+/**
+ * The order in the same box whose declaration covers this one.
+ */
+under?: string, 
+/**
+ * The orders that the declaration covers beside the one whose number it bears.
+ */
+further?: Array<string>, };
 
 export type ParcelStatus = "notice" | "announced" | "in-transit" | "in-customs" | "held-by-customs" | "damaged" | "with-last-mile" | "out-for-delivery" | "at-pickup-point" | "attempt-failed" | "delivered" | "returning" | "returned" | "lost";
 
@@ -18795,6 +18880,10 @@ outcome: PartnerFileOutcome,
  * Its goods by article number.
  */
 goods: Array<[string, Quantity]>, 
+/**
+ * Of a lot that we received before the file came: the sender's lots in it with their quantities, if these differ.
+ */
+advised?: Array<[string, Quantity]>, 
 /**
  * The total of an order or invoice.
  */
@@ -20311,11 +20400,11 @@ export type ProductStock = { product: string, number: string, name: LocalText,
  */
 on_hand: Array<Quantity>, 
 /**
- * Our single items that are with us today, which `on_hand` leaves out.
+ * The single items that are with us, which `on_hand` leaves out.
  */
 items?: Array<Quantity>, 
 /**
- * At most this much of today's stock has left according to EPCIS events.
+ * At most this much of the stock has left according to EPCIS events.
  */
 shipped_by_events?: Array<Quantity>, lots: Array<ListedLot>, };
 
@@ -20844,7 +20933,11 @@ recovered: Quantity,
 /**
  * What else is in our own stock: returns from customers. The other two figures count them with those customers.
  */
-taken_back?: Quantity, };
+taken_back?: Quantity, 
+/**
+ * What it got besides from unknown lots. It is in no sum.
+ */
+possible?: Quantity, };
 
 export type RecallAnswer = "awaited" | "acknowledged" | "done";
 
@@ -21000,7 +21093,11 @@ customers: Array<RecallHolding>,
 /**
  * Who got goods of these products whose lot is unknown.
  */
-possible_holders?: Array<ImpactHolder>, };
+possible_holders?: Array<ImpactHolder>, 
+/**
+ * Those of them that are not among `customers`, with their progress and without lines.
+ */
+possible?: Array<RecallHolding>, };
 
 export type RecallImpact = { 
 /**
@@ -21710,7 +21807,7 @@ export type Replies = {
 "correction": CorrectionOptions,
 "open": Detail,
 "export": ExportReply,
-"partner-file": GeneratedFile,
+"partner-file": SentFile,
 "audiences": AudienceChoices,
 "paper": ExportReply,
 "home": Home,
@@ -21745,6 +21842,7 @@ export type Replies = {
 "repair": RepairResult,
 "confirm-votes-lost": Session,
 "confirm-clock": Session,
+"record-again-today": Session,
 "set-clock-check": Session,
 "set-folder-access": Session,
 "open-to-others": NetworkPage,
@@ -23562,6 +23660,28 @@ export type SellingUnitKind = "carton" | "box" | "pack" | "bag" | "can" | "bottl
 
 export type SentAhead = { sku: string, title: string, product: string, };
 
+export type SentFile = { 
+/**
+ * The numbers of the lots whose serial numbers did not fit.
+ */
+lots_without_serials?: Array<string>, 
+/**
+ * Proposed name.
+ */
+name: string, 
+/**
+ * Content, base64; empty when it was written to disk.
+ */
+content: string, 
+/**
+ * Where it was written, if it was.
+ */
+path: string | null, 
+/**
+ * Size in bytes.
+ */
+size: number, };
+
 export type SerialAlarm = "second-claim" | "sale-after-destruction" | "impossible-travel" | "never-made";
 
 export type SerialCheck = { 
@@ -25086,6 +25206,10 @@ conveyance: string | null,
  */
 voyage?: string, 
 /**
+ * The packages that a delivery is for, if the source counts them.
+ */
+packages?: number, 
+/**
  * The source's own words.
  */
 text: string | null, 
@@ -25806,6 +25930,8 @@ goods: Array<PurchasedStock>,
  * Those that are not void, oldest first.
  */
 returns: Array<SupplierReturn>, };
+
+export type SupplierStock = { lot: string, name: LocalText, on_hand: Quantity, };
 
 export type Supply = { 
 /**
@@ -26544,7 +26670,7 @@ product: string, };
 
 export type UnknownLotAnswer = "named" | "stayed" | "deducted" | "not-deducted";
 
-export type UnknownLotCause = "rejected" | "elsewhere" | "unexplained" | "overdrawn";
+export type UnknownLotCause = "rejected" | "elsewhere" | "unexplained" | "overdrawn" | "unpacked";
 
 export type UnknownLotProduct = { product: string, number: string, name: LocalText, 
 /**
