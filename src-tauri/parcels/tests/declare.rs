@@ -679,6 +679,8 @@ fn a_batch_is_valid_under_the_published_schemas() {
     );
     validate("wco-denmark/xsd/H7_XSDS/DMS_H7_V1.9.xsd", files(&reply, "H7-P"), 101);
     let dear = ship(&shop, &[shop.sale("DEAR", &[("LAMP", 8), ("CABLE", 1)])]);
+    // With the number of the first parcel it would lie in that box.
+    track(&shop, &dear, "LX");
     choose_h1(&shop);
     validate(
         "wco-denmark/xsd/H1_XSDS/DMS_H1_V2.3.xsd",
