@@ -19,7 +19,7 @@ fn firm_id(workspace: &Workspace, holder: &str) -> Result<String> {
 }
 
 /// The checksums of the deliveries of which each firm was told. None where an earlier version stored none.
-fn told(workspace: &Workspace, case: &Case) -> Result<BTreeMap<String, Vec<Option<u32>>>> {
+fn notified_checksums(workspace: &Workspace, case: &Case) -> Result<BTreeMap<String, Vec<Option<u32>>>> {
     let is_closed = case.status() == RecallStatus::Closed;
     let mut by_firm = BTreeMap::<String, Vec<Option<u32>>>::new();
     if is_closed {
@@ -53,9 +53,9 @@ pub(super) fn of_case(
     if case.status() == RecallStatus::Withdrawn {
         return Ok(late);
     }
-    let told = told(workspace, case)?;
+    let notified = notified_checksums(workspace, case)?;
     for (holder, checksum) in page::present_customers(workspace, case, notices)? {
-        let is_late = match told.get(&firm_id(workspace, &holder)?) {
+        let is_late = match notified.get(&firm_id(workspace, &holder)?) {
             Some(known) => known.iter().any(Option::is_some) && !known.contains(&Some(checksum)),
             // An open recall counts it as awaited.
             None => {
