@@ -109,8 +109,7 @@ fn parse_data_folder(arguments: &[OsString]) -> Result<Option<PathBuf>, &OsStr> 
 }
 
 /// Configures WebKitGTK to use less memory. It reads these environment variables only once, so the program re-executes
-/// itself with the missing ones before any thread starts; values set by the user are respected. `docs/performance.md` lists
-/// what each saves.
+/// itself with the missing ones before any thread starts; values set by the user are respected.
 #[cfg(target_os = "linux")]
 fn configure_webkit(arguments: &[OsString]) {
     use std::{os::unix::process::CommandExt, process::Command};
