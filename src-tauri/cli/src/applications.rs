@@ -95,29 +95,12 @@ fn is_exclusion(entry: &Value) -> bool {
     entry["kind"] == "suspension" || (entry["kind"] == "proposal" && has_name(entry, &has_removal))
 }
 
-/// Whether `who` is just the name of a firm that the entry suspends or removes, and does not add again.
-fn excludes_named(entry: &Value, who: &str) -> bool {
-    let wanted = who.trim().to_lowercase();
-    let is_named = wanted.parse::<u32>().is_err() && has_name(entry, &|name| name.contains(&wanted));
-    // A proposal's name lists its changes, as in "− Bern, + Wien".
-    let adds = |name: &str| {
-        name.split("+ ")
-            .filter_map(|part| part.split("− ").next())
-            .any(|added| added.contains(&wanted))
-    };
-    let is_meant = entry["kind"] == "proposal" && (wanted.contains(['−', '+']) || has_name(entry, &adds));
-    is_exclusion(entry) && is_named && !is_meant
-}
-
-/// Finds one entry for each of `who`. Admitting a firm by its name never supports its exclusion.
-fn find_each<'a>(context: &CliContext, entries: &[&'a Value], who: &[String], answer: &str) -> Result<Vec<&'a Value>> {
+/// Finds one entry for each of `who`. A firm's name also fits its exclusion; that is documented, so it only warns.
+fn find_each<'a>(context: &CliContext, entries: &[&'a Value], who: &[String]) -> Result<Vec<&'a Value>> {
     let mut chosen = Vec::new();
     for one in who {
         let entry = find(entries, one)?;
         let number = text_field(entry, "number");
-        if answer != "no" && excludes_named(entry, one) {
-            return Err(ErrorCode::ApplyExclusion.with("value", one).with("number", number));
-        }
         if is_exclusion(entry) && number != one.trim() {
             context.eprint("tally.exclusion", &[("value", one), ("number", &number)]);
         }
@@ -293,7 +276,7 @@ pub(super) fn decide(context: &CliContext, args: &EntryArgs, answer: &str) -> Re
     let client = Client::open_unlocked(context)?;
     let page = fresh_page(&client)?;
     let entries: Vec<&Value> = list_field(&page, "pending").collect();
-    let chosen = find_each(context, &entries, &args.who, answer)?;
+    let chosen = find_each(context, &entries, &args.who)?;
     answer_entries(context, &client, &chosen, answer, args.json)
 }
 
@@ -366,10 +349,6 @@ mod tests {
         for who in ["Bern", "Genf", "Zug"] {
             let error = find_with_validators(&entries, &[who.to_owned()]).unwrap_err();
             assert_eq!(error.code, "apply.exclusion", "{who}");
-            assert!(excludes_named(find(&entries, who).unwrap(), who), "{who}");
-        }
-        for who in ["4", "Wien", "− Bern"] {
-            assert!(!excludes_named(&list[3], who), "{who}");
         }
     }
 

@@ -38,16 +38,6 @@ fn propose_wrong_removal(alliance: &Alliance) {
     let proposed = run_as(alliance, 0, &["network", "set-validators", "--remove", "Rail lane 2"]);
     assert_says(&proposed, "would have no quorum");
     assert_says(&run_as(alliance, 0, &["network", "pending"]), " · can be reached");
-    let admitted = sealroad(&[
-        "network",
-        "admit",
-        "Rail lane 2",
-        "--lang",
-        "en",
-        "--data",
-        &alliance.data_dir(0),
-    ]);
-    assert_says(&String::from_utf8_lossy(&admitted.stderr), "Nothing was signed");
     assert_says(
         &answer(alliance, 0, "− Rail lane 2", "decline", "Rail lane 2"),
         "Withdrawn.",
