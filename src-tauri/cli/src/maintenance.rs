@@ -12,8 +12,8 @@ use node::{BackupSecret, DataFolder, EncryptedBackup, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use workspace::backup::losses;
 use workspace::backup::{PASSPHRASE_FILE, require_whole};
+use workspace::backup::{erasures, losses};
 
 /// The advice message for each damaged or missing file.
 const FSCK_ADVICE: [(&str, &str); 6] = [
@@ -274,10 +274,14 @@ pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     } else {
         node::restore(file, held.path(), None)?
     };
-    workspace::backup::erasures::collect(file, held.path(), None);
+    erasures::collect(file, held.path(), None);
+    let has_erasures = erasures::ids(&held.path().join(node::BACKUP_FOLDER)).is_ok_and(|ids| !ids.is_empty());
     drop(held);
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));
+    }
+    if !has_erasures {
+        context.eprint("terminal.restored-no-erasures", &[]);
     }
     if args.nothing_later {
         let client = Client::open_unlocked(context)?;
