@@ -332,6 +332,7 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
     }))?;
     if recover.nothing_later {
         let confirmed = client.request("confirm-votes-lost")?;
+        context.eprint("restored.retire-former", &[]);
         if confirmed["restore_notice"].is_object() {
             let is_person = std::io::stdin().is_terminal() && !recover.why.json;
             if recover.colleagues_first || (is_person && confirmed["works_alone"] == true) {

@@ -280,6 +280,7 @@ pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));
     }
+    context.eprint("restored.retire-former", &[]);
     if !has_erasures {
         context.eprint("terminal.restored-no-erasures", &[]);
     }

@@ -61,6 +61,7 @@ function TakeoverBanner() {
       <AwaitedColleagues />
       <Paragraph>{t("restored.fetch-how")}</Paragraph>
       <Paragraph>{t("restored.finish-when")}</Paragraph>
+      <Paragraph>{t("restored.retire-former")}</Paragraph>
       {isWarned && <Warning>{t("restored.nothing-yet")}</Warning>}
       <ButtonRow>
         <Button size="xs" loading={finish.isPending} onClick={() => finish.mutate()} data-testid="takeover-finish">

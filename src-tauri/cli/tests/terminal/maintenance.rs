@@ -96,6 +96,7 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
     assert_eq!(restored.status.code(), Some(0), "{restored:?}");
     let warnings = String::from_utf8_lossy(&restored.stderr);
     assert!(warnings.contains("sealroad-erasures"), "{warnings}");
+    assert!(warnings.contains("never use Sealroad on that one"), "{warnings}");
     assert_eq!(stdout_json(&import_product(&folder, &with_flag, "002"))["accepted"], 1);
     let (code, report) = fsck(&with_flag);
     assert_eq!((code, &report["height"]), (Some(0), &Value::from(3)), "{report}");
