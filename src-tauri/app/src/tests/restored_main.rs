@@ -108,6 +108,11 @@ fn assert_in_step(main: &Machine, colleague: &Machine) {
     assert!(ask(colleague, "restore-notice-close")["restore_notice"].is_null());
 }
 
+fn assert_nothing_rejected(computer: &Machine) {
+    let node = &computer.app().workspace().unwrap().node;
+    assert!(node.rejected_records().unwrap().is_empty());
+}
+
 #[test]
 fn locked_colleague_returns_records_private_values_and_documents() {
     let mut dead = main_computer();
@@ -156,15 +161,7 @@ fn locked_colleague_returns_records_private_values_and_documents() {
     late.start();
     wait_for_shipment(&late, "S5");
     late.wait_until_sent();
-    assert!(
-        late.app()
-            .workspace()
-            .unwrap()
-            .node
-            .rejected_records()
-            .unwrap()
-            .is_empty()
-    );
+    assert_nothing_rejected(&late);
     assert_in_step(&main, &colleague);
 }
 
@@ -375,16 +372,7 @@ fn work_goes_on_after_the_main_computers_clock_was_ahead() {
         computer.wait_until(&open(computer, "S1"), "the edit", |page| {
             page["amendment"]["body"]["details"]["carrier"] == "COSCO"
         });
-        assert!(
-            computer
-                .app()
-                .workspace()
-                .unwrap()
-                .node
-                .rejected_records()
-                .unwrap()
-                .is_empty()
-        );
+        assert_nothing_rejected(computer);
         assert_eq!(ask(computer, "fsck")["faults"], json!([]));
         assert_eq!(
             computer.app().call(again.clone()).unwrap_err()["code"],
