@@ -293,6 +293,14 @@ fn a_members_single_items_are_stock_unless_they_are_rejected() {
     purchase.receive(&[("", 3, 1)]);
     let figures = json!({ "call": "list-figures", "table": "products", "subjects": [product] });
     buyer.wait_until(&figures, "two items", |rows| rows[0]["stock"] == json!([pieces(2)]));
+    for (goods, count) in [(seller.subject("item", "LAMP.1"), 1), (seller.subject("lot", "YA"), 2)] {
+        let text = json!({ "en": "Loose cord" });
+        let recall = json!({ "about": [goods], "hazard": "serious", "reason": text, "instruction": text });
+        seller.sign("supply-chain.recalled.1", recall, json!({}));
+        buyer.wait_until(&figures, "the recall", |rows| {
+            rows[0]["recalled"] == json!([pieces(count)])
+        });
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Counts the single items that other firms have delivered to us. A receipt says how many it accepts, but not which.
 
 use super::articles::stock_product;
+use super::blocking::blocked_now;
 use super::booking::booking_day;
 use super::items::PIECE;
 use base::convert::parse_subject;
@@ -9,7 +10,7 @@ use chrono::NaiveDate;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
@@ -21,6 +22,8 @@ use workspace::read_model::{Derivation, Role};
 /// Both hold an [`ItemMove`], by our product.
 const MOVED: Role = Role::new("received-items", &["shipment"]);
 const NOT_ACCEPTED: Role = Role::new("unaccepted-items", &["order"]);
+/// The moves of [`MOVED`] with their items, which a sum need not read.
+const NAMED: Role = Role::new("received-item-names", &["shipment"]);
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 enum Kind {
@@ -58,7 +61,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, reco
     let pending = derivation.pending;
     let us = derivation.workspace.party();
     let has_arrived = shipment.consignee == PartyRef::Party(us) && shipment.is_with_consignee();
-    let mut sums = BTreeMap::<(Subject, ItemMove), i64>::new();
+    let mut by_move = BTreeMap::<(Subject, ItemMove), Vec<&Subject>>::new();
     for decoded in records {
         let packed = match &decoded.payload {
             Payload::Packed(packed) if packed.shipment == *derivation.subject => packed,
@@ -95,18 +98,21 @@ pub(super) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, reco
                         kind,
                         day: day.to_string(),
                     };
-                    *sums.entry((product, moved)).or_default() += PIECE;
+                    by_move.entry((product, moved)).or_default().push(&content.subject);
                 }
             }
         }
     }
-    for (rank, ((product, moved), millionths)) in (0_i64..).zip(sums) {
+    for (rank, ((product, moved), items)) in (0_i64..).zip(by_move) {
+        let millionths: i64 = items.iter().map(|_| PIECE).sum();
+        derivation.add_relation(NAMED, product.as_str(), rank, json!((&moved, items)).to_string());
         derivation.add_relation(MOVED, product.as_str(), rank, json!((moved, millionths)).to_string());
     }
     Ok(())
 }
 
-fn of_product(workspace: &Workspace, product: &str, past_day: Option<NaiveDate>) -> Result<i64> {
+/// The millionths that are left of each delivery.
+fn of_product(workspace: &Workspace, product: &str, past_day: Option<NaiveDate>) -> Result<BTreeMap<Subject, i64>> {
     let mut by_delivery = BTreeMap::<Subject, BTreeMap<Kind, i64>>::new();
     for role in [MOVED, NOT_ACCEPTED] {
         for related in role.page(workspace, product, 0, u32::MAX)?.rows {
@@ -121,12 +127,42 @@ fn of_product(workspace: &Workspace, product: &str, past_day: Option<NaiveDate>)
             }
         }
     }
-    let left = by_delivery.values().map(|sums| {
+    let left = by_delivery.into_iter().map(|(delivery, sums)| {
         let sum = |kind: Kind| sums.get(&kind).copied().unwrap_or_default();
         // The rejected ones go back first.
-        (sum(Kind::Arrived) - sum(Kind::SentOn) - sum(Kind::SentBack).max(sum(Kind::NotAccepted))).max(0)
+        let gone = sum(Kind::SentOn) + sum(Kind::SentBack).max(sum(Kind::NotAccepted));
+        (delivery, (sum(Kind::Arrived) - gone).max(0))
     });
-    Ok(left.sum())
+    Ok(left.collect())
+}
+
+/// The millionths that we hold of a product under a recall. In doubt, the recalled items are the accepted ones.
+pub(super) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> {
+    let mut arrived = BTreeMap::<Subject, Vec<Subject>>::new();
+    let mut sent = BTreeMap::<Subject, BTreeSet<Subject>>::new();
+    for related in NAMED.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
+        let (moved, items): (ItemMove, Vec<Subject>) =
+            serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        if moved.kind == Kind::Arrived {
+            arrived.entry(moved.delivery).or_default().extend(items);
+        } else {
+            sent.entry(moved.delivery).or_default().extend(items);
+        }
+    }
+    if arrived.is_empty() {
+        return Ok(0);
+    }
+    for (delivery, gone) in sent {
+        arrived.entry(delivery).or_default().retain(|item| !gone.contains(item));
+    }
+    let blocked = blocked_now(workspace, arrived.values().flatten())?;
+    let mut sum = 0;
+    for (delivery, left) in of_product(workspace, product.as_str(), None)? {
+        let items = arrived.get(&delivery).into_iter().flatten();
+        let amount: i64 = items.filter(|item| blocked.contains(*item)).map(|_| PIECE).sum();
+        sum += amount.min(left);
+    }
+    Ok(sum)
 }
 
 /// The millionths that we have accepted and still hold, of one product or of all that have any.
@@ -138,7 +174,8 @@ pub(super) fn held(
     let mut found = Vec::new();
     for (product, _) in MOVED.targets(workspace, only.map_or("product:", Subject::as_str))? {
         if only.is_none_or(|only| only.as_str() == product) {
-            found.push((parse_subject(&product)?, of_product(workspace, &product, past_day)?));
+            let left: i64 = of_product(workspace, &product, past_day)?.into_values().sum();
+            found.push((parse_subject(&product)?, left));
         }
     }
     found.retain(|(_, millionths)| *millionths > 0);

@@ -67,7 +67,8 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
         let items = Vec::from_iter(items_held(workspace, Some(product), None)?.into_values().flatten());
         let mut under_recall = total(balances, recalled);
         if let Some(first) = items.first() {
-            let amount = super::items::recalled(&PendingView::new(workspace), product)?;
+            let own = super::items::recalled(&PendingView::new(workspace), product)?;
+            let amount = own + super::received_items::recalled(workspace, product)?;
             under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, first.unit)));
         }
         totals.push(ProductTotals {
