@@ -2,6 +2,7 @@
 
 use super::fixtures::{ShopFixture, consumer};
 use crate::testing::sign;
+use crate::testing::trade::place;
 use base::convert::{decode_base64, encode_base64};
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -325,4 +326,19 @@ fn a_script_ships_an_expired_lot_last_and_is_warned() {
     assert_eq!(packed(&firm, &orders[1]), ["2 GONE"]);
     assert_eq!(warnings[0]["order"], json!(orders[1]));
     assert!(warnings.to_string().contains("Lot GONE has expired"), "{warnings}");
+}
+
+#[test]
+fn a_shortage_says_that_single_items_are_not_taken() {
+    let firm = ShopFixture::new();
+    let lot = firm.lot("NUMBERED", "LAMP", 1, 2);
+    let at = json!({ "time": firm.workspace().clock.now(), "zone": "+08:00" });
+    let body = json!({ "serial": "1", "product": firm.subject("product", "LAMP"), "lot": lot, "at": at,
+        "place": place("Shenzhen", "CNSZX") });
+    sign(&firm.app, json!({ "kind": "supply-chain.serial-made.1", "body": body }));
+    let orders = [firm.order("#1", &[("LAMP", 101), ("CABLE", 101)])];
+    for make_lots in [false, true] {
+        let shortages = ship(&firm, &orders, make_lots)["shortages"].to_string();
+        assert_eq!(shortages.matches("serialised items").count(), 1, "{shortages}");
+    }
 }

@@ -80,6 +80,11 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
     Ok(totals)
 }
 
+/// Whether any of a product's stock is single items.
+pub fn has_items(workspace: &Workspace, product: &Subject) -> Result<bool> {
+    Ok(!items_held(workspace, Some(product), None)?.is_empty())
+}
+
 /// What is on hand of all products that have any stock.
 pub fn all_on_hand(workspace: &Workspace) -> Result<Vec<(Subject, Vec<Quantity>)>> {
     let mut all = items_held(workspace, None, None)?;

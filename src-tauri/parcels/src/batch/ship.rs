@@ -10,6 +10,7 @@ use crate::unknown_lots::in_stock;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::stock_totals::has_items;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Packed};
@@ -24,6 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
+use workspace::read_model::without_collecting;
 use workspace::reads::if_here;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
@@ -196,9 +198,20 @@ impl Plan {
             plan.allocate(run, order, &origins);
         }
         plan.make_lots(run, &origins)?;
+        plan.mention_items(run)?;
         plan.warn_of_stock(run, on_shelf)?;
         plan.report.concerns = goods::concerns::review::of_goods(workspace, &plan.goods_by_country());
         Ok(plan)
+    }
+
+    /// Explains a shortage of a product whose stock includes single items.
+    fn mention_items(&mut self, run: &Run<'_>) -> Result<()> {
+        for shortage in &mut self.report.shortages {
+            if if_here(without_collecting(|| has_items(run.workspace, &shortage.product)))? == Some(true) {
+                shortage.text = run.text("parcel-batch.short-items", &[("shortage", shortage.text.as_str())]);
+            }
+        }
+        Ok(())
     }
 
     /// The lots and products of all parcels, each once for every country that it goes to.
