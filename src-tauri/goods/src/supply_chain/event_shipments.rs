@@ -15,6 +15,7 @@ use systems::shared::goods::Quantity;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
+use workspace::read_model::without_collecting;
 use workspace::reads::if_here;
 
 /// What events have shipped or used of one lot since its last count.
@@ -160,13 +161,11 @@ pub fn read(
             Some(_) => past_balances.get(lot).copied().unwrap_or_default(),
             None => stocks.iter().map(|stock| stock.millionths).sum(),
         };
-        found.push(of_lot(
-            &pending,
-            &events,
-            first,
-            loose,
-            past_day.unwrap_or(NaiveDate::MAX),
-        )?);
+        // Most lots are used up, and their histories need not be read.
+        if loose > 0 || matches!(pending.signed_state(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0) {
+            let day = past_day.unwrap_or(NaiveDate::MAX);
+            found.push(without_collecting(|| of_lot(&pending, &events, first, loose, day))?);
+        }
     }
     found.retain(|shipped| shipped.at_most.value > 0);
     Ok(found)

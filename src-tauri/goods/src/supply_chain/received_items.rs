@@ -17,7 +17,7 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::timeline::DecodedRecord;
-use workspace::read_model::{Derivation, Role};
+use workspace::read_model::{Derivation, Role, without_collecting};
 
 /// Both hold an [`ItemMove`], by our product.
 const MOVED: Role = Role::new("received-items", &["shipment"]);
@@ -174,7 +174,8 @@ pub(super) fn held(
     let mut found = Vec::new();
     for (product, _) in MOVED.targets(workspace, only.map_or("product:", Subject::as_str))? {
         if only.is_none_or(|only| only.as_str() == product) {
-            let left: i64 = of_product(workspace, &product, past_day)?.into_values().sum();
+            let by_delivery = without_collecting(|| of_product(workspace, &product, past_day))?;
+            let left: i64 = by_delivery.into_values().sum();
             found.push((parse_subject(&product)?, left));
         }
     }

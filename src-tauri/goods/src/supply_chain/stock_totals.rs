@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::read_model::without_collecting;
 
 /// The stock of a product, with one sum for each unit that cannot be converted.
 pub struct ProductTotals {
@@ -64,11 +65,12 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
     };
     let mut totals = Vec::new();
     for (product, balances) in products.iter().zip(&stocks) {
-        let items = Vec::from_iter(items_held(workspace, Some(product), None)?.into_values().flatten());
+        let held = without_collecting(|| items_held(workspace, Some(product), None))?;
+        let items = Vec::from_iter(held.into_values().flatten());
         let mut under_recall = total(balances, recalled);
         if let Some(first) = items.first() {
-            let own = super::items::recalled(&PendingView::new(workspace), product)?;
-            let amount = own + super::received_items::recalled(workspace, product)?;
+            let own = without_collecting(|| super::items::recalled(&PendingView::new(workspace), product))?;
+            let amount = own + without_collecting(|| super::received_items::recalled(workspace, product))?;
             under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, first.unit)));
         }
         totals.push(ProductTotals {

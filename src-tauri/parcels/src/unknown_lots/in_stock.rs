@@ -117,14 +117,24 @@ pub fn totals(
     let mut found = BTreeMap::new();
     let past_day = day.filter(|day| *day < today(workspace));
     let by_events = event_shipments::read(workspace, None, past_day)?;
+    let mut wanted = BTreeMap::<Subject, Vec<UnknownGoods>>::new();
     for product in products(workspace, &by_events)? {
         // The SKU of an unexplained line may be that of a gift card.
         if is_wanted(&product) && pending.try_state(&product)?.is_some() {
-            let all = unknown::of_products(workspace, [&product])?;
-            let quantity = sum(&pending, &product, &all, &by_events, past_day)?;
-            if quantity.value > 0 {
-                found.insert(product, quantity);
-            }
+            wanted.insert(product, Vec::new());
+        }
+    }
+    if wanted.is_empty() {
+        return Ok(found);
+    }
+    let all = read_model::without_collecting(|| unknown::of_products(workspace, wanted.keys()))?;
+    for goods in all {
+        wanted.entry(goods.product.clone()).or_default().push(goods);
+    }
+    for (product, all) in wanted {
+        let quantity = read_model::without_collecting(|| sum(&pending, &product, &all, &by_events, past_day))?;
+        if quantity.value > 0 {
+            found.insert(product, quantity);
         }
     }
     Ok(found)
