@@ -24,7 +24,7 @@ pub const PIECE: i64 = 1_000_000;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Journey {
     packed: NaiveDate,
-    signed: Time,
+    signed: Option<Time>,
     has_reached_us: bool,
 }
 
@@ -32,21 +32,35 @@ struct Journey {
 fn journeys(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<HashMap<Subject, Journey>> {
     let us = PartyRef::Party(pending.workspace.party());
     let mut last = HashMap::<Subject, Journey>::new();
+    let mut shipments = Vec::new();
     for shipment in pending.workspace.node.shipments_of_items(lot)? {
         let Some(state) = pending.signed_state(&shipment)? else {
             continue;
         };
         let State::Shipment(sent) = &*state else { continue };
         let has_reached_us = sent.consignee == us && sent.is_with_consignee() && sent.last.map(day_of) <= Some(day);
-        let history = pending.history(&shipment)?;
-        let journey = history.iter().find_map(|decoded| match &decoded.payload {
-            Payload::Packed(packed) if packed.shipment == shipment => Some(Journey {
-                packed: booking_day(&packed.at),
-                signed: decoded.stored.record.claimed(),
+        shipments.push((shipment, state, has_reached_us));
+    }
+    // Dates cost a history each, and matter only for a past day or if something has come back.
+    let needs_dates = day < NaiveDate::MAX || shipments.iter().any(|(_, _, has_reached_us)| *has_reached_us);
+    for (shipment, state, has_reached_us) in shipments {
+        let journey = if needs_dates {
+            let history = pending.history(&shipment)?;
+            history.iter().find_map(|decoded| match &decoded.payload {
+                Payload::Packed(packed) if packed.shipment == shipment => Some(Journey {
+                    packed: booking_day(&packed.at),
+                    signed: Some(decoded.stored.record.claimed()),
+                    has_reached_us,
+                }),
+                _ => None,
+            })
+        } else {
+            Some(Journey {
+                packed: day,
+                signed: None,
                 has_reached_us,
-            }),
-            _ => None,
-        });
+            })
+        };
         if let Some(journey) = journey.filter(|journey| journey.packed <= day) {
             for item in expand(&state, |part| pending.signed_state(part))?.links {
                 let known = last.entry(item).or_insert(journey);
