@@ -12,6 +12,7 @@ import { ResetButton } from "../../../shared/ResetDamaged";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import { CountSettlement } from "./CountSettlement";
+import { DiscardDraft } from "./DiscardDraft";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
 import { UrgencyChip } from "./UrgencyChip";
@@ -229,6 +230,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
       {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}
       {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}
+      {entry.draft && <DiscardDraft key={entry.draft} id={entry.draft} />}
       <NextStatusButton entry={entry} />
       {isQuotation(entry) && entry.subject && (
         <div className="sr-todo-action">

@@ -4,7 +4,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderApp, requestsOf } from "../../../test/render";
 
 it("dates a hidden recall by its day, which is all that is disclosed", async () => {
   const time = "2026-03-05T00:00:00.000Z";
@@ -127,6 +127,19 @@ it("does not say that nothing is due while the ledger is being read", async () =
   renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
   expect(await screen.findByTestId("home-indexing")).toHaveTextContent("9,000");
   expect(screen.queryByTestId("home-now")).toBeNull();
+});
+
+it("discards a draft once that is confirmed", async () => {
+  const now = [{ code: "draft", draft: "d1", values: { kind: "customs.export" }, names: {} }];
+  const transport = renderApp(READY_SESSION, "#/", {
+    home: () => ({ now: [...now], waiting: [], watch: [] }),
+    "discard-draft": () => now.pop(),
+  });
+  await userEvent.dblClick(await screen.findByText("Discard the draft"));
+  expect(requestsOf(transport, "discard-draft")).toHaveLength(0);
+  await userEvent.click(screen.getByText("Yes, discard this draft"));
+  await waitFor(() => expect(screen.queryByTestId("home-draft")).toBeNull());
+  expect(requestsOf(transport, "discard-draft")).toMatchObject([{ id: "d1" }]);
 });
 
 it("keeps the first steps while there is no work, and tells two drafts apart", async () => {
