@@ -121,6 +121,16 @@ interface SigningControls {
   dismiss(): void;
 }
 
+const draftListeners = new Set<(draft: string) => void>();
+
+/** Reports each draft that is signed, until the returned function is called. */
+export function onDraftSigned(listener: (draft: string) => void): () => void {
+  draftListeners.add(listener);
+  return () => {
+    draftListeners.delete(listener);
+  };
+}
+
 const SigningContext = createContext<SigningControls | null>(null);
 
 export function SigningProvider(props: { children: ReactNode }) {
@@ -137,6 +147,7 @@ export function SigningProvider(props: { children: ReactNode }) {
       async sign(plan) {
         setConfirmation(null);
         const signed = await call({ call: "sign", review: plan.review, draft: plan.draft });
+        if (plan.draft) for (const listener of draftListeners) listener(plan.draft);
         // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
         if (plan.resubmits)
           await call({ call: "aside-done", pages: FIRST_PAGES, id: plan.resubmits }).catch(() => undefined);

@@ -9,6 +9,7 @@ import { call } from "../../api/host";
 import { useReplaced } from "../correction/context";
 import type { Body } from "../payload";
 import { parseRoute, replaceRoute } from "../route";
+import { onDraftSigned } from "../signing";
 import { sortedJson } from "../versions";
 import type { FormValues } from "./spec";
 
@@ -89,7 +90,6 @@ export function useDraft(
   const closed = useRef(false);
   const savedInput = useRef<string | null>(null);
   const save = useCallback(() => {
-    // Saving the same input again when the page is left would bring back a draft that has just been signed.
     const input = JSON.stringify([latest.current.rest, latest.current.values]);
     if (closed.current || !latest.current.dirty || input === savedInput.current) return saveQueue.current;
     savedInput.current = input;
@@ -119,7 +119,12 @@ export function useDraft(
   }, [debounced, save]);
   useEffect(() => {
     mounted.current = true;
+    // Values such as the proposed number still change after signing, and saving them would bring the draft back.
+    const stopListening = onDraftSigned((signed) => {
+      if (signed === id.current) closed.current = true;
+    });
     return () => {
+      stopListening();
       mounted.current = false;
       save();
     };
