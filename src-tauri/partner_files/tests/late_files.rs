@@ -10,9 +10,9 @@ pub(super) struct Deal {
     pub seller: Machine,
     pub buyer: Machine,
     to_seller: Value,
-    to_buyer: Value,
+    pub to_buyer: Value,
     pub purchase: Value,
-    sale: Option<Value>,
+    pub sale: Option<Value>,
 }
 
 pub(super) fn pan_order(firm: &Machine, purpose: &str, number: &str, party: &Value, count: i64) -> Value {

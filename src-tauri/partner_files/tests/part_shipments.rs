@@ -44,6 +44,28 @@ fn declare(firm: &Machine, mut draft: Value) -> String {
 }
 
 #[test]
+fn the_only_line_has_the_gross_mass_of_the_shipment() {
+    let deal = Deal::new();
+    let shipment = plan(&deal.seller, "S-1", &deal.to_buyer, deal.sale.as_ref());
+    let content = json!({ "subject": deal.seller.subject("lot", "YA"), "quantity": pieces(400) });
+    let package = json!({ "mark": "1", "kind": "CT", "contents": [content], "gross_grams": 270_000 });
+    event(
+        &deal.seller,
+        "logistics.packed.1",
+        json!({ "shipment": shipment, "packages": [package] }),
+    );
+    event(
+        &deal.seller,
+        "logistics.departed.1",
+        json!({ "shipment": shipment, "mode": "vessel" }),
+    );
+    let taken = take(&deal.buyer, &send(&deal.seller, &json!(shipment), &deal.to_buyer));
+    let draft = deal.buyer.call(request(&taken["entries"][0]["id"]));
+    let line = &draft["body"]["declaration"]["lines"][0];
+    assert_eq!(line["gross_grams"], 270_000);
+}
+
+#[test]
 fn a_file_gives_each_shipment_its_own_goods() {
     let deal = Deal::new();
     let first = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));

@@ -362,13 +362,14 @@ impl DraftBuilder<'_> {
             Regime::EuH1 => line.product.eu_tariff(&self.pending)?,
             _ => product.hs.clone(),
         };
+        let gross = line.gross.or_else(|| self.gross_of_only_line());
         let cells = [
             ("tariff", defined, tariff.is_some()),
             ("description", defined, !description.is_empty()),
             ("origin", produced.or(listed), line.origin.is_some()),
             ("quantity", self.packing.or(produced), true),
             ("net", defined, line.net.is_some()),
-            ("gross", self.packing, line.gross.is_some()),
+            ("gross", self.packing, gross.is_some()),
             ("merchant", listed.or(defined), true),
             ("manufacturer", listed, identifiers.manufacturer.is_some()),
         ];
@@ -379,7 +380,7 @@ impl DraftBuilder<'_> {
             "origin": line.origin,
             "quantity": line.quantity,
             "net_grams": line.net,
-            "gross_grams": line.gross,
+            "gross_grams": gross,
             "procedures": if ioss { vec!["F48"] } else { Vec::new() },
             "identifiers": identifiers,
             "certificates": certificates,
@@ -388,6 +389,14 @@ impl DraftBuilder<'_> {
             self.track_cell(&format!("lines.{at}.{name}"), record, known);
         }
         Ok(body)
+    }
+
+    /// The only line of an import weighs what the shipment weighs.
+    fn gross_of_only_line(&self) -> Option<i64> {
+        if self.side != BorderSide::Europe || self.cargo.goods.len() != 1 {
+            return None;
+        }
+        self.cargo.documents.waybill.as_ref()?.gross?.to_minor(3)
     }
 
     /// An unused reference derived from the shipment's number.
