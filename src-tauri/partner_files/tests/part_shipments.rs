@@ -70,6 +70,11 @@ fn a_file_gives_each_shipment_its_own_goods() {
     let deal = Deal::new();
     let first = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));
     assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
+    let proposed = deal.buyer.call(request(&first["entries"][0]["id"]));
+    assert_eq!(
+        proposed["body"]["declaration"]["lines"][0]["identifiers"]["merchant"],
+        "YK-28"
+    );
     let second = take(&deal.buyer, &deal.dispatch("S-2", &[("YB", 500)]));
     assert_declares(&deal.buyer, &first["entries"][0]["id"], 700);
     assert_declares(&deal.buyer, &second["entries"][0]["id"], 500);

@@ -11,6 +11,7 @@ use crate::messages;
 use crate::packs::{Buyer, Packs};
 use crate::trade_documents::{Certificate, NamedParty, Persons};
 use crate::valuation::Basis;
+use ::goods::supply_chain::suppliers::Articles;
 use base::convert::{in_language, parse_subject};
 use base::error::{Result, UserError};
 use formats::day::Day;
@@ -29,6 +30,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, numbering};
+use workspace::reads::if_here;
 use workspace::records::private::read_private_field;
 
 /// Maximum characters of a reference (LRN), and of a description.
@@ -342,8 +344,10 @@ impl DraftBuilder<'_> {
         let product = &line.product.view;
         let page = line.product.listing_page.as_ref();
         let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
+        let of_supplier = self.supplier_article(&product.number)?;
+        let is_of_product = of_supplier.is_none();
         let identifiers = Identifiers {
-            merchant: own.merchant.or_else(|| Some(product.number.clone())),
+            merchant: of_supplier.or(own.merchant).or_else(|| Some(product.number.clone())),
             manufacturer: own.manufacturer,
             standard: own.standard.or_else(|| product.gtin.clone()),
         };
@@ -370,7 +374,7 @@ impl DraftBuilder<'_> {
             ("quantity", self.packing.or(produced), true),
             ("net", defined, line.net.is_some()),
             ("gross", self.packing, gross.is_some()),
-            ("merchant", listed.or(defined), true),
+            ("merchant", listed.or(defined).filter(|_| is_of_product), true),
             ("manufacturer", listed, identifiers.manufacturer.is_some()),
         ];
         let body = json!({
@@ -389,6 +393,25 @@ impl DraftBuilder<'_> {
             self.track_cell(&format!("lines.{at}.{name}"), record, known);
         }
         Ok(body)
+    }
+
+    /// The number under which a partner sells us our article, if there is just one: the merchant of C127 is the seller.
+    fn supplier_article(&self, ours: &str) -> Result<Option<String>> {
+        let shipment = &self.cargo.shipment;
+        let PartyRef::Partner(partner) = &shipment.consignor else {
+            return Ok(None);
+        };
+        let is_purchase = self
+            .cargo
+            .shipment_orders
+            .iter()
+            .any(|order| order.seller == shipment.consignor);
+        if !is_purchase || shipment.consignee != PartyRef::Party(self.workspace.party()) {
+            return Ok(None);
+        }
+        let mut tied = if_here(Articles::read(self.workspace, partner))?.unwrap_or_default().0;
+        tied.retain(|pair| pair.1 == ours);
+        Ok(tied.pop().filter(|_| tied.is_empty()).map(|pair| pair.0))
     }
 
     /// The only line of an import weighs what the shipment weighs.
