@@ -512,6 +512,10 @@ fn returned_goods_are_our_stock_and_count_once_in_every_total() {
     let for_supplier = json!({ "closed": false, "in_stock": [pieces(195)], "sent_on": [pieces(105)], "firms": 1,
         "acknowledged": 0, "recovered": [pieces(15)] });
     assert_eq!(json!(::recall::cases::mail::totals(&holdings, false)), for_supplier);
+    let mut through_shop = case["holdings"].clone();
+    through_shop["customers"][0]["is_shop"] = json!(true);
+    let through_shop = serde_json::from_value(through_shop).unwrap();
+    assert_eq!(::recall::cases::mail::totals(&through_shop, false).firms, 0);
     let own = &case["holdings"]["own"]["amounts"][0];
     assert_eq!((&own["affected"], &own["taken_back"]), (&pieces(180), &pieces(15)));
     let report = file(firm, json!({ "call": "recall-paper", "id": id, "paper": "report" }));

@@ -200,7 +200,9 @@ pub fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
             .map(of)
             .fold(saturating_u32(direct as u64), u32::saturating_add)
     };
-    let answered = customers.iter().filter(|one| one.answer != RecallAnswer::Awaited);
+    // Our own shop stands for its consumers and is no company.
+    let firms = || customers.iter().filter(|one| one.is_shop.is_none());
+    let answered = firms().filter(|one| one.answer != RecallAnswer::Awaited);
     // What a customer reports includes what we have entered for it.
     let entered = customers
         .iter()
@@ -214,7 +216,7 @@ pub fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
         closed,
         in_stock: holdings::by_unit(holdings.own.lines.iter().map(|line| &line.quantity)),
         sent_on: holdings::by_unit(sent_on.iter().map(|amount| &amount.affected)),
-        firms: sum(customers.len(), |one| one.firms),
+        firms: sum(firms().count(), |one| one.firms),
         acknowledged: sum(answered.count(), |one| one.acknowledged),
         recovered: holdings::by_unit(recovered),
     }
