@@ -168,6 +168,12 @@ const isAwaited = (view: ShipmentView) =>
   view.custody.length <= 1 &&
   view.stage !== "delivered";
 
+/** Without a signed handover, the ledger still names the shipper as holder after the goods have left. */
+const hasLeftShipper = (view: ShipmentView) =>
+  idOf(view.holder) === idOf(view.consignor) &&
+  view.custody.length <= 1 &&
+  ["under-way", "at-place", "delivered"].includes(view.stage);
+
 /** A fact of each container, if they differ in it or a rollover has outdated the plan. */
 function byContainer(containers: ContainerProgress[], factOf: (cargo: ContainerProgress) => string | null) {
   const isRolled = containers.some((cargo) => cargo.status === "rolled");
@@ -197,7 +203,10 @@ function ShipmentFacts({
   return (
     <Facts
       items={[
-        [t("shipments.holder"), !isAwaited(view) && <PartyLink key="h" who={view.holder} names={names} />],
+        [
+          t("shipments.holder"),
+          !isAwaited(view) && !hasLeftShipper(view) && <PartyLink key="h" who={view.holder} names={names} />,
+        ],
         [t("fields.due"), f.zoned(view.due, zone)],
         [t("fields.eta"), etas],
         [t("fields.consignor"), <PartyLink key="c" who={view.consignor} names={names} />],
