@@ -1,11 +1,14 @@
-//! Tests that the derived views and the search index can be rebuilt at any time.
+//! Tests that the derived views and the search index show every saved block, and can be rebuilt at any time.
 
-use crate::common::{create_ledger, open};
+use crate::common::{LoadGenerator, create_ledger, open, vote_key};
 use crate::support::{assert_healthy, populate, query_rows};
-use node::{Clock, SystemClock};
+use node::{Clock, DataFolder, Node, Options, SavePoint, SystemClock};
 use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::path::Path;
+use std::sync::mpsc::channel;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
 use test_support::TempFolder;
 
 /// All view rows without their row ids, which only reflect insertion order, followed by the progress row.
@@ -70,4 +73,36 @@ fn missing_or_damaged_views_are_rebuilt_identically() {
         let again = build_views(&ledger);
         assert_eq!(again, expected, "views {how}");
     }
+}
+
+/// The records of such a block have left the outbox, so a list that did not wait for it would lack them.
+#[test]
+fn waiting_for_the_views_covers_a_block_that_is_saved_but_not_published() {
+    /// A reader that waits for the writer cannot release it, so the writer goes on by itself.
+    const WRITER_PAUSE: Duration = Duration::from_millis(500);
+    let scratch = TempFolder::new("views");
+    let ledger = scratch.join("ledger");
+    let network = create_ledger(&ledger);
+    let (report_saved, saved) = channel();
+    let (release, released) = channel::<()>();
+    let released = Mutex::new(released);
+    let mut options = Options::new(Some(vote_key()), Arc::new(SystemClock));
+    options.failpoint = Some(Arc::new(move |point| {
+        if point == SavePoint::AfterBlock {
+            report_saved.send(()).unwrap();
+            let _released_or_late = released.lock().unwrap().recv_timeout(WRITER_PAUSE);
+        }
+    }));
+    let folder = DataFolder::open(&ledger).unwrap();
+    let node = Node::open_with(&folder, options).unwrap();
+    let [firms, _] = LoadGenerator::new(network, SystemClock.now(), 1).setup_batches();
+    let ticket = node.submit_batch(firms).unwrap();
+    saved.recv().unwrap();
+
+    node.wait_for_views();
+    let (indexed_height, _) = node.views_progress();
+
+    drop(release);
+    ticket.wait().unwrap();
+    assert_eq!(indexed_height, node.head().unwrap().height);
 }

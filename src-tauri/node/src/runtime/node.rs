@@ -471,8 +471,27 @@ impl Node {
     /// Waits until the views show the newest block of this moment.
     pub fn wait_for_views(&self) {
         if self.has_views {
+            // A node that has stopped or cannot be read says so in the caller's query.
+            let _unavailable = self.wait_for_head();
             self.views.wait_for(self.views_target());
         }
+    }
+
+    /// Waits until the head is the newest saved block. Saving takes a block's records out of the outbox before the head
+    /// is published, and a reader in between would find them in neither the outbox nor the views.
+    fn wait_for_head(&self) -> Result<()> {
+        let saved = self.read(|store| {
+            if store.light {
+                Ok(None)
+            } else {
+                store.newest_block(false)
+            }
+        })?;
+        if saved.map(|block| block.height) > self.head().map(|head| head.height) {
+            // The writer publishes its state before it answers.
+            self.with_driver(|_| Ok(()))?;
+        }
+        Ok(())
     }
 
     /// Waits while the views are more than `blocks` behind. Bulk work calls it, or its blocks would pile up in memory.
