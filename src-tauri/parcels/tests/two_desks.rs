@@ -27,7 +27,8 @@ pub(super) fn desks(prepare: impl FnOnce(&Machine)) -> [Machine; 2] {
         json!({ "call": "shops" }),
     ] {
         let expected = first.call(call.clone());
-        second.wait_until(&call, "the orders", |reply| *reply == expected);
+        let what = format!("the first desk has {expected}, and the second");
+        second.wait_until(&call, &what, |reply| *reply == expected);
     }
     wait_for_stock(&second, 105);
     [first, second]
