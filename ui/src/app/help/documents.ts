@@ -6,10 +6,12 @@ import { Marked } from "marked";
 const ROOT = "../../../../";
 
 /** The guide and the references that it links to, each loaded when it is read. `base/build.rs` lists them too. */
-const FILES = import.meta.glob<string>(["../../../../docs/**/*.md", "../../../../{CHANGELOG,SECURITY}.md"], {
-  query: "?raw",
-  import: "default",
-});
+const FILES: Record<string, () => Promise<string>> = {
+  ...import.meta.glob<string>("../../../../docs/**/*.md", { query: "?raw", import: "default" }),
+  // For a pattern in the root, the bundler would search `target/` too, and follow Wine's link to the whole disk.
+  "../../../../CHANGELOG.md": async () => (await import("../../../../CHANGELOG.md?raw")).default,
+  "../../../../SECURITY.md": async () => (await import("../../../../SECURITY.md?raw")).default,
+};
 
 export const guidePath = (page: string, language: string) =>
   `docs/guide/${language === "en" ? "" : `${language}/`}${page}.md`;
