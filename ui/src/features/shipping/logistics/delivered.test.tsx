@@ -80,6 +80,19 @@ describe("a shipment for a consignee without the app", () => {
     expect(buttons[0]).toBe("action-logistics.departed");
     expect(buttons).not.toContain("action-logistics.delivered");
   });
+
+  it.each([
+    ["planned", 1],
+    ["under-way", 0],
+    ["at-place", 0],
+    ["delivered", 0],
+  ])("names the shipper as holder only before it leaves: %s", async (stage, holderRows) => {
+    const page = shipmentDetail();
+    const view = { ...page.view, stage, consignee: { partner: `partner:${ME}:K` } };
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...page, view }) });
+    await screen.findByTestId("route-strip");
+    expect(screen.queryAllByText("In the custody of")).toHaveLength(holderRows);
+  });
 });
 
 describe("a delivered shipment", () => {
