@@ -31,6 +31,7 @@ function findViolations(path: string, text: string): string[] {
     const target = join(dirname(path), from);
     const [to = "", other] = target.split("/");
     if (path === "shared/places.ts" && from.endsWith(".tsv?raw")) continue;
+    if (path === "app/help/documents.ts" && from.endsWith(".md?raw")) continue;
     if (path.startsWith("components/map/") && target.startsWith("../../assets/reference/")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
