@@ -1,12 +1,13 @@
-//! Tests the conditions for opening a data folder: passphrase, folder lock, vote key and format version.
+//! Tests locks and the conditions for opening a data folder: passphrase, folder lock, vote key and format version.
 
-use crate::common::{create_ledger, genesis, open, vote_key};
+use crate::common::{LoadGenerator, confirmed_ids, create_ledger, genesis, open, vote_key};
 use crate::support::{assert_healthy, populate};
 use ledger::Clock as GenesisClock;
 use node::{Clock, DataFolder, Halt, KeyLock, KeyState, Keystore, LocalStore, Node, NodeError, SystemClock};
 use rusqlite::Connection;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 use test_support::TempFolder;
 
 fn passphrase_lock(text: &str) -> KeyLock {
@@ -199,4 +200,24 @@ fn brief_lock_holder_does_not_block_startup() {
         expect_error(DataFolder::open(scratch.path())),
         NodeError::InUse { .. }
     ));
+}
+
+/// One of our own readers takes that lock when it begins during a commit.
+#[test]
+fn a_block_waits_for_a_write_lock_that_is_briefly_held() {
+    let scratch = TempFolder::new("locks");
+    let ledger = scratch.join("ledger");
+    let network = create_ledger(&ledger);
+    let opened = open(&ledger).unwrap();
+    let [firms, _] = LoadGenerator::new(network, SystemClock.now(), 1).setup_batches();
+    let count = firms.len();
+    let holder = Connection::open(ledger.join("ledger.db")).unwrap();
+    holder.execute_batch("BEGIN IMMEDIATE").unwrap();
+
+    let ticket = opened.node.submit_batch(firms).unwrap();
+    assert!(ticket.wait_for(Duration::from_millis(500)).unwrap().is_none());
+    holder.execute_batch("ROLLBACK").unwrap();
+
+    assert_eq!(confirmed_ids(&ticket.wait().unwrap()).len(), count);
+    assert_eq!(opened.node.halt_reason(), None);
 }

@@ -49,7 +49,7 @@ use crate::error::{NodeError, Result};
 use archive::Archive;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
-use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
+use rusqlite::{Connection, OpenFlags, OptionalExtension, TransactionBehavior, params};
 use std::cell::{Cell, RefCell};
 use std::path::Path;
 use std::time::Duration;
@@ -97,6 +97,9 @@ const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection> {
     let is_new = !path.exists();
     let mut connection = Connection::open(path)?;
+    // A reader that begins during a commit briefly takes the write lock. SQLite waits for that lock only at the start
+    // of a transaction; one that has read already fails at once.
+    connection.set_transaction_behavior(TransactionBehavior::Immediate);
     if is_new {
         // SQLite gives the logs the mode of their database.
         crate::fs::restrict_to_owner(path);
@@ -168,13 +171,14 @@ pub fn open_writer(path: &Path) -> Result<Connection> {
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
     )?;
-    connection.busy_timeout(Duration::ZERO)?;
     enable_stable_plans(&connection)?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "synchronous", "NORMAL")?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
     connection.pragma_update(None, "journal_size_limit", wal::KEPT_UNDER_LOAD_BYTES)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+    // Last, since the settings above read the file and may have to wait for it.
+    connection.busy_timeout(Duration::ZERO)?;
     Ok(connection)
 }
 
@@ -234,6 +238,7 @@ pub struct Store {
     pub(crate) connection: Connection,
     /// Whether this is a light node's ledger, with single records instead of full blocks.
     pub(crate) light: bool,
+    is_writer: bool,
     /// The index of records by id.
     ids: HashIndex,
     /// The index of subjects by index key.
@@ -266,6 +271,7 @@ impl Store {
         let mut store = Self {
             connection,
             light: false,
+            is_writer: writes,
             ids: HashIndex::new("records", "recent_records", writes, shared.ids),
             keys: HashIndex::new("keys", "recent_keys", writes, shared.keys),
             parsed_outbox: shared.outbox,
@@ -348,7 +354,9 @@ impl Store {
 
     /// Begins a transaction; [`Store::commit`] or [`Store::roll_back`] ends it.
     pub(crate) fn begin(&self) -> Result<()> {
-        Ok(self.connection.execute_batch("BEGIN")?)
+        // See `open_database` for why the writer takes its lock first.
+        let sql = if self.is_writer { "BEGIN IMMEDIATE" } else { "BEGIN" };
+        Ok(self.connection.execute_batch(sql)?)
     }
 
     /// Runs reads in one transaction, unless one is open. Outside a transaction every statement locks the file and

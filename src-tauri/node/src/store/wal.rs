@@ -44,8 +44,7 @@ pub fn is_large(database: &Path) -> bool {
 
 /// Checkpoints and truncates a large log, unless a reader needs it.
 ///
-/// Only the database's writer may call this: beside another connection's checkpoint, a transaction that has begun
-/// with a read fails to write.
+/// Only the database's writer may call this, since the checkpoint holds the write lock.
 pub fn shrink(writer: &Connection) -> Result<()> {
     if !writer.is_autocommit() || !writer.path().map(Path::new).is_some_and(is_large) {
         return Ok(());
