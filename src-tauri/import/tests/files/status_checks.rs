@@ -9,8 +9,11 @@ use shipping::tracking::{self, types::StatusEvent};
 
 const HEADER: &str = "Container,Event,Location,Time";
 
+/// Free time counts in the port's days, which can differ from the firm's.
 fn days_ago(app: &App, days: u64) -> String {
-    let today = workspace::query::days::today(&app.workspace().unwrap());
+    let now = app.workspace().unwrap().clock.now();
+    let port = formats::places::parse("Hamburg", false).0;
+    let today = formats::gazetteer::days::day_at(now, &port);
     (today - chrono::Days::new(days)).to_string()
 }
 
