@@ -8,14 +8,18 @@ use std::{fs, io};
 fn source_folders() -> io::Result<Vec<String>> {
     println!("cargo::rerun-if-changed=Cargo.toml");
     let manifest = fs::read_to_string("Cargo.toml")?;
+    let workspace = fs::read_to_string("../../Cargo.toml")?;
+    let folder_of = |name: &str| {
+        let (_, rest) = workspace.split_once(&format!("\n{name} = {{ path = \""))?;
+        Some(format!("../../{}/src", rest.split_once('"')?.0))
+    };
     let dependencies = manifest
         .lines()
         .skip_while(|line| *line != "[dependencies]")
         .skip(1)
         .take_while(|line| !line.starts_with('['))
         .filter_map(|line| line.split_once(['.', ' ', '=']))
-        .map(|(name, _)| format!("../{name}/src"))
-        .filter(|folder| Path::new(folder).is_dir());
+        .filter_map(|(name, _)| folder_of(name));
     Ok(dependencies.chain(["src".to_owned()]).collect())
 }
 

@@ -21,16 +21,16 @@ pub mod crate_edges {
             &["ledger", "consensus", "systems", "transport"],
         ),
         (
-            "src-tauri/bench/Cargo.toml",
+            "src-tauri/tools/bench/Cargo.toml",
             &["ledger", "systems", "node", "app", "sim"],
         ),
-        ("src-tauri/sim/Cargo.toml", &["ledger", "systems", "node", "base"]),
+        ("src-tauri/tools/sim/Cargo.toml", &["ledger", "systems", "node", "base"]),
         (
             "src-tauri/cli/Cargo.toml",
             &["ledger", "systems", "node", "app", "bench", "sim"],
         ),
-        ("src-tauri/xtask/Cargo.toml", &[]),
-        ("src-tauri/no-bindings/Cargo.toml", &[]),
+        ("src-tauri/tools/xtask/Cargo.toml", &[]),
+        ("src-tauri/tools/no-bindings/Cargo.toml", &[]),
         ("tests/model/Cargo.toml", &["node", "app"]),
         ("tests/support/Cargo.toml", &[]),
         (
@@ -86,7 +86,7 @@ pub mod crate_edges {
     )];
 
     fn allowed_dependencies(manifest: &str) -> Option<Vec<&'static str>> {
-        let is_its = |name: &&str| manifest == format!("src-tauri/{name}/Cargo.toml");
+        let is_its = |name: &&str| manifest.ends_with(&format!("/{name}/Cargo.toml"));
         if let Some(level) = LEVELS.iter().position(|names| names.iter().any(is_its)) {
             return Some([LEVELS[..level].concat(), vec!["ledger", "systems", "node"]].concat());
         }
@@ -125,7 +125,7 @@ pub mod crate_edges {
 
     #[test]
     fn a_capability_may_use_only_lower_levels() {
-        let allowed = allowed_dependencies("src-tauri/shipping/Cargo.toml").unwrap();
+        let allowed = allowed_dependencies("src-tauri/business/shipping/Cargo.toml").unwrap();
         assert_eq!(
             ["trade", "customs", "import"].map(|name| allowed.contains(&name)),
             [true, false, false]

@@ -12,7 +12,7 @@ const OFFICIAL_ZONES = { CN: "Asia/Shanghai", UA: "Europe/Kyiv" };
 const FACILITY = / (Pt|Apt|Port|Railway Station)$/;
 const HAN = /^\p{Script=Han}{2,}$/u;
 
-/** As `key` in src-tauri/formats/src/spelling.rs. */
+/** As `key` in src-tauri/support/formats/src/spelling.rs. */
 const key = (text) =>
   text
     .normalize("NFKD")

@@ -41,7 +41,7 @@ function findCaptures(texts: string[], pattern: RegExp): string[] {
   return [...new Set(texts.flatMap((text) => [...text.matchAll(pattern)].map((match) => match[1] as string)))];
 }
 
-const rustSources = readFiles("src-tauri", /^[^/]+\/src\/.*\.rs$/);
+const rustSources = readFiles("src-tauri", /\/src\/.*\.rs$/);
 
 describe("translations", () => {
   it.each([

@@ -3,7 +3,7 @@
 mod amendments;
 mod arithmetic;
 mod audiences;
-#[path = "../../../base/tests/mod.rs"]
+#[path = "../../../support/base/tests/mod.rs"]
 mod base;
 mod binding_tables;
 mod bindings;
@@ -11,51 +11,51 @@ mod calls;
 mod concurrent_edits;
 mod corrections;
 mod crowded;
-#[path = "../../../customs/tests/mod.rs"]
+#[path = "../../../business/customs/tests/mod.rs"]
 mod customs;
 mod details;
 mod faults;
-#[path = "../../../finance/tests/mod.rs"]
+#[path = "../../../business/finance/tests/mod.rs"]
 mod finance;
 mod firm_data;
-#[path = "../../../formats/tests/mod.rs"]
+#[path = "../../../support/formats/tests/mod.rs"]
 mod formats;
-#[path = "../../../goods/tests/mod.rs"]
+#[path = "../../../business/goods/tests/mod.rs"]
 mod goods;
 mod home;
-#[path = "../../../import/tests/mod.rs"]
+#[path = "../../../business/import/tests/mod.rs"]
 pub(crate) mod import;
 mod lists;
-#[path = "../../../membership/tests/mod.rs"]
+#[path = "../../../business/membership/tests/mod.rs"]
 mod membership;
 mod merging;
 mod missing_private_fields;
 mod notes;
 mod offline;
-#[path = "../../../parcels/tests/mod.rs"]
+#[path = "../../../business/parcels/tests/mod.rs"]
 mod parcels;
 mod parties;
-#[path = "../../../partner_files/tests/mod.rs"]
+#[path = "../../../business/partner_files/tests/mod.rs"]
 mod partner_files;
 mod parts;
 mod protection;
 mod read_model;
 mod reading;
-#[path = "../../../recall/tests/mod.rs"]
+#[path = "../../../business/recall/tests/mod.rs"]
 mod recall;
 mod record_effects;
 mod reports;
 mod restored_main;
 mod review;
 mod screens;
-#[path = "../../../shipping/tests/mod.rs"]
+#[path = "../../../business/shipping/tests/mod.rs"]
 mod shipping;
 mod statements;
 mod stored_data;
-#[path = "../../../trade/tests/mod.rs"]
+#[path = "../../../business/trade/tests/mod.rs"]
 mod trade;
 mod unreadable;
 mod views;
 mod volumes;
-#[path = "../../../workspace/tests/mod.rs"]
+#[path = "../../../support/workspace/tests/mod.rs"]
 mod workspace;

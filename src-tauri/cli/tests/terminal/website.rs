@@ -1,7 +1,7 @@
 //! Tests `sealroad passport check`, `connect`, `sync`, `status` and `disconnect`.
 
 #[expect(dead_code, reason = "the tests of `goods` use the rest")]
-#[path = "../../../goods/tests/mock_store.rs"]
+#[path = "../../../business/goods/tests/mock_store.rs"]
 mod mock_store;
 
 use super::{sealroad, stdout_json};
