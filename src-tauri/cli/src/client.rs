@@ -89,7 +89,7 @@ impl Client {
     /// generated passphrase stored in the folder.
     pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool> {
         let session = self.request("session")?;
-        super::clock::warn_of_jump(context, &session);
+        super::admin::clock::warn_of_jump(context, &session);
         // Only for a person: a scheduled script would mail it on every run.
         if std::io::stderr().is_terminal() {
             if let Some(path) = session["exposed_folder"].as_str() {
@@ -300,7 +300,7 @@ fn call_remote(url: &str, token: &str, request: &Value, timeout: Option<Duration
         let address = format!("{}/call", url.trim_end_matches('/'));
         let answer = client
             .post(address)
-            .header(super::serve::TOKEN_HEADER, token)
+            .header(super::servers::serve::TOKEN_HEADER, token)
             .json(request)
             .send()
             .await

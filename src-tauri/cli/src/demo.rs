@@ -1,6 +1,7 @@
 //! `sealroad demo`: runs the sample journey on a fresh network and writes its evidence and documents.
 
-use super::{CliContext, TempFolder, verify, write_file};
+use super::records::verify;
+use super::{CliContext, TempFolder, write_file};
 use crate::output::outln;
 use app::sample;
 use app::{App, ErrorCode, Options, Result, UserError};

@@ -1,8 +1,8 @@
 //! `sealroad parcels ship` and the other verbs of the day's batch. Each exits with 1 if it has left out an order.
 
 use super::Selection;
+use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
-use crate::governance::{list_field, text_field};
 use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{Result, UserError};

@@ -2,8 +2,8 @@
 
 use super::Selection;
 use super::batch::{make_folder, report, save};
+use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
-use crate::governance::{list_field, text_field};
 use crate::output::outln;
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};

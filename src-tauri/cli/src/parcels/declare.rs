@@ -1,8 +1,8 @@
 //! `sealroad parcels declare`.
 
 use super::Selection;
+use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
-use crate::governance::{list_field, text_field};
 use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};

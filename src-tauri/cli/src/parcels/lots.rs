@@ -1,10 +1,10 @@
 //! `sealroad parcels lots`: lists what was shipped with its lot unknown, and names the lot.
 
 use super::batch::report;
+use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
-use crate::governance::{list_field, text_field};
+use crate::goods::trace::quantity_text;
 use crate::output::outln;
-use crate::trace::quantity_text;
 use crate::{CliContext, print_output};
 use app::{Result, UserError};
 use base::error::ErrorCode;

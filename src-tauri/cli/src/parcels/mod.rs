@@ -12,7 +12,7 @@ mod tracking;
 
 use crate::CliContext;
 use crate::client::Client;
-use crate::import_export::{ImportArgs, import};
+use crate::files::import_export::{ImportArgs, import};
 use app::Result;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};

@@ -2,8 +2,8 @@
 
 use super::Selection;
 use crate::CliContext;
+use crate::alliance::governance::{list_field, text_field};
 use crate::client::Client;
-use crate::governance::{list_field, text_field};
 use crate::output::errln;
 use app::{Result, UserError};
 use base::convert::decode_base64;

@@ -2,8 +2,8 @@
 
 use super::Selection;
 use super::orders::print_columns;
+use crate::alliance::governance::text_field;
 use crate::client::Client;
-use crate::governance::text_field;
 use crate::output::errln;
 use crate::{CliContext, print_output};
 use app::Result;

@@ -1,6 +1,6 @@
 //! Runs the story's validators in this process, each with its own folder, connected over local HTTPS.
 
-use crate::network::allocate_ports;
+use crate::alliance::network::allocate_ports;
 use app::{ErrorCode, Result, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{Address, Limits};

@@ -1,0 +1,298 @@
+//! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
+
+use crate::alliance::governance::{list_field, text_field};
+use crate::client::{self, Client};
+use crate::output::outln;
+use crate::{CliContext, print_json, read_file};
+use app::lifecycle::storage;
+use app::sample;
+use app::{ErrorCode, Result, UserError};
+use membership::parties::phrase;
+use node::{BackupSecret, DataFolder, EncryptedBackup, Invitation};
+use serde_json::{Value, json};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use workspace::backup::{PASSPHRASE_FILE, require_whole};
+use workspace::backup::{erasures, losses};
+
+/// The advice message for each damaged or missing file.
+const FSCK_ADVICE: [(&str, &str); 6] = [
+    ("ledger.db", "terminal.fsck-do.ledger.db"),
+    ("votes.db", "terminal.fsck-do.votes.db"),
+    ("keys.sealed", "terminal.fsck-do.keys.sealed"),
+    ("desk.db", "terminal.fsck-do.desk.db"),
+    ("views.db", "terminal.fsck-do.views.db"),
+    ("documents", "terminal.fsck-do.documents"),
+];
+
+/// Checks all stored data, even if parts are damaged or missing.
+pub(crate) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
+    let folder = context.folder()?;
+    let report = if DataFolder::running_instance(&folder).is_some() {
+        Client::open(context)?.request("fsck")
+    } else {
+        fsck_closed(context, &folder)
+    };
+    let report = report.map_err(|error| {
+        if error.code == ErrorCode::FirstRun {
+            no_ledger_error(&folder)
+        } else {
+            error
+        }
+    })?;
+    let clean = report["clean"] == true;
+    if json {
+        print_json(&report)?;
+    } else {
+        print_fsck_report(context, &report, clean);
+    }
+    Ok(u8::from(!clean))
+}
+
+fn no_ledger_error(folder: &Path) -> UserError {
+    ErrorCode::NodeNoLedger.with("folder", folder.display())
+}
+
+fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    let passphrase = if place == folder {
+        client::known_passphrase(context, folder)?
+    } else {
+        Some(sample::PASSPHRASE.to_owned())
+    };
+    let passphrase = passphrase.as_deref().map(str::trim);
+    let report = if is_read_only(&place) {
+        let copy = FolderCopy::create(context, &place)?;
+        storage::fsck_closed(&copy.0, passphrase)
+    } else {
+        // The lock prevents concurrent writes.
+        let _lock = DataFolder::open_for_check(folder)?;
+        storage::fsck_closed(&place, passphrase)
+    };
+    serde_json::to_value(report?).map_err(UserError::bad_reply)
+}
+
+/// Opens a client for an existing ledger, without creating one. A read-only folder is opened through a temporary copy.
+pub(crate) fn open_existing(context: &CliContext) -> Result<(Client, Option<FolderCopy>)> {
+    let folder = context.folder()?;
+    ensure_ledger_exists(&folder)?;
+    if !is_read_only(&folder) {
+        return Ok((Client::open_readable(context)?, None));
+    }
+    let copy = FolderCopy::create(context, &folder)?;
+    let data = Some(copy.0.clone());
+    let copy_context = CliContext {
+        language: context.language,
+        data,
+        passphrase_file: context.passphrase_file.clone(),
+    };
+    Ok((Client::open_readable(&copy_context)?, Some(copy)))
+}
+
+fn ensure_ledger_exists(folder: &Path) -> Result<()> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
+    if place.join("ledger.db").exists() {
+        Ok(())
+    } else {
+        Err(ErrorCode::LedgerMissing.with("folder", place.display()))
+    }
+}
+
+/// Whether a folder is read-only, in which case no other process can change it either.
+fn is_read_only(folder: &Path) -> bool {
+    let lock = folder.join("lock");
+    let opened = std::fs::OpenOptions::new()
+        .write(true)
+        .create(true)
+        .truncate(false)
+        .open(lock);
+    opened.is_err_and(|error| {
+        matches!(
+            error.kind(),
+            ErrorKind::ReadOnlyFilesystem | ErrorKind::PermissionDenied
+        )
+    })
+}
+
+/// A temporary copy of a read-only data folder, private to this user and deleted on drop.
+pub(crate) struct FolderCopy(PathBuf);
+
+impl FolderCopy {
+    fn create(context: &CliContext, folder: &Path) -> Result<Self> {
+        let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
+        let copy = Self(std::env::temp_dir().join(name));
+        node::fs::create_private_folder(&copy.0).map_err(|error| UserError::file(&copy.0, &error))?;
+        context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
+        let unneeded = ["lock", "backups", app::log_file::LOG_FOLDER, PASSPHRASE_FILE];
+        node::fs::copy_folder(folder, &copy.0, &unneeded).map_err(|error| UserError::file(folder, &error))?;
+        node::skip_update_backup(&copy.0)?;
+        Ok(copy)
+    }
+}
+
+impl Drop for FolderCopy {
+    fn drop(&mut self) {
+        // On failure the operating system cleans up its temporary folder.
+        let _left = node::fs::remove_folder(&self.0);
+    }
+}
+
+fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
+    let code = if clean {
+        "terminal.fsck-clean"
+    } else {
+        "terminal.fsck-faults"
+    };
+    context.print_fields(code, report, &["height", "root"]);
+    for fault in list_field(report, "faults") {
+        let columns = ["file", "height", "record", "what"].map(|name| text_field(fault, name));
+        outln!("  {}", columns.join(" "));
+    }
+    for (file, advice) in FSCK_ADVICE {
+        if list_field(report, "faults").any(|fault| fault["file"] == file) {
+            context.print(advice, &[]);
+        }
+    }
+}
+
+/// Prints the network id of the ledger, or of an invitation so that it can be compared before joining.
+pub(crate) fn print_network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8> {
+    if let Some(file) = invitation {
+        outln!("{}", Invitation::parse(&read_file(file)?)?.genesis.network());
+        return Ok(0);
+    }
+    let (client, _copy) = open_existing(context)?;
+    let session = client.request("session")?;
+    let id = session
+        .pointer("/network/network")
+        .and_then(Value::as_str)
+        .ok_or(ErrorCode::FirstRun)?;
+    outln!("{id}");
+    Ok(0)
+}
+
+/// Writes a backup.
+pub(crate) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
+    ensure_ledger_exists(&context.folder()?)?;
+    let client = Client::open_readable(context)?;
+    let written = client.request("backup")?;
+    let path = written["path"].as_str().ok_or(ErrorCode::BadReply)?;
+    let path = match out {
+        Some(out) => {
+            move_folder(Path::new(path), out)?;
+            out.display().to_string()
+        }
+        None => path.to_owned(),
+    };
+    if list_field(&written["losses"], "first").next().is_some() {
+        context.print("terminal.backup-incomplete", &[("path", &path)]);
+        print_losses(context, &written["losses"]);
+    } else {
+        context.print("terminal.backup-written", &[("path", &path)]);
+    }
+    if let Some(file) = written["passphrase_file"].as_str() {
+        context.eprint("backups.passphrase-file", &[("path", file)]);
+    }
+    Ok(0)
+}
+
+fn print_losses(context: &CliContext, losses: &Value) {
+    context.eprint("losses.title", &[("total", &text_field(losses, "count"))]);
+    for item in list_field(losses, "first") {
+        let code = format!("losses.kinds.{}", text_field(item, "kind"));
+        context.eprint(&code, &[("name", &text_field(item, "name"))]);
+    }
+    context.eprint("terminal.losses-do", &[]);
+}
+
+/// Moves a backup; to another disk or into an existing folder by copying.
+fn move_folder(from: &Path, to: &Path) -> Result<()> {
+    // Windows would replace a file with the folder.
+    if !to.exists() && node::fs::rename(from, to).is_ok() {
+        return Ok(());
+    }
+    let is_new = !to.exists();
+    let copied = node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error));
+    let verified = copied.and_then(|()| {
+        if node::altered_files(to) == node::altered_files(from) {
+            Ok(())
+        } else {
+            Err(ErrorCode::BackupCopyDiffers.with("path", to.display()))
+        }
+    });
+    match verified {
+        Ok(()) if is_new => node::fs::restrict_to_owner(to),
+        Err(_) if is_new => drop(node::fs::remove_folder(to)),
+        _ => {}
+    }
+    verified?;
+    node::fs::remove_folder(from).map_err(|error| UserError::file(from, &error))
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct RestoreArgs {
+    /// The backup's folder.
+    folder: PathBuf,
+    /// Refuse a backup that lacks anything.
+    #[arg(long)]
+    only_whole: bool,
+    /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
+    #[arg(long)]
+    nothing_later: bool,
+    /// Open an encrypted backup with the recovery kit, whose words are read from standard input.
+    #[arg(long, conflicts_with = "nothing_later")]
+    kit: bool,
+}
+
+/// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
+/// later was signed.
+pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
+    let file = args.folder.as_path();
+    let only_whole = args.only_whole;
+    workspace::backup::search::require_single(file)?;
+    let is_encrypted = EncryptedBackup::open(file)?.is_some();
+    // Where it can be, a backup is refused before the data folder is made.
+    if only_whole && !is_encrypted {
+        require_whole(file)?;
+    }
+    let folder = context.folder()?;
+    let held = DataFolder::open_for_restore(&folder)?;
+    let secret = || {
+        if args.kit {
+            Ok(BackupSecret::Kit(
+                phrase::parse(&super::keys::read_phrase(context)?)?.seed,
+            ))
+        } else {
+            match client::obtain_passphrase(context, &folder) {
+                Err(error) if error.code == ErrorCode::Locked => Err(UserError::new(ErrorCode::BackupEncrypted)),
+                other => other.map(BackupSecret::Passphrase),
+            }
+        }
+    };
+    let lacking = if is_encrypted {
+        workspace::backup::restore::restore(file, &held, None, only_whole, secret)?
+    } else {
+        node::restore(file, held.path(), None)?
+    };
+    erasures::collect(file, held.path(), None);
+    let has_erasures = erasures::ids(&held.path().join(node::BACKUP_FOLDER)).is_ok_and(|ids| !ids.is_empty());
+    drop(held);
+    if !lacking.is_empty() {
+        print_losses(context, &json!(losses::summary(&lacking)));
+    }
+    context.eprint("restored.retire-former", &[]);
+    if !has_erasures {
+        context.eprint("terminal.restored-no-erasures", &[]);
+    }
+    if args.nothing_later {
+        let client = Client::open_unlocked(context)?;
+        client.request("confirm-votes-lost")?;
+    }
+    let code = if lacking.is_empty() {
+        "terminal.restored"
+    } else {
+        "terminal.restored-incomplete"
+    };
+    context.print(code, &[("folder", &folder.display().to_string())]);
+    Ok(0)
+}

@@ -1,0 +1,9 @@
+//! The commands that look after one computer: its keys, clock, backups and updates.
+
+pub(super) mod clock;
+pub(super) mod erasure;
+pub(super) mod keys;
+pub(super) mod keys_output;
+pub(super) mod maintenance;
+pub(super) mod repair;
+pub(super) mod update;

@@ -1,0 +1,6 @@
+//! The HTTP servers of the terminal program.
+
+pub(super) mod monitoring;
+pub(super) mod passport_server;
+pub(super) mod serve;
+pub(super) mod serve_epcis;
