@@ -3,8 +3,8 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
-use goods::supply_chain::expiry;
-use goods::supply_chain::stock::{ReceivedStock, deduct_withheld, first_received};
+use goods::supply_chain::inventory::stock::{ReceivedStock, deduct_withheld, first_received};
+use goods::supply_chain::lots::expiry;
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -177,7 +177,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
 fn complete_status(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     billing::query::mark_cancelled(pending, row);
     trade::sales::deadline::show_deadline(pending, row);
-    goods::supply_chain::recalled_rows::mark(pending, std::slice::from_mut(row))
+    goods::supply_chain::recalls::recalled_rows::mark(pending, std::slice::from_mut(row))
 }
 
 /// Of the shipments that a page mentions, only an order shows the status.

@@ -335,7 +335,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let pending = PendingView::new(workspace);
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     rows.iter_mut().for_each(|row| show_deadline(&pending, row));
-    goods::supply_chain::recalled_rows::mark(&pending, &mut rows)?;
+    goods::supply_chain::recalls::recalled_rows::mark(&pending, &mut rows)?;
     working_status::rows::show_in_all(&pending, &mut rows)?;
     let mut recalls = recalls::collect_recalls(workspace, &resolved.known)?;
     recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);

@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use finance::account::firm_totals::{FirmTotals, by_firm};
-use goods::supply_chain::stock_totals::all_on_hand;
+use goods::supply_chain::inventory::stock_totals::all_on_hand;
 use node::RowQuery;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,7 +4,7 @@ use super::copies::Copies;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::serials::{query, series};
-use goods::supply_chain::suppliers::SupplierNotice;
+use goods::supply_chain::receiving::suppliers::SupplierNotice;
 use ledger::{Hash, Party, Record};
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -7,7 +7,7 @@ use crate::testing::{call_error_code, recovery_phrase};
 use base::convert::{decode_base64, encode_base64};
 use goods::labels::address::LabelData;
 use goods::serials::query::{is_hidden_code, made};
-use goods::supply_chain::suppliers::foreign_key;
+use goods::supply_chain::receiving::suppliers::foreign_key;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use workspace::keys;

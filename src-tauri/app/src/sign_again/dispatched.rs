@@ -5,7 +5,7 @@ use super::original::{Original, load_all};
 use super::replan::{Replan, second_number};
 use super::{Options, sign_round};
 use base::error::{Result, UserError};
-use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::products::articles::shipped_product;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;

@@ -9,7 +9,7 @@ use goods::passport::online::uploads::PageKind;
 use goods::passport::online::{self, passports, website};
 use goods::passport::our_goods;
 use goods::passport::storage::public_site::PublicSite;
-use goods::supply_chain::recall_cases;
+use goods::supply_chain::recalls::recall_cases;
 use ledger::Subject;
 use parcels::page::online as parcel_pages;
 use systems::KindId;

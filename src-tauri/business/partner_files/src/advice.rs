@@ -4,7 +4,7 @@
 
 use base::error::Result;
 use chrono::NaiveDate;
-use goods::supply_chain::suppliers::StatedRecall;
+use goods::supply_chain::receiving::suppliers::StatedRecall;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};

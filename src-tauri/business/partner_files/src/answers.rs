@@ -3,7 +3,7 @@
 use super::intake::Intake;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::recall_cases::{self, FiledAnswer};
+use goods::supply_chain::recalls::recall_cases::{self, FiledAnswer};
 use serde_json::Value;
 use workspace::query::names;
 

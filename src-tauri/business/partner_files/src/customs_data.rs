@@ -4,7 +4,7 @@ use super::advice::Product;
 use super::intake::Intake;
 use super::links::Links;
 use base::error::{ErrorCode, Result, UserError};
-use goods::supply_chain::suppliers::own_subject;
+use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::State;

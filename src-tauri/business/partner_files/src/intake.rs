@@ -8,8 +8,8 @@ use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, Par
 use super::{answers, lots, notices, orders, products, senders, shipments};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::catalog;
-use goods::supply_chain::suppliers::foreign_key;
+use goods::supply_chain::products::catalog;
+use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Hash, Subject, Time};
 use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeMap;

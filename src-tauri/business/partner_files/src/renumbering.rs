@@ -3,8 +3,8 @@
 use super::links::{Links, Target};
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::supply_chain::inbound::ArrivesIn;
-use goods::supply_chain::suppliers::{Deliveries, foreign_key, own_subject};
+use goods::supply_chain::receiving::inbound::ArrivesIn;
+use goods::supply_chain::receiving::suppliers::{Deliveries, foreign_key, own_subject};
 use ledger::{Hash, Subject};
 use systems::Payload;
 use trade::purchases::expected::advised_lots;

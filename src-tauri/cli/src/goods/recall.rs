@@ -9,7 +9,7 @@ use app::{ErrorCode, Result, UserError};
 use base::convert::{decode_base64, in_language};
 use base::files::write_file;
 use clap::Args;
-use goods::supply_chain::recall_types::RecallScope;
+use goods::supply_chain::recalls::recall_types::RecallScope;
 use parcels::after_sale::types::ParcelRecall;
 use recall::cases::types::{RecallPage, RecallTemplate};
 use recall::impact::types::{ImpactGap, ImpactHolder, RecallImpact};

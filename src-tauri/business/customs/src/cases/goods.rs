@@ -1,7 +1,7 @@
 //! Groups the goods of a shipment into customs declaration lines, by product and country of origin.
 
 use super::types::AssumedGoods;
-use ::goods::supply_chain::articles::{our_product, shipped_product, units_fit};
+use ::goods::supply_chain::products::articles::{our_product, shipped_product, units_fit};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::known_country;

@@ -17,7 +17,7 @@ use crate::cases::types::{AssumedGoods, FilingDraft};
 use crate::cases::{ceb, codes, draft, units};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
 use crate::valuation::{Terms, Valuation};
-use ::goods::supply_chain::articles::units_fit;
+use ::goods::supply_chain::products::articles::units_fit;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::day::Day;

@@ -6,7 +6,7 @@ use super::quality::GoodsFacts;
 use super::scope::Scope;
 use super::types::{ConcernKind, Concerns};
 use crate::conformity::query::rules;
-use crate::supply_chain::blocking;
+use crate::supply_chain::recalls::blocking;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;

@@ -3,8 +3,8 @@
 use super::scope::{Scope, country_of, stated_arrival};
 use super::types::{Concern, ConcernKind, Concerns, Decision};
 use super::{Finder, holds};
-use crate::supply_chain::booking::booking_day;
-use crate::supply_chain::receipts;
+use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use base::logging::warn_on_error;
 use chrono::NaiveDate;

@@ -4,7 +4,7 @@ use super::event::{Goods, LotName, named_subject};
 use crate::serials;
 use crate::serials::list::SerialList;
 use crate::supply_chain::lot_identity::LotIndex;
-use crate::supply_chain::lot_numbers::qualified_number;
+use crate::supply_chain::lots::lot_numbers::qualified_number;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

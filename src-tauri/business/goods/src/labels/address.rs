@@ -9,7 +9,7 @@ use crate::serials;
 use crate::supply_chain::lot_identity::{
     self, all_numbers, carton_number, former_products, stored_plain, void_predecessors,
 };
-use crate::supply_chain::lot_numbers::qualified_number;
+use crate::supply_chain::lots::lot_numbers::qualified_number;
 use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};

@@ -4,7 +4,7 @@ use super::address::LabelData;
 use super::deliveries::LotLabel;
 use crate::serials;
 use crate::serials::query::Made;
-use crate::supply_chain::lot_numbers::qualified_number;
+use crate::supply_chain::lots::lot_numbers::qualified_number;
 use crate::trace::types::UnknownGoods;
 use base::error::{ErrorCode, Result};
 use formats::gs1;

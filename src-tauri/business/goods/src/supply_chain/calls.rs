@@ -1,13 +1,13 @@
 //! The calls of `supply_chain`.
 
-use super::catalog::{self, CatalogProduct};
 use super::corrections::details::{self, LotDetails};
-use super::counts::Stock;
+use super::inventory::counts::Stock;
+use super::inventory::movements::{self, StockMovements, StockOnHand};
+use super::inventory::stock_entry::{self, StockEntryLine, parse_stock_day};
+use super::inventory::stock_list::{self, Selection, StockList};
 use super::late_entries::overturned;
-use super::movements::{self, StockMovements, StockOnHand};
-use super::production::{self, LotMaterial};
-use super::stock_entry::{self, StockEntryLine, parse_stock_day};
-use super::stock_list::{self, Selection, StockList};
+use super::lots::production::{self, LotMaterial};
+use super::products::catalog::{self, CatalogProduct};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;

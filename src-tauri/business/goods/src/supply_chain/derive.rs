@@ -1,8 +1,10 @@
 //! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
 
+use super::home;
+use super::inventory::stock;
 use super::late_entries::overturned;
-use super::lot_records::LotRecords;
-use super::{expiry, home, stock};
+use super::lots::expiry;
+use super::lots::lot_records::LotRecords;
 use crate::passport::published;
 use crate::{conformity, serials};
 use base::error::Result;

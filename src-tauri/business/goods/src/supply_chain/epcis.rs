@@ -1,7 +1,7 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
 use super::lot_identity::carton_number;
-use super::lot_numbers::qualified_number;
+use super::lots::lot_numbers::qualified_number;
 use crate::serials;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};

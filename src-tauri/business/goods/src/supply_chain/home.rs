@@ -1,7 +1,7 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
-use super::lot_records::LotRecords;
-use super::stock::product_of;
+use super::inventory::stock::product_of;
+use super::lots::lot_records::LotRecords;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Subject, Time};

@@ -15,7 +15,7 @@ use goods::events::log::EventLog;
 use goods::events::replay::{Named, Role};
 use goods::events::resolver::Resolver;
 use goods::events::types::EventGoodsState::{Changed, Matched, New, Skipped, Voided};
-use goods::supply_chain::lot_numbers::qualified_number;
+use goods::supply_chain::lots::lot_numbers::qualified_number;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::Gtin;

@@ -40,7 +40,7 @@ mod totals;
 pub mod types;
 pub(crate) mod values;
 
-pub(crate) use goods::supply_chain::product_index::Match;
+pub(crate) use goods::supply_chain::products::product_index::Match;
 pub(crate) use job::is_importing;
 pub use job::stop_all;
 pub(crate) use products::catalog::{Catalog, Product};

@@ -1,7 +1,7 @@
 //! The calls of `pasted`.
 
 use base::error::Result;
-use goods::supply_chain::catalog;
+use goods::supply_chain::products::catalog;
 use trade::sales::types::{LinesSource, PastedLines};
 use workspace::calls;
 use workspace::open_ledger::Workspace;

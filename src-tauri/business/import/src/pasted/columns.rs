@@ -5,7 +5,7 @@ use crate::files::is_like_code;
 use formats::fields::SheetKind;
 use formats::table::Cell;
 use formats::units::Measure;
-use goods::supply_chain::catalog::Catalog;
+use goods::supply_chain::products::catalog::Catalog;
 use trade::sales::types::LineColumn::{self, Amount, Ignored, Name, Number, Price, Quantity, Unit};
 
 /// Rows from whose values the columns are inferred.

@@ -5,7 +5,7 @@ use crate::files::is_like_code;
 use formats::columns::keywords::is_named;
 use formats::fields::{Header, SheetKind};
 use formats::table::Cell;
-use goods::supply_chain::catalog::Catalog;
+use goods::supply_chain::products::catalog::Catalog;
 use trade::sales::types::LineColumn::{
     self, Amount, Cartons, CustomerArticle, Discount, Ignored, Name, Number, PerCarton, Price, Quantity, Unit,
 };

@@ -24,7 +24,7 @@ use formats::table::{Cell, TOTAL_LABELS};
 use formats::units::Measure;
 use formats::values::{Decimal, DecimalMark};
 use formats::vocabulary::parse_unit;
-use goods::supply_chain::catalog::CatalogProduct;
+use goods::supply_chain::products::catalog::CatalogProduct;
 use products::Products;
 use std::collections::BTreeSet;
 use systems::shared::goods::Unit;

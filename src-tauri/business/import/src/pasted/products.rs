@@ -3,8 +3,8 @@
 use super::Row;
 use crate::files::is_like_code;
 use crate::files::orders::customer_articles::CustomerArticles;
-use goods::supply_chain::catalog::{Catalog, CatalogProduct};
-use goods::supply_chain::product_index::Match;
+use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
+use goods::supply_chain::products::product_index::Match;
 use std::collections::BTreeMap;
 use trade::sales::types::{LineColumn, PastedLine};
 

@@ -7,7 +7,7 @@ use formats::spelling::{is_han, tokenize};
 use formats::table::Cell;
 use formats::values::to_half_width;
 use formats::vocabulary::parse_unit;
-use goods::supply_chain::catalog::Catalog;
+use goods::supply_chain::products::catalog::Catalog;
 use systems::shared::goods::Unit;
 use trade::sales::types::LineColumn::{self, Amount, Cartons, Name, Number, PerCarton, Price, Quantity};
 

@@ -3,7 +3,7 @@
 use super::marks;
 use base::error::Result;
 use base::sort::IndirectSort;
-use goods::supply_chain::suppliers::FOREIGN_TYPE;
+use goods::supply_chain::receiving::suppliers::FOREIGN_TYPE;
 use ledger::{Hash, Record, Subject, Time};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,7 +1,7 @@
 //! Warns when a parcel's packing is corrected to a product that its order does not have.
 
 use base::error::Result;
-use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::products::articles::shipped_product;
 use std::collections::BTreeSet;
 use systems::State;
 use systems::logistics::records::Packed;

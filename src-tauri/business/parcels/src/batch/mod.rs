@@ -18,7 +18,7 @@ pub use ship::ship;
 pub use types::{ParcelContent, ShippedParcels};
 
 use base::error::Result;
-use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::products::articles::shipped_product;
 use systems::Payload;
 use trade::consumers::types::{Consumer, ConsumerOrder};
 use workspace::query::pending::PendingView;

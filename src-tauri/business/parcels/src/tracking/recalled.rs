@@ -6,10 +6,10 @@
 use super::DAY_MILLIS;
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::supply_chain::articles::our_product;
-use goods::supply_chain::blocking::recalled_at;
-use goods::supply_chain::recall_cases;
-use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::products::articles::our_product;
+use goods::supply_chain::recalls::blocking::recalled_at;
+use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::State;

@@ -3,9 +3,9 @@
 use super::shelf::{Held, stocks_of, unit_of};
 use base::error::Result;
 use chrono::NaiveDate;
-use goods::supply_chain::articles::{our_product, units_fit};
-use goods::supply_chain::counts::Stock;
-use goods::supply_chain::event_shipments::{self, ShippedByEvents};
+use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
+use goods::supply_chain::products::articles::{our_product, units_fit};
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;

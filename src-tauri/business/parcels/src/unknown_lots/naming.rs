@@ -3,9 +3,9 @@
 use super::shelf::{Shelf, Taken, unit_of};
 use crate::batch::packing::{packages, plan};
 use base::error::{ErrorCode, Result, UserError};
-use goods::supply_chain::articles::PackedAs;
-use goods::supply_chain::blocking::{CarriesRecalled, recalled_at};
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::products::articles::PackedAs;
+use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Arrived, Content, Delivered, Packed};

@@ -3,10 +3,10 @@
 use super::types::NamedLot;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::articles::our_product;
-use goods::supply_chain::counts::Stock;
+use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::inventory::shelves::labelled_lot;
 use goods::supply_chain::lot_identity::has_number;
-use goods::supply_chain::shelves::labelled_lot;
+use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::State;

@@ -4,7 +4,7 @@ use super::types::{RecallHoldings, RecallPage, RecallPaper, RecallReview, Recall
 use super::{files, page, templates};
 use base::error::Result;
 use base::replies::GeneratedFile;
-use goods::supply_chain::recall_types::{RecallProgress, RecallScope, RecallTerms};
+use goods::supply_chain::recalls::recall_types::{RecallProgress, RecallScope, RecallTerms};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Review, SignResult};

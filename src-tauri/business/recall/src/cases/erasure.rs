@@ -2,8 +2,8 @@
 
 use super::{mail, page};
 use base::error::Result;
-use goods::supply_chain::recall_cases;
-use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::Subject;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;

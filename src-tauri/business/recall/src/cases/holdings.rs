@@ -5,7 +5,7 @@ use super::types::{RecallAmount, RecallHolding, RecallHoldings, RecallTotals};
 use crate::impact::types::{HolderRole, ImpactHolder, ImpactLine, ImpactStage, RecallImpact};
 use base::convert::{parse_language, parse_party, parse_subject};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::recall_types::{RecallAnswer, RecallProgress};
+use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallProgress};
 use std::collections::BTreeMap;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use trade::{consumers, sales};

@@ -3,8 +3,9 @@
 use super::mail::Notice;
 use base::error::Result;
 use goods::serials::query::unit_of;
-use goods::supply_chain::suppliers::{Deliveries, RecalledItems};
-use goods::supply_chain::{recall_cases, suppliers};
+use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::receiving::suppliers;
+use goods::supply_chain::receiving::suppliers::{Deliveries, RecalledItems};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 use systems::State;

@@ -26,9 +26,11 @@ use crate::impact::impact;
 use crate::impact::types::RecallImpact;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::blocking::CarriesRecalled;
-use goods::supply_chain::recall_cases::{self, Case, CaseDetails, ProgressDetails};
-use goods::supply_chain::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms};
+use goods::supply_chain::recalls::blocking::CarriesRecalled;
+use goods::supply_chain::recalls::recall_cases::{self, Case, CaseDetails, ProgressDetails};
+use goods::supply_chain::recalls::recall_types::{
+    RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms,
+};
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::supply_chain::records::{RecallEnded, Recalled};

@@ -4,8 +4,8 @@
 use super::types::RecallTemplate;
 use base::error::Result;
 use base::i18n::{Language, translate};
-use goods::supply_chain::recall_cases;
-use goods::supply_chain::recall_types::RecallTerms;
+use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::recalls::recall_types::RecallTerms;
 use std::collections::BTreeSet;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::{Hazard, RecallRemedy};

@@ -1,7 +1,7 @@
 //! Types of the calls that start a recall, follow it and close it.
 
 use crate::impact::types::{ImpactGap, ImpactHolder, ImpactLine, ImpactLot, RecallBalance};
-use goods::supply_chain::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
+use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Quantity};

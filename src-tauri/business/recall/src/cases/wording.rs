@@ -3,7 +3,7 @@
 use super::templates::RISKS;
 use base::convert::{in_language, parse_language};
 use base::i18n::{Language, translate};
-use goods::supply_chain::recall_types::RecallTerms;
+use goods::supply_chain::recalls::recall_types::RecallTerms;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
 use systems::shared::goods::LocalText;

@@ -2,7 +2,7 @@
 
 use super::types::RecallImpact;
 use base::error::Result;
-use goods::supply_chain::recall_types::RecallScope;
+use goods::supply_chain::recalls::recall_types::RecallScope;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 

@@ -16,8 +16,8 @@ mod sums;
 pub mod types;
 
 use base::error::Result;
-use goods::supply_chain::recall_cases::Case;
-use goods::supply_chain::recall_types::RecallScope;
+use goods::supply_chain::recalls::recall_cases::Case;
+use goods::supply_chain::recalls::recall_types::RecallScope;
 use snapshot::Snapshot;
 use types::RecallImpact;
 use workspace::open_ledger::Workspace;

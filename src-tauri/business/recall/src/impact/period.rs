@@ -3,7 +3,7 @@
 use super::types::RecallImpact;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
-use goods::supply_chain::recall_cases::Case;
+use goods::supply_chain::recalls::recall_cases::Case;
 use ledger::Subject;
 use systems::State;
 use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};

@@ -8,7 +8,7 @@ use super::types::{
 use base::convert::in_language;
 use base::error::Result;
 use base::i18n::{Language, translate};
-use goods::supply_chain::recall_cases::Case;
+use goods::supply_chain::recalls::recall_cases::Case;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};

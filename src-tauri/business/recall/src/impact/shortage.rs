@@ -3,7 +3,7 @@
 use super::balance::packings;
 use super::snapshot::{Snapshot, link};
 use base::error::Result;
-use goods::supply_chain::articles::shipped_product;
+use goods::supply_chain::products::articles::shipped_product;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::state::ShipmentState;

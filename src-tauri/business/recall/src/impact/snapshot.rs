@@ -2,7 +2,7 @@
 
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
-use goods::supply_chain::making::local_day;
+use goods::supply_chain::lots::making::local_day;
 use ledger::{Party, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

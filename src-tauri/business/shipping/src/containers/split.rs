@@ -14,7 +14,7 @@ use crate::tracking::log::{Report, SplitOff, StatusLog};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
-use goods::supply_chain::blocking::CarriesRecalled;
+use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use ledger::Subject;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;

@@ -2,8 +2,8 @@
 
 use crate::returns::shipment::is_return_number;
 use base::error::Result;
-use goods::supply_chain::counts::{Stock, lot_state};
-use goods::supply_chain::overdrawn::{self, Overdrawn};
+use goods::supply_chain::inventory::counts::{Stock, lot_state};
+use goods::supply_chain::receiving::overdrawn::{self, Overdrawn};
 use ledger::{Hash, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;

@@ -28,7 +28,7 @@ use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
-use goods::supply_chain::blocking::recalled_at;
+use goods::supply_chain::recalls::blocking::recalled_at;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::stock::uses;

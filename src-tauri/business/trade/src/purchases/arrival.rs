@@ -5,7 +5,7 @@ use super::purchase::Purchase;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
 use formats::incoterms::{is_by_sea, names_origin};
-use goods::supply_chain::suppliers::own_subject;
+use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;

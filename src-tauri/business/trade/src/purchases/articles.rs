@@ -3,8 +3,8 @@
 use crate::sales::order::{lines_and_products, load_order};
 use crate::sales::types::{LineProduct, OrderInput, OrderPurpose};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::articles::{our_number, their_product, tie, units_fit};
-use goods::supply_chain::catalog::{self, Catalog, CatalogProduct};
+use goods::supply_chain::products::articles::{our_number, their_product, tie, units_fit};
+use goods::supply_chain::products::catalog::{self, Catalog, CatalogProduct};
 use ledger::{Party, Subject};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use super::purchase::{Amounts, Article};
 use base::error::Result;
 use goods::supply_chain::lot_identity::all_numbers;
-use goods::supply_chain::receipts::versions;
+use goods::supply_chain::receiving::receipts::versions;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

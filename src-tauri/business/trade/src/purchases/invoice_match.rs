@@ -12,7 +12,7 @@ use crate::payables::types::{Payable, PayableShare, PayableSource};
 use crate::pricing::apportion;
 use base::convert::parse_subject;
 use base::error::Result;
-use goods::supply_chain::articles::our_product;
+use goods::supply_chain::products::articles::our_product;
 use ledger::Subject;
 use print::values;
 use std::collections::BTreeSet;

@@ -5,7 +5,7 @@ use crate::sales::order::load_order;
 use crate::sales::outstanding::Outstanding;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::articles::our_product;
+use goods::supply_chain::products::articles::our_product;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::Payload;

@@ -3,8 +3,8 @@
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::counts::Stock;
-use goods::supply_chain::suppliers::own_subject;
+use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Hash, Subject};
 use systems::Payload;
 use systems::logistics::records::{

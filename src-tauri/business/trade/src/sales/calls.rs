@@ -7,7 +7,7 @@ use super::types::{
 use crate::pricing::{Calculation, Pricing};
 use crate::purchases::articles::{self, ChosenArticles, SupplierArticle};
 use base::error::Result;
-use goods::supply_chain::articles::our_number;
+use goods::supply_chain::products::articles::our_number;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;

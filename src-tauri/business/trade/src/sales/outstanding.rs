@@ -11,7 +11,7 @@ use base::error::{ErrorCode, Result};
 use chrono::Days;
 use goods::concerns::Finder;
 use goods::concerns::types::{Concern, ConcernKind};
-use goods::supply_chain::stock_totals::sum_by_unit;
+use goods::supply_chain::inventory::stock_totals::sum_by_unit;
 use ledger::Subject;
 use serde_json::json;
 use systems::State;

@@ -9,7 +9,7 @@ use crate::pricing::{Calculation, CommercialLine, Pricing};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
-use goods::supply_chain::articles::our_number;
+use goods::supply_chain::products::articles::our_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize as _;
 use systems::Payload;

@@ -12,7 +12,7 @@ use crate::purchases::arrival::{delivery_steps, shipment_state};
 use crate::returns::shipment::{self, Return};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::booking::booking_day;
+use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;

@@ -3,7 +3,7 @@
 use crate::pricing::{
     Calculation, CommercialLine, Discount, Fee, LineDetails, Pricing, SellingUnit, SellingUnitKind, Vat,
 };
-use goods::supply_chain::catalog::CatalogProduct;
+use goods::supply_chain::products::catalog::CatalogProduct;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use systems::logistics::records::Content;

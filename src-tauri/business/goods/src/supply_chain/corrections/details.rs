@@ -2,12 +2,12 @@
 
 use super::{add, later_counts};
 use crate::history;
-use crate::supply_chain::counts::{Stock, lot_state};
-use crate::supply_chain::expiry;
+use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::inventory::stock::product_of;
 use crate::supply_chain::lot_identity::{self, NewDelivery, carton_number, new_delivery, same_lots};
-use crate::supply_chain::lot_records::LotRecords;
-use crate::supply_chain::making::country_of;
-use crate::supply_chain::stock::product_of;
+use crate::supply_chain::lots::expiry;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::lots::making::country_of;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::{Hash, Subject};

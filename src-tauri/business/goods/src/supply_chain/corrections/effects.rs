@@ -1,12 +1,12 @@
 //! Says what a correction, count or scrap does to lots and their stock.
 
 use super::goods_of;
-use crate::supply_chain::counts::{Stock, lot_state};
-use crate::supply_chain::inbound::awaited_in;
+use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::inventory::shelves::{self, Shelf};
+use crate::supply_chain::inventory::stock::product_of;
 use crate::supply_chain::lot_identity::carton_number;
-use crate::supply_chain::receipts;
-use crate::supply_chain::shelves::{self, Shelf};
-use crate::supply_chain::stock::product_of;
+use crate::supply_chain::receiving::inbound::awaited_in;
+use crate::supply_chain::receiving::receipts;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::Subject;

@@ -3,10 +3,10 @@
 
 use super::goods_of;
 use super::replacement::Successors;
-use crate::supply_chain::booking::booking_day;
-use crate::supply_chain::counts::{Count, Stock, lot_state};
-use crate::supply_chain::lot_records::first_booked;
-use crate::supply_chain::shelves;
+use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::inventory::counts::{Count, Stock, lot_state};
+use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::lots::lot_records::first_booked;
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::{Hash, Time};

@@ -12,7 +12,7 @@ mod replacement;
 pub use details::{redate_lot, restate_lot};
 pub use effects::quantity_text;
 
-use super::counts::{Stock, lot_state};
+use super::inventory::counts::{Stock, lot_state};
 use crate::history;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;

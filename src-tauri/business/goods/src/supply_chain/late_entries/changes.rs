@@ -1,10 +1,11 @@
 //! Finds what planned records change in the movements of stock, by deriving those with and without them.
 
 use super::recount::is_count_move;
-use crate::supply_chain::booking::entry_order;
-use crate::supply_chain::counts::{Count, Stock};
-use crate::supply_chain::lot_records::LotRecords;
-use crate::supply_chain::{receipts, stock};
+use crate::supply_chain::inventory::booking::entry_order;
+use crate::supply_chain::inventory::counts::{Count, Stock};
+use crate::supply_chain::inventory::stock;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};

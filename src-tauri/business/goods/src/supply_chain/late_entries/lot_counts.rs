@@ -2,8 +2,8 @@
 //! get a record. So the count of one delivery also speaks for those that have none on that day.
 
 use super::recount::StoredCount;
-use crate::supply_chain::counts::{Stock, stock_model};
-use crate::supply_chain::shelves;
+use crate::supply_chain::inventory::counts::{Stock, stock_model};
+use crate::supply_chain::inventory::shelves;
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;

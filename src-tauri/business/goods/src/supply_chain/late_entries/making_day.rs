@@ -2,8 +2,9 @@
 //! without a day of making states its own. An earlier delivery of the same lot shows that the goods are older.
 
 use crate::supply_chain::corrections::details::blank;
-use crate::supply_chain::counts::{Stock, lot_state};
-use crate::supply_chain::{receipts, shelves};
+use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use systems::Payload;
 use systems::shared::goods::EventTime;

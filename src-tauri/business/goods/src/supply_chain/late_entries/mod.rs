@@ -11,10 +11,10 @@ mod new_stock;
 pub mod overturned;
 pub(super) mod recount;
 
-use super::booking::booking_day;
-use super::counts::{Stock, stock_model};
+use super::inventory::booking::booking_day;
+use super::inventory::counts::{Stock, stock_model};
 use super::lot_identity::carton_number;
-use super::receipts;
+use super::receiving::receipts;
 use base::error::Result;
 use base::sort::IndirectSort;
 use changes::StockChanges;

@@ -1,8 +1,8 @@
 //! Goods that were entered after a count has seen them. It could book them only under another lot or delivery.
 
 use super::recount::{self, StoredCount};
-use crate::supply_chain::counts::{Count, Stock, lot_state};
-use crate::supply_chain::shelves::shelf_number;
+use crate::supply_chain::inventory::counts::{Count, Stock, lot_state};
+use crate::supply_chain::inventory::shelves::shelf_number;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;

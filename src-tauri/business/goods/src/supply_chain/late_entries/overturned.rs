@@ -2,10 +2,10 @@
 
 use super::new_stock::{self, Arrival};
 use super::recount::{StoredCount, is_count_move};
-use crate::supply_chain::booking::entry_order;
 use crate::supply_chain::corrections::quantity_text;
-use crate::supply_chain::counts::{Count, Stock, lot_state, stock_model};
-use crate::supply_chain::shelves;
+use crate::supply_chain::inventory::booking::entry_order;
+use crate::supply_chain::inventory::counts::{Count, Stock, lot_state, stock_model};
+use crate::supply_chain::inventory::shelves;
 use base::error::{ErrorCode, Result, UserError};
 use chrono::{Datelike as _, NaiveDate};
 use ledger::{Subject, Time};

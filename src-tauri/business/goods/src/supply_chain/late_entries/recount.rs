@@ -1,9 +1,9 @@
 //! Enters a count again when the books before it have changed. What was on the shelf stays; its difference follows.
 
-use crate::supply_chain::booking::{entry_order, shifted};
-use crate::supply_chain::counts::{Count, Stock, lot_state, stock_model};
+use crate::supply_chain::inventory::booking::{entry_order, shifted};
+use crate::supply_chain::inventory::counts::{Count, Stock, lot_state, stock_model};
+use crate::supply_chain::inventory::shelves;
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
-use crate::supply_chain::shelves;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use chrono::NaiveDate;

@@ -2,8 +2,8 @@
 
 use super::index::{LotIndex, SEARCH_INDEX};
 use super::numbers::{carton_number, has_number, new_delivery};
-use crate::supply_chain::lot_numbers::stored_number;
-use crate::supply_chain::lot_records::LotRecords;
+use crate::supply_chain::lots::lot_numbers::stored_number;
+use crate::supply_chain::lots::lot_records::LotRecords;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;

@@ -5,7 +5,7 @@ use crate::undo::marks;
 use base::convert::{in_language, parse_subject};
 use base::error::Result;
 use base::i18n::Language;
-use goods::supply_chain::product_index::{Match, ProductIndex};
+use goods::supply_chain::products::product_index::{Match, ProductIndex};
 use ledger::Subject;
 use node::RowQuery;
 use systems::shared::goods::Unit;

@@ -2,9 +2,9 @@
 
 use base::error::Result;
 use formats::gazetteer::known_country;
-use goods::supply_chain::articles::shipped_product;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::lot_records::LotRecords;
+use goods::supply_chain::lots::lot_records::LotRecords;
+use goods::supply_chain::products::articles::shipped_product;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;

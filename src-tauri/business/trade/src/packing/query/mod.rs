@@ -17,7 +17,7 @@ use super::types::{Container, PackingList};
 use base::error::Result;
 use catalogue::Catalogue;
 use details::PackingDetails;
-use goods::supply_chain::expiry;
+use goods::supply_chain::lots::expiry;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::logistics::records::{Cargo, Package};

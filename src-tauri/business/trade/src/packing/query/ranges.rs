@@ -5,7 +5,7 @@ use super::details::{CartonDetails, PackingDetails};
 use crate::packing::types::{Dimensions, PackedLine, PackedRange, PackingList, RangeContent};
 use base::sort::IndirectSort;
 use formats::carton_marks::CartonMark;
-use goods::supply_chain::lot_numbers::plain_number;
+use goods::supply_chain::lots::lot_numbers::plain_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::{Package, count_packages};

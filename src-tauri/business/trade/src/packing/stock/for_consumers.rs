@@ -3,10 +3,10 @@
 use super::{Catalogue, Stock, StockLot};
 use base::error::Result;
 use base::sort::IndirectSort;
-use goods::supply_chain::event_shipments::{self, ShippedByEvents};
+use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
+use goods::supply_chain::inventory::stock::on_hand;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::lot_records::LotRecords;
-use goods::supply_chain::stock::on_hand;
+use goods::supply_chain::lots::lot_records::LotRecords;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::goods::Unit;

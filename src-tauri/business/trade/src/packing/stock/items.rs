@@ -2,8 +2,8 @@
 
 use super::{Cartons, Catalogue, Stock, StockLot, lot_origin};
 use base::error::Result;
-use goods::supply_chain::items::{self, FreeItem, PIECE};
-use goods::supply_chain::picking::Priority;
+use goods::supply_chain::inventory::items::{self, FreeItem, PIECE};
+use goods::supply_chain::inventory::picking::Priority;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::query::names::number_of;

@@ -2,8 +2,8 @@
 
 use super::{Stock, StockLot};
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::recall_cases;
-use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
 use workspace::signing::late_entry::{self, LaterCount};

@@ -6,7 +6,7 @@ use super::table::{NUMBER, TEXT, Table, WIDE, text};
 use super::wording::Languages;
 use crate::packing::types::{Dimensions, PackedRange, PackingList, RangeContent};
 use crate::pricing::{SellingUnit, SellingUnitKind};
-use goods::supply_chain::lot_numbers::plain_number;
+use goods::supply_chain::lots::lot_numbers::plain_number;
 use ledger::Subject;
 use print::format::LocaleFormat;
 use print::page::{Cell, Style};

@@ -11,7 +11,7 @@ use workspace::query::timeline::{self, DecodedRecord};
 
 /// When the processing of an output first entered the books. A replacement keeps the place of its original among the
 /// counts, unless it is dated later.
-pub(super) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: Time, at: Time) -> Result<Time> {
+pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: Time, at: Time) -> Result<Time> {
     let waiting = pending.unconfirmed(output)?.into_iter();
     let waiting = waiting.filter(|decoded| matches!(decoded.payload, Payload::Processed(_)));
     let confirmed = history::of_kinds(pending.workspace, output, &[KindId::Processed])?;
@@ -30,9 +30,9 @@ pub struct LotRecords {
     pub at: EventTime,
     /// The supplier that made it, after corrections.
     pub maker: Option<PartyRef>,
-    pub(super) founding: DecodedRecord,
+    pub(crate) founding: DecodedRecord,
     /// Its corrections, inspections, counts and scrap, oldest first.
-    pub(super) later: Vec<DecodedRecord>,
+    pub(crate) later: Vec<DecodedRecord>,
     corrections: Corrections,
 }
 

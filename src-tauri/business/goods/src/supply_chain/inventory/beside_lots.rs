@@ -3,8 +3,9 @@
 //! Both stand beside the balances. Counts work on loose pieces, and an event may repeat a shipment.
 
 use super::counts::stock_model;
+use super::event_shipments;
 use super::items::{self, WITH_ITEMS};
-use super::{event_shipments, received_items};
+use crate::supply_chain::receiving::received_items;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
@@ -15,13 +16,13 @@ use workspace::query::pending::PendingView;
 
 /// The figures of a product, with a quantity for each lot that has any.
 #[derive(Default)]
-pub(super) struct BesideLots {
+pub(crate) struct BesideLots {
     pub items: Vec<Quantity>,
     pub shipped_by_events: Vec<Quantity>,
 }
 
 /// The single items with us, by product: for one product or lot, or else for all.
-pub(super) fn items_held(
+pub(crate) fn items_held(
     workspace: &Workspace,
     goods: Option<&Subject>,
     past_day: Option<NaiveDate>,
@@ -57,7 +58,7 @@ pub(super) fn items_held(
 }
 
 /// By product, for one product or lot or else for all.
-pub(super) fn read(
+pub(crate) fn read(
     workspace: &Workspace,
     goods: Option<&Subject>,
     past_day: Option<NaiveDate>,

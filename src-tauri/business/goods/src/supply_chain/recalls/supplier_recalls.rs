@@ -1,7 +1,7 @@
 //! Finds our lots of the goods that a supplier on another ledger recalls.
 
-use super::lot_identity::{Identity, LotIndex, Matches};
-use super::suppliers::{Articles, Deliveries, SupplierNotice};
+use crate::supply_chain::lot_identity::{Identity, LotIndex, Matches};
+use crate::supply_chain::receiving::suppliers::{Articles, Deliveries, SupplierNotice};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;

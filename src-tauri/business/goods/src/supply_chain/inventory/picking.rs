@@ -1,11 +1,14 @@
 //! Says which stocks an order, a parcel or a processing may take, and in which order.
 
-use super::blocking::{recalled_at, suspected_at};
 use super::counts::{Stock, stock_model};
-use super::inbound::awaited_in;
-use super::late_entries::lot_counts::LotCounts;
-use super::late_entries::making_day;
-use super::{expiry, late_entries, receipts, shelves, stock};
+use super::{shelves, stock};
+use crate::supply_chain::late_entries;
+use crate::supply_chain::late_entries::lot_counts::LotCounts;
+use crate::supply_chain::late_entries::making_day;
+use crate::supply_chain::lots::expiry;
+use crate::supply_chain::recalls::blocking::{recalled_at, suspected_at};
+use crate::supply_chain::receiving::inbound::awaited_in;
+use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use base::sort::IndirectSort;
 use chrono::NaiveDate;

@@ -1,9 +1,9 @@
 //! Sealed details about suppliers on other ledgers: which of our lots came from theirs, and their recall notices.
 
-use super::lot_identity::has_number;
-use super::lot_records::LotRecords;
-use super::recall_types::{RecallStatus, RecallTerms};
 use crate::serials::query::{item_subject, product_of};
+use crate::supply_chain::lot_identity::has_number;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::recalls::recall_types::{RecallStatus, RecallTerms};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};

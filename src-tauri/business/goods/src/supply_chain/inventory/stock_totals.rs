@@ -1,8 +1,8 @@
 //! Adds up the stock of whole products.
 
 use super::beside_lots::items_held;
-use super::blocking::blocked_now;
 use super::counts::stock_model;
+use crate::supply_chain::recalls::blocking::blocked_now;
 use base::error::Result;
 use ledger::Subject;
 use node::model::StockBalance;
@@ -70,7 +70,8 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
         let mut under_recall = total(balances, recalled);
         if let Some(first) = items.first() {
             let own = without_collecting(|| super::items::recalled(&PendingView::new(workspace), product))?;
-            let amount = own + without_collecting(|| super::received_items::recalled(workspace, product))?;
+            let amount = own
+                + without_collecting(|| crate::supply_chain::receiving::received_items::recalled(workspace, product))?;
             under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, first.unit)));
         }
         totals.push(ProductTotals {

@@ -34,7 +34,7 @@ pub fn maker(goods: &Subject, founding: Option<&Payload>) -> Option<PartyRef> {
 }
 
 /// The country of a place, in which goods that were processed there originate.
-pub(super) fn country_of(place: &Place) -> Option<String> {
+pub(crate) fn country_of(place: &Place) -> Option<String> {
     let coded = place.locode.as_deref().and_then(|locode| locode.get(..2));
     coded.or(place.country.as_deref()).map(str::to_owned)
 }

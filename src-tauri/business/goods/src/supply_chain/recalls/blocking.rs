@@ -1,9 +1,9 @@
 //! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched.
 
-use super::lot_identity::{carton_number, same_lots};
-use super::lot_records::LotRecords;
 use super::recall_cases;
 use super::recall_types::RecallStatus;
+use crate::supply_chain::lot_identity::{carton_number, same_lots};
+use crate::supply_chain::lots::lot_records::LotRecords;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -37,7 +37,7 @@ impl Details for CarriesRecalled {
 }
 
 /// The refusal of a record that would move recalled goods on. `earlier` are the records signed together with it.
-pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
     // Under set 1 a shipment could not be exempted.
     if workspace.node.rule_status().current < RuleSet::Two {
         return Ok(None);
@@ -115,7 +115,7 @@ pub fn suspected_at<'a>(
 }
 
 /// Those of these goods that are recalled or suspected now.
-pub(super) fn blocked_now<'a>(
+pub(crate) fn blocked_now<'a>(
     workspace: &Workspace,
     goods: impl Iterator<Item = &'a Subject>,
 ) -> Result<BTreeSet<Subject>> {
@@ -172,7 +172,7 @@ fn other_deliveries(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>
 }
 
 /// Those of these goods that are among `named`, or made from them.
-pub(super) fn stemming_from<'a>(
+pub(crate) fn stemming_from<'a>(
     pending: &PendingView<'_>,
     goods: impl IntoIterator<Item = &'a Subject>,
     named: &BTreeSet<Subject>,

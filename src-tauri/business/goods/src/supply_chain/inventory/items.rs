@@ -1,8 +1,8 @@
 //! Finds which of our own single items are with us, and which of them a packing may take.
 
-use super::blocking::blocked_now;
 use super::booking::booking_day;
-use super::expiry;
+use crate::supply_chain::lots::expiry;
+use crate::supply_chain::recalls::blocking::blocked_now;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
@@ -16,7 +16,7 @@ use workspace::query::pending::PendingView;
 use workspace::read_model::Role;
 
 /// Our lots that have single items, under their product and under the empty target.
-pub(super) const WITH_ITEMS: Role = Role::new("lot-with-items", &["lot"]);
+pub(crate) const WITH_ITEMS: Role = Role::new("lot-with-items", &["lot"]);
 /// One item, in millionths.
 pub const PIECE: i64 = 1_000_000;
 
@@ -79,7 +79,7 @@ fn items_of(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Subject>> {
 
 /// The millionths of a lot that are with us as items at the end of a day, and those that are not. As in the lot's
 /// balance, they count as items from its making on.
-pub(super) fn held_and_sent(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<(i64, i64)> {
+pub(crate) fn held_and_sent(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<(i64, i64)> {
     let state = pending.signed_state(lot)?;
     let is_ours = lot.owner() == Some(pending.workspace.party());
     if !is_ours || !matches!(state.as_deref(), Some(State::Lot(made)) if made.singled > 0 && day_of(made.at) <= day) {
@@ -99,7 +99,7 @@ pub(super) fn held_and_sent(pending: &PendingView<'_>, lot: &Subject, day: Naive
 }
 
 /// The millionths of our items of a product that are with us and under a recall.
-pub(super) fn recalled(pending: &PendingView<'_>, product: &Subject) -> Result<i64> {
+pub(crate) fn recalled(pending: &PendingView<'_>, product: &Subject) -> Result<i64> {
     let workspace = pending.workspace;
     let lots = WITH_ITEMS.subjects(workspace, product.as_str())?;
     let blocked = blocked_now(workspace, lots.iter())?;

@@ -1,7 +1,7 @@
 //! Groups stocks as a clerk finds them: by product and the number on the carton, whichever delivery brought them.
 
 use super::counts::{Stock, lot_state, stock_model};
-use super::lot_identity::carton_number;
+use crate::supply_chain::lot_identity::carton_number;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
@@ -13,7 +13,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
 /// The stocks of a product that bear one number.
-pub(super) struct Shelf {
+pub(crate) struct Shelf {
     pub number: String,
     pub unit: Unit,
     pub balances: Vec<StockBalance>,
@@ -22,13 +22,13 @@ pub(super) struct Shelf {
 }
 
 impl Shelf {
-    pub(super) fn holds(&self, lot: &Subject) -> bool {
+    pub(crate) fn holds(&self, lot: &Subject) -> bool {
         self.balances.iter().any(|balance| balance.lot == *lot) || self.on_hand.iter().any(|stock| stock.lot == *lot)
     }
 }
 
 /// Whether a stock is here, or was before it was spent.
-pub(super) const fn has_arrived(balance: &StockBalance) -> bool {
+pub(crate) const fn has_arrived(balance: &StockBalance) -> bool {
     balance.in_transit == 0 && balance.awaiting_delivery == 0
 }
 
@@ -105,12 +105,12 @@ pub fn labelled_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<Subject>
 }
 
 /// The number under which a clerk finds the goods of a lot.
-pub(super) fn shelf_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
+pub(crate) fn shelf_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
     carton_number(pending, &labelled_lot(pending, lot)?)
 }
 
 /// The stocks at the end of a past day, of one product or all. One delivery may be negative: only a lot's sum is real.
-pub(super) fn balances_on(
+pub(crate) fn balances_on(
     workspace: &Workspace,
     product: Option<&Subject>,
     day: NaiveDate,
@@ -126,7 +126,7 @@ pub(super) fn balances_on(
 }
 
 /// The stocks of a product of which something is left now, or was at the end of a day.
-pub(super) fn balances(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
+pub(crate) fn balances(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Vec<StockBalance>> {
     match day {
         Some(day) => balances_on(workspace, Some(product), day),
         None => Ok(stock_model(workspace)?.stock_balances(product, false)?),
@@ -134,7 +134,7 @@ pub(super) fn balances(workspace: &Workspace, product: &Subject, day: Option<Nai
 }
 
 /// All deliveries of the lot of a stock that have arrived, also spent ones. They cover their surplus lots.
-pub(super) fn deliveries(workspace: &Workspace, stock: &Stock) -> Result<BTreeSet<Stock>> {
+pub(crate) fn deliveries(workspace: &Workspace, stock: &Stock) -> Result<BTreeSet<Stock>> {
     let model = stock_model(workspace)?;
     let pending = PendingView::new(workspace);
     let mut found = BTreeSet::new();
@@ -152,7 +152,7 @@ pub(super) fn deliveries(workspace: &Workspace, stock: &Stock) -> Result<BTreeSe
 }
 
 /// The product under which a stock is kept.
-pub(super) fn product_of(model: ReadModel<'_>, stock: &Stock) -> Result<Option<Subject>> {
+pub(crate) fn product_of(model: ReadModel<'_>, stock: &Stock) -> Result<Option<Subject>> {
     let mut all = model.stock_balances(&stock.lot, true)?.into_iter();
     Ok(all
         .find(|balance| balance.received_in == stock.received_in)
@@ -160,7 +160,7 @@ pub(super) fn product_of(model: ReadModel<'_>, stock: &Stock) -> Result<Option<S
 }
 
 /// Groups the stocks of one product, by number.
-pub(super) fn group(pending: &PendingView<'_>, balances: Vec<StockBalance>) -> Result<Vec<Shelf>> {
+pub(crate) fn group(pending: &PendingView<'_>, balances: Vec<StockBalance>) -> Result<Vec<Shelf>> {
     let mut shelves = BTreeMap::new();
     for balance in balances {
         let stock = Stock::new(&balance.lot, balance.received_in.as_ref()).counted_with(pending)?;

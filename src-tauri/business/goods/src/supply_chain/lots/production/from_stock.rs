@@ -2,14 +2,14 @@
 
 use super::{Batch, LotMaterial, typed};
 use crate::serials::query::product_of;
-use crate::supply_chain::articles::units_fit;
-use crate::supply_chain::booking::booking_day;
-use crate::supply_chain::counts::Stock;
-use crate::supply_chain::expiry;
+use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::inventory::counts::Stock;
+use crate::supply_chain::inventory::picking::{self, Candidate, Obstacle};
+use crate::supply_chain::inventory::shelves::labelled_lot;
 use crate::supply_chain::late_entries::making_day;
 use crate::supply_chain::lot_identity::{carton_number, has_number};
-use crate::supply_chain::picking::{self, Candidate, Obstacle};
-use crate::supply_chain::shelves::labelled_lot;
+use crate::supply_chain::lots::expiry;
+use crate::supply_chain::products::articles::units_fit;
 use base::error::{ErrorCode, Result};
 use ledger::Time;
 use serde_json::{Value, json};

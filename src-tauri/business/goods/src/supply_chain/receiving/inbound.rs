@@ -1,8 +1,8 @@
 //! Tells bought-in lots that are still under way from stock on hand. They exist from the supplier's file on, so that
 //! its recall finds them.
 
-use super::counts::Stock;
 use super::receipts::Receipts;
+use crate::supply_chain::inventory::counts::Stock;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
@@ -63,7 +63,7 @@ pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Su
 }
 
 /// Goods may be sold afloat, or their receipt entered late, so using them is not refused.
-pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let pending = PendingView::new(signing.workspace);
     let mut shipments = BTreeSet::new();
     let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();

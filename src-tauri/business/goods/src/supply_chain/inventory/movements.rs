@@ -1,9 +1,11 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
+use super::beside_lots;
 use super::counts::Stock;
-use super::lot_identity::carton_number;
 use super::stock_totals::sum_by_unit;
-use super::{beside_lots, blocking, receipts};
+use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::recalls::blocking;
+use crate::supply_chain::receiving::receipts;
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
@@ -220,7 +222,7 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
     })
 }
 
-pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
+pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
     let found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
     let pending = PendingView::new(workspace);
@@ -259,7 +261,7 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     })
 }
 
-pub(super) fn page(workspace: &Workspace, goods: &Subject, offset: u32) -> Result<StockMovements> {
+pub(crate) fn page(workspace: &Workspace, goods: &Subject, offset: u32) -> Result<StockMovements> {
     movements(workspace, goods, offset, PAGE_SIZE)
 }
 
@@ -307,7 +309,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     })
 }
 
-pub(super) fn export(workspace: &Workspace, goods: &Subject, language: &str) -> Result<GeneratedFile> {
+pub(crate) fn export(workspace: &Workspace, goods: &Subject, language: &str) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
     let rows = movements(workspace, goods, 0, u32::MAX)?.rows;
     let bytes = workbook(&rows, language).map_err(UserError::bad_reply)?;

@@ -2,7 +2,7 @@
 //!
 //! A member's lot names the member's product for good, so whoever groups goods by product asks here.
 
-use super::suppliers::{Articles, as_first_known, foreign_key, own_subject};
+use crate::supply_chain::receiving::suppliers::{Articles, as_first_known, foreign_key, own_subject};
 use base::error::Result;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ use workspace::records::shape::Shape;
 /// Our article number for one product of a member; none if the tie was removed. It overrides what the member's files
 /// have left. Each product has details of its own, so that two computers keep each other's entries.
 #[derive(Serialize, Deserialize)]
-pub(super) struct OurArticle {
+pub(crate) struct OurArticle {
     /// Names the member's product in the notice of a conflict.
     product: Option<Subject>,
     number: Option<String>,
@@ -36,7 +36,7 @@ impl Details for OurArticle {
 
 /// The product that we last ordered from one member for one of ours.
 #[derive(Serialize, Deserialize)]
-pub(super) struct OrderedAs(Subject);
+pub(crate) struct OrderedAs(Subject);
 
 impl Details for OrderedAs {
     const NAME: &'static str = "ordered_as";

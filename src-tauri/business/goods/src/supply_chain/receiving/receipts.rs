@@ -3,10 +3,10 @@
 //! The ledger's balance of a stock is an upper bound. The lines are sealed details of the shipment, which the buyer can
 //! write whoever owns it, and before it is delivered. Amounts are millionths of the lot's unit.
 
-use super::counts::{Stock, lot_state};
 use super::inbound::ArrivesIn;
 use super::rejected;
 use crate::history;
+use crate::supply_chain::inventory::counts::{Stock, lot_state};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -52,7 +52,7 @@ pub struct Receipt {
 
 /// Each record replaces only the receipt of its own order, so two clerks do not overwrite each other.
 #[derive(Serialize, Deserialize)]
-pub(super) struct StoredReceipt {
+pub(crate) struct StoredReceipt {
     receipt: Receipt,
     /// When its first version was entered, which places it among the moves of its day.
     entered: Time,
@@ -68,7 +68,7 @@ impl Details for StoredReceipt {
 
 /// Details about a lot of ours that no file has advised: the shipment whose receipt names it.
 #[derive(Serialize, Deserialize)]
-pub(super) struct ReceivedWith(Subject);
+pub(crate) struct ReceivedWith(Subject);
 
 impl Details for ReceivedWith {
     const NAME: &'static str = "received_with";
@@ -93,10 +93,10 @@ pub fn versions<T: Details>(pending: &PendingView<'_>, about: &Subject) -> Resul
 
 /// The receipts of one shipment.
 #[derive(Default)]
-pub(super) struct Receipts(BTreeMap<Subject, StoredReceipt>);
+pub(crate) struct Receipts(BTreeMap<Subject, StoredReceipt>);
 
 /// What all receipts say of one stock.
-pub(super) struct Finding {
+pub(crate) struct Finding {
     pub at: EventTime,
     pub entered: Time,
     pub missing: i64,
@@ -105,7 +105,7 @@ pub(super) struct Finding {
 }
 
 impl Receipts {
-    pub(super) fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Self> {
+    pub(crate) fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Self> {
         let mut newest = BTreeMap::new();
         for stored in versions::<StoredReceipt>(pending, shipment)? {
             newest.insert(stored.receipt.order.clone(), stored);
@@ -121,12 +121,12 @@ impl Receipts {
             .filter(|(_, line)| line.lot == stock.lot && line.received_in == stock.received_in)
     }
 
-    pub(super) fn names(&self, stock: &Stock) -> bool {
+    pub(crate) fn names(&self, stock: &Stock) -> bool {
         self.lines(stock).next().is_some()
     }
 
     /// `sent` is what the ledger opened the stock with.
-    pub(super) fn finding(
+    pub(crate) fn finding(
         &self,
         pending: &PendingView<'_>,
         stock: &Stock,

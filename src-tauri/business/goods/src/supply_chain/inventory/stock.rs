@@ -4,13 +4,13 @@
 //! None of them reads the lot, so its 3,000th packing derives one shipment and costs what the first did. Items are not
 //! derived; they leave their lot in one move.
 
-use super::arrival::Delivery;
-use super::articles::stock_product;
 use super::booking::{booking_day, closes_day, entry_order};
 use super::counts::Stock;
 use super::items::WITH_ITEMS;
-use super::lot_records::{LotRecords, first_booked};
-use super::{inbound, receipts, received_items};
+use crate::supply_chain::lots::lot_records::{LotRecords, first_booked};
+use crate::supply_chain::products::articles::stock_product;
+use crate::supply_chain::receiving::arrival::Delivery;
+use crate::supply_chain::receiving::{inbound, receipts, received_items};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -37,7 +37,7 @@ use workspace::read_model::{self, Derivation, Role};
 use workspace::reads::if_here;
 
 /// Our own lots and products, under the name of their type.
-pub(super) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
+pub(crate) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
 /// What makes our stock of a lot or product differ from its owner's balance: the shipments that brought it to us,
 /// returns included, and a lot of ours of which a part was missing or rejected.
 const RECEIVED: Role = Role::new("received-goods", &["shipment", "lot"]);
@@ -236,7 +236,7 @@ pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<Rec
     }))
 }
 
-pub(super) fn product_of(lot: &LotState) -> Option<&Subject> {
+pub(crate) fn product_of(lot: &LotState) -> Option<&Subject> {
     lot.links.iter().find(|link| link.type_name() == "product")
 }
 
@@ -391,7 +391,7 @@ fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[Decod
 }
 
 /// The moves of one of our lots. If its records cannot be read, its state still gives their sum.
-pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: Option<&LotRecords>) -> Result<()> {
+pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: Option<&LotRecords>) -> Result<()> {
     if lot.undone {
         return Ok(());
     }
@@ -455,7 +455,7 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
 }
 
 /// The moves of a reservation, until a packing or processing takes them over.
-pub(super) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
     let state = derivation.pending.signed_state(derivation.subject)?;
     if !matches!(state.as_deref(), Some(State::Reservation(reservation)) if reservation.is_open()) {
         return Ok(());
@@ -475,7 +475,7 @@ pub(super) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 /// What we have packed into a shipment, and what it brings to us.
-pub(super) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation {
         workspace,
         pending,

@@ -1,9 +1,9 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
 
-use super::lot_identity::carton_number;
-use super::suppliers::foreign_key;
 use crate::history;
 use crate::publications::{self, Publication};
+use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::receiving::suppliers::foreign_key;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
@@ -51,7 +51,7 @@ pub fn change(lot: &Subject, day: Option<NaiveDate>) -> Change {
 
 /// The date that we have read on the cartons of another firm's lot. It counts while that firm publishes none.
 #[derive(Serialize, Deserialize)]
-pub(super) struct CartonExpiry {
+pub(crate) struct CartonExpiry {
     /// Names the lot in the notice of a conflict.
     lot: Option<Subject>,
     day: Option<String>,
@@ -141,7 +141,7 @@ pub fn effect(pending: &PendingView<'_>, code: &str, lot: &Subject, day: NaiveDa
 }
 
 /// Notes the expired lots among the stocks that a subject has opened.
-pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let pending = derivation.pending;
     for opening in derivation.stock_moves().iter().filter(|moved| moved.product.is_some()) {
         let is_spent = opening.received_in.is_none()

@@ -1,9 +1,9 @@
 //! Counts the single items that other firms have delivered to us. A receipt says how many it accepts, but not which.
 
-use super::articles::stock_product;
-use super::blocking::blocked_now;
-use super::booking::booking_day;
-use super::items::PIECE;
+use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::inventory::items::PIECE;
+use crate::supply_chain::products::articles::stock_product;
+use crate::supply_chain::recalls::blocking::blocked_now;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use chrono::NaiveDate;
@@ -57,7 +57,7 @@ pub fn derive_unaccepted(derivation: &Derivation<'_>, product: &Subject, deliver
     );
 }
 
-pub(super) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, records: &[DecodedRecord]) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, records: &[DecodedRecord]) -> Result<()> {
     let pending = derivation.pending;
     let us = derivation.workspace.party();
     let has_arrived = shipment.consignee == PartyRef::Party(us) && shipment.is_with_consignee();
@@ -137,7 +137,7 @@ fn of_product(workspace: &Workspace, product: &str, past_day: Option<NaiveDate>)
 }
 
 /// The millionths that we hold of a product under a recall. In doubt, the recalled items are the accepted ones.
-pub(super) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> {
+pub(crate) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> {
     let mut arrived = BTreeMap::<Subject, Vec<Subject>>::new();
     let mut sent = BTreeMap::<Subject, BTreeSet<Subject>>::new();
     for related in NAMED.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
@@ -166,7 +166,7 @@ pub(super) fn recalled(workspace: &Workspace, product: &Subject) -> Result<i64> 
 }
 
 /// The millionths that we have accepted and still hold, of one product or of all that have any.
-pub(super) fn held(
+pub(crate) fn held(
     workspace: &Workspace,
     only: Option<&Subject>,
     past_day: Option<NaiveDate>,

@@ -2,9 +2,9 @@
 
 mod from_stock;
 
-use super::counts::Stock;
 use super::expiry;
-use super::lot_identity::entered_lot;
+use crate::supply_chain::inventory::counts::Stock;
+use crate::supply_chain::lot_identity::entered_lot;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
@@ -138,7 +138,7 @@ pub(crate) fn review_lot(
 }
 
 /// Reviews a processing with the expiry dates of its outputs, by their numbers.
-pub(super) fn review_processing(
+pub(crate) fn review_processing(
     workspace: &Workspace,
     processing: Processed,
     expires: &BTreeMap<String, String>,

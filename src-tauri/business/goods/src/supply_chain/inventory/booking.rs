@@ -14,7 +14,7 @@ const CLOSING_MILLIS: i64 = 1_000;
 /// A century, which sorts such a count behind the time at which any movement was signed.
 const AFTER_ALL_MILLIS: i64 = 100 * 365 * 86_400_000;
 
-pub(super) fn shifted(at: &EventTime, millis: i64) -> EventTime {
+pub(crate) fn shifted(at: &EventTime, millis: i64) -> EventTime {
     EventTime {
         time: at.time.plus_millis(millis),
         zone: at.zone.clone(),
@@ -22,11 +22,11 @@ pub(super) fn shifted(at: &EventTime, millis: i64) -> EventTime {
 }
 
 /// The time of the first count that closes a day.
-pub(super) fn closing_time(day: NaiveDate) -> Result<EventTime> {
+pub(crate) fn closing_time(day: NaiveDate) -> Result<EventTime> {
     Ok(shifted(&start_of(day.succ_opt().unwrap_or(day))?, -CLOSING_MILLIS))
 }
 
-pub(super) fn closes_day(at: &EventTime) -> bool {
+pub(crate) fn closes_day(at: &EventTime) -> bool {
     day_of_event(&shifted(at, CLOSING_MILLIS)) != day_of_event(at)
 }
 

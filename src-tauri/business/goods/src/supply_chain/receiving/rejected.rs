@@ -3,10 +3,10 @@
 //! On the ledger they leave as accepted goods do. A sealed note says that they were the rejected ones, and counts only
 //! as far as the packing or scrap stands, so voiding that blocks them again.
 
-use super::booking::entry_order;
-use super::counts::{Stock, lot_state};
-use super::lot_identity::carton_number;
 use super::receipts;
+use crate::supply_chain::inventory::booking::entry_order;
+use crate::supply_chain::inventory::counts::{Stock, lot_state};
+use crate::supply_chain::lot_identity::carton_number;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,7 @@ pub enum Disposal {
 
 /// Details about the shipment that brought the goods. Every version counts.
 #[derive(Serialize, Deserialize)]
-pub(super) struct DisposalNote {
+pub(crate) struct DisposalNote {
     lot: Subject,
     disposal: Disposal,
     millionths: i64,
@@ -72,7 +72,7 @@ pub fn noted(pending: &PendingView<'_>, delivery: &Subject, stock: &Stock) -> Re
 }
 
 /// The records that note the disposals of a lot of ours for the one that replaces it.
-pub(super) fn pass_on(
+pub(crate) fn pass_on(
     workspace: &Workspace,
     delivery: &Subject,
     lot: &Subject,
@@ -86,7 +86,7 @@ pub(super) fn pass_on(
 }
 
 /// Rejected goods that have left.
-pub(super) struct Departure {
+pub(crate) struct Departure {
     pub at: EventTime,
     /// The place of the packing or scrap among the moves of its day.
     pub signed: Time,
@@ -136,7 +136,7 @@ fn booked(pending: &PendingView<'_>, stock: &Stock, disposal: &Disposal) -> Resu
 }
 
 /// How the rejected goods of a stock have left, up to `rejected` in all.
-pub(super) fn departures(
+pub(crate) fn departures(
     pending: &PendingView<'_>,
     delivery: &Subject,
     stock: &Stock,
@@ -190,7 +190,7 @@ fn taken_earlier(workspace: &Workspace, stock: &Stock, earlier: &[Record]) -> Re
 }
 
 /// The refusal of a record that takes missing or rejected goods. `earlier` are the records signed together with it.
-pub(super) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
     let disposal = match payload {
         Payload::Packed(packed) => Some(Disposal::Return(packed.shipment.clone())),
         Payload::StockAdjusted(entry) if entry.reason == AdjustmentReason::Scrap => {

@@ -2,11 +2,11 @@
 
 use super::booking::booking_day;
 use super::counts::{Count, Stock, lot_state, stock_model};
-use super::late_entries::lot_counts::LotCounts;
-use super::late_entries::making_day;
-use super::late_entries::recount::{self, StoredCount};
-use super::lot_identity::carton_number;
 use super::shelves::{self, Shelf};
+use crate::supply_chain::late_entries::lot_counts::LotCounts;
+use crate::supply_chain::late_entries::making_day;
+use crate::supply_chain::late_entries::recount::{self, StoredCount};
+use crate::supply_chain::lot_identity::carton_number;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -57,7 +57,7 @@ impl StockEntryLine {
     fn amount(&self, workspace: &Workspace) -> Result<i64> {
         let unit = lot_state(workspace, &self.lot)?.unit;
         let typed = &self.quantity;
-        if super::articles::units_fit(typed.unit, unit) && typed.millionths().is_some() {
+        if crate::supply_chain::products::articles::units_fit(typed.unit, unit) && typed.millionths().is_some() {
             Ok(typed.millionths_in(unit))
         } else {
             Err(ErrorCode::StockQuantity.with("value", number_of(&self.lot)))
@@ -302,7 +302,7 @@ impl Sheet<'_> {
 }
 
 /// Reviews counts or scrap.
-pub(super) fn review(
+pub(crate) fn review(
     workspace: &Workspace,
     reason: AdjustmentReason,
     lines: &[StockEntryLine],

@@ -2,9 +2,9 @@
 //!
 //! The ledger's balance includes missing and rejected goods, so it lets two computers that are apart take them.
 
-use super::corrections::quantity_text;
-use super::counts::{Stock, stock_model};
-use super::shelves;
+use crate::supply_chain::corrections::quantity_text;
+use crate::supply_chain::inventory::counts::{Stock, stock_model};
+use crate::supply_chain::inventory::shelves;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -32,7 +32,7 @@ fn excess_of(workspace: &Workspace, stock: &Stock) -> Result<i64> {
     }
 }
 
-pub(super) fn derive(derivation: &Derivation<'_>, stock: &Stock, shipment: &Subject, unit: Unit) -> Result<()> {
+pub(crate) fn derive(derivation: &Derivation<'_>, stock: &Stock, shipment: &Subject, unit: Unit) -> Result<()> {
     let excess = excess_of(derivation.workspace, stock)?;
     if excess > 0 {
         let mut entry = home_entry("stock-overdrawn", None, None, &[("shipment", number_of(shipment))]);

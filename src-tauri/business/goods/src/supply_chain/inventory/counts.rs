@@ -3,12 +3,12 @@
 //! A surplus lot lies on the same shelf and carries the same labels as the lot with which it was found, so a count of
 //! that lot covers both. Otherwise counting it again would find the surplus again.
 
-use super::articles::stock_product;
 use super::booking::{booking_day, closing_time, shifted};
-use super::lot_identity::carton_number;
-use super::lot_records::LotRecords;
-use super::receipts::withheld;
 use super::stock::product_of;
+use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::products::articles::stock_product;
+use crate::supply_chain::receiving::receipts::withheld;
 use crate::{history, serials};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
@@ -44,23 +44,23 @@ pub struct Stock {
 
 /// A count, in millionths of the lot's unit.
 #[derive(Clone)]
-pub(super) struct Count {
+pub(crate) struct Count {
     pub counted: i64,
     pub booked: i64,
     pub at: EventTime,
 }
 
 impl Count {
-    pub(super) fn day(&self) -> NaiveDate {
+    pub(crate) fn day(&self) -> NaiveDate {
         booking_day(&self.at)
     }
 
     /// What it found beyond the books; negative for a shortage.
-    pub(super) const fn difference(&self) -> i64 {
+    pub(crate) const fn difference(&self) -> i64 {
         self.counted - self.booked
     }
 
-    pub(super) fn of(entry: &StockAdjusted) -> Option<Self> {
+    pub(crate) fn of(entry: &StockAdjusted) -> Option<Self> {
         Some(Self {
             counted: entry.counted.as_ref()?.millionths()?,
             booked: entry.booked.as_ref()?.millionths()?,
@@ -70,7 +70,7 @@ impl Count {
 }
 
 /// The read model with current stocks. It does not see the steps of a planned correction.
-pub(super) fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
+pub(crate) fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
     read_model::current(workspace, &["lot", "shipment", "reservation"])
 }
 
@@ -90,7 +90,7 @@ impl Stock {
         }
     }
 
-    pub(super) fn of(entry: &StockAdjusted) -> Self {
+    pub(crate) fn of(entry: &StockAdjusted) -> Self {
         Self::new(&entry.lot, entry.received_in.as_ref())
     }
 
@@ -126,7 +126,7 @@ impl Stock {
     }
 
     /// Its surplus lots with what is left of each, oldest first.
-    pub(super) fn surplus_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, i64)>> {
+    pub(crate) fn surplus_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, i64)>> {
         let entries = self.entries(&PendingView::new(workspace))?.into_iter();
         let mut found = Vec::new();
         for lot in entries.filter_map(|(_, entry)| entry.surplus) {
@@ -137,14 +137,14 @@ impl Stock {
     }
 
     /// What is usable of it and its surplus lots.
-    pub(super) fn total(&self, workspace: &Workspace) -> Result<i64> {
+    pub(crate) fn total(&self, workspace: &Workspace) -> Result<i64> {
         let surplus = self.surplus_lots(workspace)?.into_iter().map(|(_, left)| left);
         let usable = self.holding(workspace)?.0 - withheld(&PendingView::new(workspace), self)?.total();
         Ok(surplus.fold(usable, i64::saturating_add))
     }
 
     /// What has changed [`Self::total`] on a day or later.
-    pub(super) fn moves_since(
+    pub(crate) fn moves_since(
         &self,
         workspace: &Workspace,
         model: ReadModel<'_>,
@@ -158,7 +158,7 @@ impl Stock {
     }
 
     /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
-    pub(super) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
+    pub(crate) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
         let state = pending.signed_state(&self.lot)?;
         if self.received_in.is_none() && matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some()) {
             for decoded in history::standing(pending, &self.lot, &[KindId::StockAdjusted])? {
@@ -172,7 +172,7 @@ impl Stock {
         Ok(self.clone())
     }
 
-    pub(super) fn entry(
+    pub(crate) fn entry(
         &self,
         workspace: &Workspace,
         reason: AdjustmentReason,
@@ -205,7 +205,10 @@ impl Stock {
             None => LotRecords::read(&PendingView::new(workspace), &self.lot)?.map(|records| records.place),
         };
         let place = place.ok_or_else(unknown)?;
-        let origin = state.origin.clone().or_else(|| super::making::country_of(&place));
+        let origin = state
+            .origin
+            .clone()
+            .or_else(|| crate::supply_chain::lots::making::country_of(&place));
         let stem = number.chars().take(STEM_CHARS).collect::<String>();
         let mut suffix = 0_u32;
         loop {
@@ -290,7 +293,7 @@ impl Stock {
     }
 
     /// Adds the records of a count.
-    pub(super) fn count(
+    pub(crate) fn count(
         &self,
         workspace: &Workspace,
         steps: &mut Correction,
@@ -305,7 +308,7 @@ impl Stock {
     }
 
     /// Adds its share of what a count of its whole lot has found. That states no total of this delivery.
-    pub(super) fn add_share(
+    pub(crate) fn add_share(
         &self,
         workspace: &Workspace,
         steps: &mut Correction,
@@ -320,7 +323,7 @@ impl Stock {
     }
 
     /// The end of a past day, but after its like entries of that day. Scrap comes before the counts that close it.
-    pub(super) fn time_on(&self, workspace: &Workspace, day: NaiveDate, reason: AdjustmentReason) -> Result<EventTime> {
+    pub(crate) fn time_on(&self, workspace: &Workspace, day: NaiveDate, reason: AdjustmentReason) -> Result<EventTime> {
         let mut at = match reason {
             AdjustmentReason::Count => closing_time(day)?,
             AdjustmentReason::Scrap => shifted(&closing_time(day)?, -SCRAP_LEAD_MILLIS),
@@ -334,7 +337,7 @@ impl Stock {
     }
 
     /// Now, but after its other entries, which are ordered by their times.
-    pub(super) fn next_time(&self, workspace: &Workspace) -> Result<EventTime> {
+    pub(crate) fn next_time(&self, workspace: &Workspace) -> Result<EventTime> {
         let last = self
             .entries(&PendingView::new(workspace))?
             .pop()

@@ -1,10 +1,10 @@
 //! Derives how bought goods enter our stock: sent, arrived, and what of them was missing or rejected. It is the same for
 //! a bought-in lot of ours and for a lot that a member has packed.
 
-use super::booking::booking_day;
-use super::counts::Stock;
 use super::receipts::{Finding, Receipts};
 use super::{overdrawn, rejected};
+use crate::supply_chain::inventory::booking::booking_day;
+use crate::supply_chain::inventory::counts::Stock;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
@@ -26,7 +26,7 @@ struct Event {
 }
 
 /// A shipment to us.
-pub(super) struct Delivery<'a> {
+pub(crate) struct Delivery<'a> {
     shipment: &'a Subject,
     departed: Option<NaiveDate>,
     /// From then on the rules let us take what is packed in it.
@@ -36,7 +36,7 @@ pub(super) struct Delivery<'a> {
 }
 
 /// How a stock has entered the books.
-pub(super) struct Entered {
+pub(crate) struct Entered {
     /// The day of its first move.
     pub day: NaiveDate,
     pub place: StockPlace,
@@ -45,7 +45,7 @@ pub(super) struct Entered {
 }
 
 impl<'a> Delivery<'a> {
-    pub(super) fn read(derivation: &Derivation<'_>, shipment: &'a Subject, found: &PendingSubject) -> Result<Self> {
+    pub(crate) fn read(derivation: &Derivation<'_>, shipment: &'a Subject, found: &PendingSubject) -> Result<Self> {
         let receipts = derivation.or_mark(Receipts::read(derivation.pending, shipment))?;
         let mut delivery = Self {
             shipment,
@@ -106,7 +106,7 @@ impl<'a> Delivery<'a> {
     }
 
     /// Adds the moves of a stock. `opening` are those with which the ledger opens it; they get their place and day here.
-    pub(super) fn enter(
+    pub(crate) fn enter(
         &self,
         derivation: &Derivation<'_>,
         opening: &[StockMove],

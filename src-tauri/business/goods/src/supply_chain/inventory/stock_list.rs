@@ -1,12 +1,13 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
-use super::articles::{our_product, units_fit};
-use super::blocking::{blocked_now, recalled_at};
+use super::beside_lots;
 use super::counts::{Stock, stock_model};
-use super::lot_identity::Identity;
 use super::shelves::{self, Shelf};
 use super::stock_totals::sum_by_unit;
-use super::{beside_lots, expiry};
+use crate::supply_chain::lot_identity::Identity;
+use crate::supply_chain::lots::expiry;
+use crate::supply_chain::products::articles::{our_product, units_fit};
+use crate::supply_chain::recalls::blocking::{blocked_now, recalled_at};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
@@ -111,7 +112,7 @@ pub struct SupplierStock {
 
 /// What to list.
 #[derive(Default)]
-pub(super) struct Selection {
+pub(crate) struct Selection {
     pub day: Option<NaiveDate>,
     /// A product or lot.
     pub goods: Option<Subject>,
@@ -294,7 +295,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
     Ok(StockList { day, total, products })
 }
 
-pub(super) fn page(workspace: &Workspace, selection: &Selection, offset: u32) -> Result<StockList> {
+pub(crate) fn page(workspace: &Workspace, selection: &Selection, offset: u32) -> Result<StockList> {
     list(workspace, selection, offset as usize, PAGE_SIZE)
 }
 

@@ -1,0 +1,14 @@
+//! Books, counts, lists and picks our stock.
+
+pub(super) mod beside_lots;
+pub mod booking;
+pub mod counts;
+pub mod event_shipments;
+pub mod items;
+pub(super) mod movements;
+pub mod picking;
+pub mod shelves;
+pub mod stock;
+pub mod stock_entry;
+pub mod stock_list;
+pub mod stock_totals;

@@ -1,0 +1,5 @@
+//! Finds products, and ties suppliers' articles to them.
+
+pub mod articles;
+pub mod catalog;
+pub mod product_index;
